@@ -3,7 +3,7 @@ import { build, type Metafile } from 'esbuild';
 import { isBuiltin } from 'node:module';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 /** Largest bundle that a wallet is asked to ship, bytes after gzip. */
 const BUDGET = 160_000;

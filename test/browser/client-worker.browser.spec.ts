@@ -6,7 +6,7 @@ import type { DeviceState } from '@wardkeep/client';
 import type { BrowserClient, browserSupport, isModernBrowser, requestPersistence } from '@wardkeep/client/browser';
 import type { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { noteFailure } from '../run/record-codes.mjs';
+import { noteFailure } from '../support/record-codes.mjs';
 import { launchChromium } from './harness/chromium.js';
 import { serveClientPage, type ClientPage } from './harness/client-page.js';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { ROOT, runTool } from '../run/processes.mjs';
+import { ROOT, runTool } from '#scripts/processes.mjs';
 import { launchChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
 import { qrFilm } from './harness/qr-film.js';

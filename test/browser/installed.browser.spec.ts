@@ -6,7 +6,7 @@ import { portalDigest, type PortalAnswer } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { launchChromium, Person, Reviewer, takeOver } from './harness/index.js';
 
 const BUILT = readFileSync(join(ROOT, 'apps/portal/dist/index.html'), 'utf8');

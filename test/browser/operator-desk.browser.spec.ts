@@ -6,7 +6,7 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { SMTPServer } from 'smtp-server';
 import { enrolPerson, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { addOperator, approveCase, hold, launchChromium, Person, Reviewer, signIn } from './harness/index.js';
 
 const NAME = 'Valley mint';

@@ -10,7 +10,7 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { mustDo } from '../e2e/wardkeep.js';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import {
   addOperator,
   englishOn,

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { ROOT, run } from '../run/processes.mjs';
+import { ROOT, run } from '#scripts/processes.mjs';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { launchChromium } from './harness/chromium.js';
 import { prepareScreens, showScreen, untilStill } from './harness/screens.js';
@@ -34,5 +34,5 @@ try {
   await federation.close();
 }
 const env = { ...process.env, WARDKEEP_STATES_FOLDER: folder, WARDKEEP_STATES_TOP: '1' };
-const test = [join(ROOT, 'test/run/jest.mjs'), 'browser', '--testPathPatterns', '/(heirs|reshare).browser'];
+const test = [join(ROOT, 'scripts/test/main.mjs'), 'browser', '--testPathPatterns', '/(heirs|reshare).browser'];
 process.exitCode = await run(process.execPath, test, { env });

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import { NONCE_MARK, pageAsBuilt, portalDigest } from '@wardkeep/protocol';
-import { ROOT } from '../run/processes.mjs';
-import { listFiles } from '../run/stamp.mjs';
+import { ROOT } from '#scripts/processes.mjs';
+import { listFiles } from '#scripts/stamp.mjs';
 import { firstLoad } from './harness/first-load.js';
 
 /** What a browser may have to fetch before somebody on a phone sees a page, bytes after gzip. */

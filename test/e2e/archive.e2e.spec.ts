@@ -6,7 +6,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT, runNpm } from '../run/processes.mjs';
+import { ROOT, runNpm } from '#scripts/processes.mjs';
 import { background, type Background } from './wardkeep.js';
 
 jest.setTimeout(300_000);
@@ -20,7 +20,7 @@ const installed = (name: string): string => join(folder, 'prefix', name);
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-archive-'));
-  const { stdout, stderr } = await execute(process.execPath, [join(ROOT, 'test/run/pack.mjs'), folder]);
+  const { stdout, stderr } = await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), folder]);
   told = stderr;
   const options = ['--global', '--prefix', join(folder, 'prefix'), '--prefer-offline', '--no-audit', '--no-fund'];
   expect(await runNpm(['install', ...options, stdout.trim()], ['ignore', 'ignore', 2])).toBe(0);

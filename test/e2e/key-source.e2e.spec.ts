@@ -9,7 +9,7 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { background, mustDo, WARDKEEP, wardkeep, wardkeepForPeople, type Background, type Json } from './wardkeep.js';
 
 jest.setTimeout(180_000);

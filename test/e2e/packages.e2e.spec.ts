@@ -5,7 +5,7 @@ import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT, run, runNpm } from '../run/processes.mjs';
+import { ROOT, run, runNpm } from '#scripts/processes.mjs';
 import { RunningFederation } from './harness/index.js';
 
 jest.setTimeout(300_000);
@@ -30,7 +30,7 @@ beforeAll(async () => {
   project = join(folder, 'wallet');
   await mkdir(project);
   await writeFile(join(project, 'package.json'), '{ "name": "wallet", "private": true, "type": "module" }');
-  const { stdout } = await execute(process.execPath, [join(ROOT, 'test/run/pack-libs.mjs'), join(folder, 'archives')]);
+  const { stdout } = await execute(process.execPath, [join(ROOT, 'scripts/pack-libs.mjs'), join(folder, 'archives')]);
   const archives = stdout.trim().split('\n');
   expect(archives).toHaveLength(3);
   const options = ['--prefix', project, '--prefer-offline', '--no-audit', '--no-fund'];

@@ -15,7 +15,7 @@ import { execFile } from 'node:child_process';
 import { join as joinPath } from 'node:path';
 import { promisify } from 'node:util';
 import { openNode, queryNode } from '../faults/corrupt-guardian.js';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import {
   approve,
   caseOn,

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import '@wardkeep/testing';
@@ -14,7 +15,7 @@ import {
   type Person,
   type TestClaim,
 } from './claims/index.js';
-import { decryptByHand, ensureAge } from '../run/age.mjs';
+import { describeWith } from '../support/prerequisites.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
@@ -102,15 +103,20 @@ describe('when a guardian comes back from an earlier day', () => {
     const second = ['--dir', federation.at(2).folder, '--out', out, '--unencrypted'];
     const { warnings } = await mustDo('guardian', 'backup', ...second);
     expect(warnings.join()).toContain('Share files of');
-    // Listed as not run where it cannot be had; CI has to have it.
-    if (!(await ensureAge())) {
-      expect(process.env.CI).not.toBe('true');
-      return;
-    }
-    const plain = federation.world.path('plain');
-    expect(decryptByHand(made.file, plain, PASSPHRASE)).toBe(0);
-    expect(JSON.parse((await readFile(plain, 'utf8')).split('\n')[0] ?? '')).toEqual(made.header);
   }, 90_000);
+
+  describeWith(['age', 'script'], 'and a share file is given to the age command', () => {
+    it('decrypts to the same header', async () => {
+      const [file, plain] = [federation.world.path('by-hand.share'), federation.world.path('plain')];
+      const made = await mustDo('guardian', 'backup', ...dir(), '--out', file, '--passphrase-file', passphrase);
+      // age reads a passphrase only from a terminal, which `script` provides.
+      const typed = spawnSync('script', ['-qec', `age -d -o '${plain}' '${file}'`, '/dev/null'], {
+        input: `${PASSPHRASE}\n`,
+      });
+      expect(typed.status).toBe(0);
+      expect(JSON.parse((await readFile(plain, 'utf8')).split('\n')[0] ?? '')).toEqual(made.header);
+    });
+  });
 
   describe('and no server is left at all', () => {
     let shares: string[];

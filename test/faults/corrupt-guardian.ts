@@ -9,7 +9,7 @@ import {
 } from '@wardkeep/protocol';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { signPeerRequest } from './peer-request.js';
 
 /** What every statement has. */

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { codesNotNamed, codesNotReached, declaredCodes, givenCodes, surveyCodes } from '../run/codes.mjs';
-import { ROOT } from '../run/processes.mjs';
+import { codesNotNamed, codesNotReached, declaredCodes, givenCodes, surveyCodes } from '#scripts/test/codes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 describe('when a source declares codes', () => {
   const source = `
@@ -51,12 +51,6 @@ describe('when what tests reached is judged', () => {
     ]);
     expect(codesNotReached(codes, new Set(['TWO']))).toEqual(['ONE']);
   });
-
-  it('asks for those of browsers only where their tests ran', () => {
-    const codes = new Map([['ONE', 'libs/client/src/browser/errors.ts']]);
-    expect(codesNotReached(codes, new Set(), { hasBrowser: false })).toEqual([]);
-    expect(codesNotReached(codes, new Set(), { hasBrowser: true })).toEqual(['ONE']);
-  });
 });
 
 describe('when a process runs under the recorder', () => {
@@ -74,7 +68,7 @@ describe('when a process runs under the recorder', () => {
     const record = join(folder, 'record');
     writeFileSync(record, '');
     writeFileSync(script, text);
-    const recorder = pathToFileURL(join(ROOT, 'test/run/record-codes.mjs')).href;
+    const recorder = pathToFileURL(join(ROOT, 'test/support/record-codes.mjs')).href;
     execFileSync(process.execPath, [`--import=${recorder}`, script], {
       env: { ...process.env, WARDKEEP_REACHED_CODES: record },
     });

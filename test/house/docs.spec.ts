@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: ROOT, encoding: 'utf8' }).trim().split('\n');
 const read = (page: string): string => readFileSync(join(ROOT, page), 'utf8');
@@ -22,7 +22,9 @@ describe.each(pages)('when %s is read', (page) => {
   });
 
   it('names only source files and folders that exist', () => {
-    const named = [...text.matchAll(/`((?:libs|apps|deploy|docs|prisma|test)\/[\w./-]+)`/g)].map((match) => match[1]!);
+    const named = [...text.matchAll(/`((?:libs|apps|deploy|docs|prisma|scripts|test)\/[\w./-]+)`/g)].map(
+      (match) => match[1]!,
+    );
     const built = (path: string) => path.includes('/dist/') || path.endsWith('/generated');
     expect(named.filter((path) => !built(path) && !existsSync(join(ROOT, path)))).toEqual([]);
   });
@@ -43,7 +45,16 @@ describe('when the protocol uses a word of the vocabulary', () => {
 
 describe('when the architecture names something of the code', () => {
   it('is there under that name', () => {
-    const sources = ['libs/*.ts', 'libs/*.tsx', 'apps/*.ts', 'apps/*.tsx', 'test/*.mjs', 'package.json', 'prisma/*'];
+    const sources = [
+      'libs/*.ts',
+      'libs/*.tsx',
+      'apps/*.ts',
+      'apps/*.tsx',
+      'test/*.mjs',
+      'scripts/*',
+      'package.json',
+      'prisma/*',
+    ];
     const files = execFileSync('git', ['ls-files', ...sources], { cwd: ROOT, encoding: 'utf8' })
       .trim()
       .split('\n');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { PACKAGE_NAMES, PACKAGES, packageLines } from './import-rules.mjs';
 
 interface Manifest {
@@ -53,6 +53,6 @@ describe('when the rules of imports are read', () => {
 describe('when the root is installed', () => {
   it('pins every version', () => {
     const versions = Object.entries(read('.').devDependencies ?? {});
-    expect(versions.filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
+    expect(versions.filter(([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
   });
 });

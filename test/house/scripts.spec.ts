@@ -2,51 +2,45 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { findChromium } from '../run/chromium.mjs';
-import { findPostgres } from '../run/postgres.mjs';
-import { ROOT, run } from '../run/processes.mjs';
+import { dirname, join } from 'node:path';
+import { findChromium, findPostgres } from '#scripts/test/prerequisites.mjs';
+import { ROOT, run } from '#scripts/processes.mjs';
 
 const script = (name: string, ...args: string[]) =>
-  spawnSync(process.execPath, [join(ROOT, 'test/run', name), ...args], { encoding: 'utf8' });
+  spawnSync(process.execPath, [join(ROOT, 'scripts', name), ...args], { encoding: 'utf8' });
 
 describe('when a script is called without what it needs', () => {
-  it.each([['start.mjs'], ['jest.mjs']])('%s explains itself and exits 2', (name) => {
+  it.each([['start.mjs'], ['test/main.mjs']])('%s explains itself and exits 2', (name) => {
     const { status, stderr } = script(name);
-    expect({ status, usage: stderr.startsWith(`usage: node test/run/${name}`) }).toEqual({ status: 2, usage: true });
+    expect({ status, usage: stderr.startsWith(`usage: node scripts/${name}`) }).toEqual({ status: 2, usage: true });
   });
 
-  it('jest.mjs refuses a suite that does not exist', () => {
-    expect(script('jest.mjs', 'toString').status).toBe(2);
+  it('test/main.mjs refuses a suite that does not exist', () => {
+    expect(script('test/main.mjs', 'toString').status).toBe(2);
   });
 });
 
 /** Every module that Node loads before the first line of a script runs. */
 function loadedFirst(script: string, seen = new Set<string>()): Set<string> {
   seen.add(script);
-  const source = readFileSync(join(ROOT, 'test/run', script), 'utf8');
+  const source = readFileSync(join(ROOT, 'scripts', script), 'utf8');
   for (const [, name] of source.matchAll(/^(?:import|export)\s(?:[^;]*?\sfrom\s)?'([^']+)'/gm)) {
-    if (!name!.startsWith('./')) seen.add(name!);
-    else if (!seen.has(name!.slice(2))) loadedFirst(name!.slice(2), seen);
+    const path = join(dirname(script), name!);
+    if (!name!.startsWith('.')) seen.add(name!);
+    else if (!seen.has(path)) loadedFirst(path, seen);
   }
   return seen;
 }
 
 describe('when a command is the first one in a fresh clone', () => {
-  it.each([
-    'start.mjs',
-    'jest.mjs',
-    'check.mjs',
-    'build.mjs',
-    'pages.mjs',
-    'pack.mjs',
-    'pack-libs.mjs',
-    'mutation.mjs',
-  ])('%s needs no package to begin', (name) => {
-    const loaded = [...loadedFirst(name)];
-    expect(loaded).toEqual(expect.arrayContaining([name, 'node:path', 'processes.mjs']));
-    expect(loaded.filter((module) => !module.endsWith('.mjs') && !module.startsWith('node:'))).toEqual([]);
-  });
+  it.each(['start.mjs', 'test/main.mjs', 'build.mjs', 'pages.mjs', 'pack.mjs', 'pack-libs.mjs', 'test/mutation.mjs'])(
+    '%s needs no package to begin',
+    (name) => {
+      const loaded = [...loadedFirst(name)];
+      expect(loaded).toEqual(expect.arrayContaining([name, 'node:path', 'processes.mjs']));
+      expect(loaded.filter((module) => !module.endsWith('.mjs') && !module.startsWith('node:'))).toEqual([]);
+    },
+  );
 });
 
 describe('when a program is run to its end', () => {

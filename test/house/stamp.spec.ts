@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fingerprintContent, fingerprintTimes, listFiles, readStamp, writeStamp } from '../run/stamp.mjs';
+import { fingerprintContent, fingerprintTimes, listFiles, readStamp, writeStamp } from '#scripts/stamp.mjs';
 
 let folder: string;
 const put = (path: string, text: string) => {

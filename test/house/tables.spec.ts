@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 const GUARDIAN = 'apps/guardian/src/';
 const TABLES = [...readFileSync(join(ROOT, 'prisma/model.prisma'), 'utf8').matchAll(/@@map\("(\w+)"\)/g)].map(

@@ -1,7 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
-import { failuresOfReport, formatTally, sumTallies, tallyOfReport } from '../run/tally.mjs';
+import { failuresOfReport, formatSlowest, formatTally, sumTallies, tallyOfReport } from '#scripts/test/tally.mjs';
 
 const report = {
   numPassedTests: 7,
@@ -31,33 +29,12 @@ describe('when a report of jest is counted', () => {
         assertionResults: [passed, { status: 'failed' }],
       },
     ];
-    expect(failuresOfReport({ testResults })).toEqual([{ file: '/b.spec.ts', text: 'red', passedBeside: 1 }]);
+    expect(failuresOfReport({ testResults })).toEqual([{ file: '/b.spec.ts', text: 'red' }]);
   });
 
-  it('names those of a group of files that failed, each with its own reasons', () => {
-    const result = (file: string, status: string) => ({ status, ancestorTitles: [file, 'when it is asked'] });
-    const testResults = [
-      {
-        name: '/groups/unit-1.mjs',
-        status: 'failed',
-        message:
-          '  ● libs/a.spec.ts › when it is asked › says no\n\n    first\n\n  ● libs/c.spec.ts › loads\n\n    second\n',
-        assertionResults: [
-          result('libs/a.spec.ts', 'failed'),
-          result('libs/a.spec.ts', 'passed'),
-          result('libs/b.spec.ts', 'passed'),
-          result('libs/c.spec.ts', 'failed'),
-        ],
-      },
-    ];
-    expect(failuresOfReport({ testResults })).toEqual([
-      {
-        file: join(ROOT, 'libs/a.spec.ts'),
-        text: '● libs/a.spec.ts › when it is asked › says no\n\n    first',
-        passedBeside: 1,
-      },
-      { file: join(ROOT, 'libs/c.spec.ts'), text: '● libs/c.spec.ts › loads\n\n    second', passedBeside: 0 },
-    ]);
+  it('names the slowest files first', () => {
+    const files = [3, 9, 5].map((seconds) => ({ file: `${seconds}.spec.ts`, seconds }));
+    expect(formatSlowest(files, 2)).toBe('    9 s  9.spec.ts\n    5 s  5.spec.ts\n');
   });
 
   it.each([[null], [{}], [{ ...report, numFailedTests: '1' }]])('refuses %j, which is no report', (wrong) => {

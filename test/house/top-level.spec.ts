@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 const ALLOWED = new Set([
   '.ci',
@@ -24,6 +24,7 @@ const ALLOWED = new Set([
   'package-lock.json',
   'package.json',
   'prisma',
+  'scripts',
   'test',
   'tsconfig.base.json',
   'tsconfig.json',

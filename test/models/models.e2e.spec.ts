@@ -1,10 +1,6 @@
-import { describe, expect, it } from '@jest/globals';
-import { checkModel, ensureSpin } from '../run/spin.mjs';
-
-const isThere = await ensureSpin();
-if (!isThere)
-  process.stderr.write('not run (spin and gcc are not here): models of decisions, generations and counters\n');
-const describeWhereItIs = isThere || process.env.CI === 'true' ? describe : describe.skip;
+import { expect, it } from '@jest/globals';
+import { describeWith } from '../support/prerequisites.js';
+import { checkModel } from './spin.mjs';
 
 const sizes = (guardians: number, quorum: number, liars: number): string[] => [
   `N=${String(guardians)}`,
@@ -57,7 +53,7 @@ const FAILING: readonly Case[] = [
   ['who acknowledged anything counts as present', 'prepare_erase', ['LIT']],
 ];
 
-describeWhereItIs('when every order of events is gone through', () => {
+describeWith(['spin', 'gcc'], 'when every order of events is gone through', () => {
   it.each(HOLDING)('%s', async (_, model, defines) => {
     const { holds, states } = await checkModel(model, [...defines]);
     expect([holds, states > 100]).toEqual([true, true]);

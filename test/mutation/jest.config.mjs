@@ -1,21 +1,22 @@
-import suites from '../../jest.config.js';
-
-const [unit, integration] = ['unit', 'integration'].map((suite) =>
-  suites.projects.find(({ displayName }) => displayName === suite),
-);
+import { SWC_OPTIONS } from '../support/swc-options.mjs';
 
 /**
- * How mutants are tested: Stryker wants one project for unit and integration tests, and the command says which files. PostgreSQL
- * is left out, as the same tests run on SQLite.
+ * Stryker measures coverage through Jest's own VM runner, with unit and integration tests in one project; the command says which
+ * files. PostgreSQL is left out, as the same tests run on SQLite.
  */
 export default {
-  ...integration,
-  // Among the tests of the protocol are those of frozen values that Argon2id gave.
-  moduleNameMapper: unit.moduleNameMapper,
   rootDir: '../..',
-  globalSetup: undefined,
-  globalTeardown: undefined,
-  testNamePattern: '^(?!.* on postgresql)',
+  testEnvironment: 'node',
+  testTimeout: 120_000,
+  extensionsToTreatAsEsm: ['.ts'],
+  transform: { '^.+\\.ts$': ['@swc/jest', SWC_OPTIONS] },
+  moduleNameMapper: {
+    '^@wardkeep/(\\w+)$': '<rootDir>/libs/$1/src/index.ts',
+    '^@wardkeep/testing/(.+)$': '<rootDir>/libs/testing/src/$1.ts',
+    '^#(curve25519|ed25519|argon2id|sha2)$': '<rootDir>/libs/crypto/src/$1/node.ts',
+    '^(\\.{1,2}/.*)\\.js$': '$1',
+  },
+  setupFiles: ['<rootDir>/test/support/argon2-memoized.mjs'],
   // Every mutant is a run of its own, which would look for the program again.
   watchman: false,
 };

@@ -11,7 +11,7 @@ import {
 import { seededRng } from '@wardkeep/testing';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 interface Vector {
   /** What a store holds. */

@@ -6,10 +6,10 @@ import { gzipSync } from 'node:zlib';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { mustDo } from '../e2e/wardkeep.js';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 /**
- * `node test/run/start.mjs test/dist/vectors/freeze-share-files.js`, once for each format of share files: founds a federation, protects a
+ * `node scripts/start.mjs test/dist/vectors/freeze-share-files.js`, once for each format of share files: founds a federation, protects a
  * secret, and keeps what the files of enough guardians hold. `share-file.spec.ts` opens them for ever.
  */
 const file = join(ROOT, `test/vectors/wardkeep/share-files-of-format-${String(SHARE_FILE_FORMAT)}.json`);

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { openKit, parsePaperKit, readKitCode, readKitLines, type KitSheet, type PaperKit } from '@wardkeep/protocol';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 interface Vector {
   readonly kit: PaperKit;

@@ -25,10 +25,12 @@ const { Point } = ristretto255;
 const order = decodeHex('edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010');
 const zero = new Uint8Array(32);
 
-// Runs alone: it must be the first to use the library.
 describe('before cryptoReady', () => {
-  it('throws NOT_READY', () => {
-    expect(codeOf(() => randomScalar(systemRng))).toBe('NOT_READY');
+  it('throws NOT_READY', async () => {
+    // A module graph of its own, which no other test has initialised.
+    const fresh = './group.js?instance=1';
+    const group = await import(fresh);
+    expect(() => group.randomScalar(systemRng)).toThrow(expect.objectContaining({ code: 'NOT_READY' }));
   });
 });
 

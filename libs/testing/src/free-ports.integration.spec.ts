@@ -1,11 +1,10 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { createServer, type Server } from 'node:net';
+import type * as FreePorts from './free-ports.js';
 
-// Runs alone: it makes the registry of modules forget them.
-const load = async () => {
-  jest.resetModules();
-  return import('./free-ports.js');
-};
+/** A module instance of its own each time, as another process has. */
+let instances = 0;
+const load = (): Promise<typeof FreePorts> => import(`./free-ports.js?instance=${++instances}`);
 const listen = (port: number): Promise<Server> =>
   new Promise((resolve, reject) => {
     const server = createServer().once('error', reject);

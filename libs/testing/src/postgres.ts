@@ -17,11 +17,11 @@ export interface PostgresServer {
 /** Variable that leads the files of a run to the server that they share. */
 export const SHARED_POSTGRES = 'WARDKEEP_TEST_POSTGRES';
 
-/** Names the folder of PostgreSQL's programs; test/run finds or installs them. */
+/** Names the folder of PostgreSQL's programs; the test runner finds them. */
 const BIN = 'WARDKEEP_POSTGRES_BIN';
 
-/** @returns whether tests on PostgreSQL run: not where the machine has none, unless all must run */
-export const isPostgresTested = (): boolean => Boolean(process.env[BIN]) || process.env.CI === 'true';
+/** @returns whether this run includes the tests on PostgreSQL; the runner reports it when they are left out */
+export const isPostgresTested = (): boolean => Boolean(process.env[BIN]);
 
 /**
  * Starts a server; stop it.

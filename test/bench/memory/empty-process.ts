@@ -2,7 +2,7 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT } from '../../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 const MAIN = join(ROOT, 'test/dist/bench/empty-app/main.js');
 /** Nodes under test are started with these as well. */

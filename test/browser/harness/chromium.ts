@@ -1,5 +1,5 @@
 import { chromium, type Browser } from 'playwright-core';
-import { findChromium } from '../../run/chromium.mjs';
+import { findChromium } from '#scripts/test/prerequisites.mjs';
 
 /** Without a sandbox because containers run as root; nothing that the browser would do by itself on a network. */
 const FLAGS = [

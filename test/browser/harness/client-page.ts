@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pagePolicy } from '@wardkeep/protocol';
 import { build } from 'esbuild';
-import { ROOT } from '../../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 const POLICY = pagePolicy({ nonce: 'unused', origins: ['https:', 'http://127.0.0.1:*'] });
 

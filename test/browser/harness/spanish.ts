@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { ROOT } from '../../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 
 type Tree = { readonly [key: string]: string | Tree };
 

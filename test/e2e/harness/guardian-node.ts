@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } 
 import { cp, mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT } from '../../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { callConsole, type Answer } from './node-console.js';
 import { waitFor } from './wait.js';
 

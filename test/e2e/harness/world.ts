@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LyingProxy } from '../../faults/lying-proxy.js';
-import { isAlive } from '../../run/processes.mjs';
+import { isAlive } from '#scripts/processes.mjs';
 import { GuardianNode, type NodePlan } from './guardian-node.js';
 
 /** Socket paths may have 107 bytes, so the folder's name is short. */

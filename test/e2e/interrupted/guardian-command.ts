@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { ROOT } from '../../run/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import type { Json } from '../wardkeep.js';
 
 /** The node's program. */

@@ -1,15 +1,19 @@
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import * as files from 'node:fs/promises';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import files from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { NewFiles, writeNewFile } from './out-file.js';
 
-/** As FAT and shares answer; everything else is done on the real disk. */
-// Runs alone: it replaces a module of Node.js.
-jest.unstable_mockModule('node:fs/promises', () => ({
-  ...files,
-  link: () => Promise.reject(Object.assign(new Error('operation not permitted'), { code: 'EPERM' })),
-}));
-const { NewFiles, writeNewFile } = await import('./out-file.js');
+/** Fails as FAT and network shares do; everything else happens on the real disk. */
+beforeAll(() => {
+  jest.spyOn(files, 'link').mockRejectedValue(Object.assign(new Error('operation not permitted'), { code: 'EPERM' }));
+  syncBuiltinESMExports();
+});
+afterAll(() => {
+  jest.restoreAllMocks();
+  syncBuiltinESMExports();
+});
 
 let folder = '';
 beforeEach(async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CaseView, HeirsRefusalCode } from '@wardkeep/protocol';
-import en from '../../../messages/en.json';
+import en from '../../../messages/en.json' with { type: 'json' };
 import { stepOf } from './heirs-progress.js';
 
 /** Every code there is: another one does not compile without a line here. */

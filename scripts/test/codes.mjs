@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
-import { ROOT } from './processes.mjs';
+import { ROOT } from '../processes.mjs';
 import { readRecord } from './reached.mjs';
-import { listFiles } from './stamp.mjs';
+import { listFiles } from '../stamp.mjs';
 
 const CODE = /^[A-Z][A-Z0-9_]+$/;
 const LIST_NAME = /(_CODES|Codes|_STATUSES)$/;
@@ -122,30 +122,24 @@ export function surveyCodes() {
   };
 }
 
-/** What is raised in browsers is reached by their tests, which do not run everywhere. */
-const IN_BROWSERS = 'libs/client/src/browser/';
-
 /**
  * Finds the declared codes that no test reached.
  * @param {Map<string, string>} codes each with the file that declares it
  * @param {ReadonlySet<string>} reached what was raised while tests ran
- * @param {{ hasBrowser?: boolean }} [options] hasBrowser: whether the browser tests ran
  * @returns {string[]} those missing, sorted; without those that are returned
  */
-export function codesNotReached(codes, reached, { hasBrowser = true } = {}) {
-  const isJudged = (path) => !RETURNED.has(path) && (hasBrowser || !path.startsWith(IN_BROWSERS));
-  return [...codes].flatMap(([code, path]) => (reached.has(code) || !isJudged(path) ? [] : [code])).sort();
+export function codesNotReached(codes, reached) {
+  return [...codes].flatMap(([code, path]) => (reached.has(code) || RETURNED.has(path) ? [] : [code])).sort();
 }
 
 /**
  * Judges this checkout's codes and lists what is wrong with them.
  * @param {ReadonlySet<string>} reached what was raised while tests ran
- * @param {{ hasBrowser?: boolean }} [options] hasBrowser: whether the browser tests ran
  * @throws Error when a code is reached by no test, raised by nothing, or in no list
  */
-export function judgeCodes(reached, options = {}) {
+export function judgeCodes(reached) {
   const { codes, unexpected, unraised, unlisted } = surveyCodes();
-  const unreached = [...codesNotReached(codes, reached, options), ...unexpected];
+  const unreached = [...codesNotReached(codes, reached), ...unexpected];
   for (const code of unreached) process.stderr.write(`no test reaches ${code}  (${codes.get(code)})\n`);
   for (const code of unraised) process.stderr.write(`nothing raises ${code}  (${codes.get(code)})\n`);
   for (const code of unlisted) process.stderr.write(`no list has ${code}\n`);

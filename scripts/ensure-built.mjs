@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ensureInstalled } from './ensure-installed.mjs';
 import { ensurePages } from './pages.mjs';
-import { ROOT, run, runNpm, runTool } from './processes.mjs';
+import { ROOT, run, runCompiler, runNpm } from './processes.mjs';
 import { fingerprintContent, fingerprintTimes, listFiles, readStamp, STAMPS, writeStamp } from './stamp.mjs';
 import { step, TO_STDERR } from './step.mjs';
 
@@ -51,7 +51,7 @@ export async function ensureBuilt({ force = false } = {}) {
   await ensureGenerated();
   const before = fingerprintOfBuild();
   if (force || before === null || readStamp(BUILT) !== before) {
-    await step('compiling', () => runTool('typescript/bin/tsc', ['-b'], { stdio: TO_STDERR }));
+    await step('compiling', () => runCompiler(['-b'], { stdio: TO_STDERR }));
     await step('bundling the programs', () => run(process.execPath, [join(ROOT, BUNDLER)], { stdio: TO_STDERR }));
     writeStamp(BUILT, fingerprintOfBuild() ?? '');
   }

@@ -2,8 +2,8 @@ import { appendFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 /*
- * Writes down the code of every refusal that product code really makes while tests run. Jest loads this before each test
- * file, Node before each process that tests start, so that product code needs no hook. Without `WARDKEEP_REACHED_CODES`,
+ * Writes down the code of every refusal that product code really makes while tests run. Node loads this into every worker
+ * of Jest and every process that tests start, so that product code needs no hook. Without `WARDKEEP_REACHED_CODES`,
  * the file to write to, nothing happens.
  */
 
@@ -59,7 +59,5 @@ if (file !== undefined) {
     return error;
   };
   const recording = new Proxy(Error, { construct });
-  // Jest empties whatever a test file has put in place of a global.
-  Object.defineProperty(recording, Symbol.for('$$jest-protect-from-deletion'), { value: [] });
   globalThis.Error = recording;
 }

@@ -1,25 +1,9 @@
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { installFromDebian } from './debian.mjs';
-import { ROOT } from './processes.mjs';
-
-const isThere = () => ['spin', 'gcc'].every((name) => spawnSync(name, ['--version']).error === undefined);
-
-/**
- * The model checker, installed from Debian where that is possible.
- * @returns {Promise<boolean>} whether it is there, with the compiler that it needs
- */
-export async function ensureSpin() {
-  if (!isThere() && process.getuid?.() === 0) {
-    await installFromDebian('spin');
-    await installFromDebian('gcc');
-    await installFromDebian('libc6-dev');
-  }
-  return isThere();
-}
+import { ROOT } from '#scripts/processes.mjs';
 
 /**
  * Goes through every state that a model can reach.

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, run, runTool } from './processes.mjs';
+import { ROOT, run } from './processes.mjs';
 import { fingerprintContent, listFiles, readStamp, STAMPS, writeStamp } from './stamp.mjs';
 import { step, TO_STDERR } from './step.mjs';
 
@@ -51,18 +51,3 @@ export async function ensurePages() {
     writeStamp(stamp, wanted);
   }
 }
-
-/**
- * Compiles what browsers run without writing anything: Vite only drops the types.
- * @param {{ idle?: boolean }} [options] idle: in no hurry
- * @returns {Promise<number>} exit code of the first compiler that found something, or 0
- */
-export async function checkPageTypes(options = {}) {
-  for (const folder of [SHARED, ...APPS].filter(isHere)) {
-    const code = await runTool('typescript/bin/tsc', ['-p', folder], options);
-    if (code !== 0) return code;
-  }
-  return 0;
-}
-
-if (process.argv[1] === import.meta.filename) process.exitCode = await checkPageTypes();

@@ -1,14 +1,9 @@
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
-/** The folder of the checkout, from the source in test/run as well as from its copy in test/dist/run. */
-export const ROOT = fileURLToPath(
-  ['../../', '../../../']
-    .map((above) => new URL(above, import.meta.url))
-    .find((folder) => existsSync(new URL('package-lock.json', folder))) ?? new URL('../../', import.meta.url),
-);
+/** The root of the checkout, with a trailing slash. */
+export const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
 const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
@@ -61,6 +56,16 @@ export function runNpm(args, stdio = 'inherit') {
  */
 export function runTool(script, args, { node = process.execPath, nodeArgs = [], ...options } = {}) {
   return run(node, [...nodeArgs, `${ROOT}node_modules/${script}`, ...args], options);
+}
+
+/**
+ * Runs the native TypeScript compiler. The `typescript` package is the older one, whose API the linter and TypeDoc need.
+ * @param {string[]} args its arguments
+ * @param {Parameters<typeof run>[2]} [options]
+ * @returns {Promise<number>} its exit code
+ */
+export function runCompiler(args, options) {
+  return runTool('@typescript/native/bin/tsc', args, options);
 }
 
 /**

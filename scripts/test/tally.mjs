@@ -1,6 +1,3 @@
-import { join } from 'node:path';
-import { ROOT } from './processes.mjs';
-
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Tally counts of single tests
  */
@@ -43,45 +40,34 @@ export function tallyOfReport(report) {
   };
 }
 
-/** @typedef {{ file: string, text: string, passedBeside: number }} Failure a test file that failed, and how many of its tests did not */
-
-/** Colours and the like, which a log that is read later does not show. */
+/** Terminal colours, which a saved log does not show. */
 const STYLING = /\u001b\[[0-9;]*m/g;
 const TEXT_LENGTH = 3000;
 
 /**
- * Reads from what `jest --json` wrote which files failed, and why.
+ * Lists the failed files of a `jest --json` report.
  * @param {{ testResults?: unknown[] }} report the parsed output file
- * @returns {Failure[]} one for each file; of a group of files, as `together.mjs` runs them, those that failed
+ * @returns {{ file: string, text: string }[]} each file with the start of its failure messages
  */
 export function failuresOfReport({ testResults = [] }) {
   return testResults
     .filter(({ status }) => status === 'failed')
-    .flatMap(({ name, message, assertionResults }) => {
-      const text = message.replace(STYLING, '');
-      const members = [...new Set(assertionResults.filter(isFailed).map(memberOf))];
-      if (members.length === 0 || members.includes(null)) return [failure(name, text, assertionResults)];
-      return members.map((file) => {
-        const own = text.split(/^(?= {2}● )/m).filter((part) => part.startsWith(`  ● ${file} › `));
-        return failure(
-          join(ROOT, file),
-          own.join(''),
-          assertionResults.filter((result) => memberOf(result) === file),
-        );
-      });
-    });
+    .map(({ name, message }) => ({ file: name, text: message.replace(STYLING, '').trim().slice(0, TEXT_LENGTH) }));
 }
 
-const isFailed = ({ status }) => status === 'failed';
-
-/** Which file of a group a test is from. */
-const memberOf = ({ ancestorTitles: [first] = [] }) => (first?.endsWith('.spec.ts') ? first : null);
-
-const failure = (file, text, results) => ({
-  file,
-  text: text.trim().slice(0, TEXT_LENGTH),
-  passedBeside: results.filter(({ status }) => status === 'passed').length,
-});
+/**
+ * Formats the slowest test files, one a line.
+ * @param {{ file: string, seconds: number }[]} files every file of a run
+ * @param {number} count how many to list
+ * @returns {string} the lines, slowest first
+ */
+export function formatSlowest(files, count) {
+  return files
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, count)
+    .map(({ file, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${file}\n`)
+    .join('');
+}
 
 /**
  * Formats a tally as the closing line of a run.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { pinnedClosure } from './pinned-closure.mjs';
+import { pinnedClosure } from '#scripts/pinned-closure.mjs';
 
 const lockOf = (wanted: string) => ({
   'node_modules/a': { version: '1.0.0', dependencies: { b: '^2.0.0', c: '^1.0.0' } },

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { constants, setPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { ensureGenerated } from './ensure-built.mjs';
-import { ensureInstalled } from './ensure-installed.mjs';
-import { ROOT } from './processes.mjs';
+import { ensureGenerated } from '../ensure-built.mjs';
+import { ensureInstalled } from '../ensure-installed.mjs';
+import { ROOT } from '../processes.mjs';
 
 /** Where a lost check costs somebody a key. */
 const JUDGED = ['libs/protocol/src', 'apps/guardian/src/modules/recovery'];

@@ -6,7 +6,7 @@ import { ROOT, run } from './processes.mjs';
 /** `node start.mjs PROGRAM [ARGS…]`: brings everything up to date, then runs a compiled program of this checkout. */
 const [program, ...args] = process.argv.slice(2);
 if (program === undefined) {
-  process.stderr.write('usage: node test/run/start.mjs PROGRAM [ARGS…]\n');
+  process.stderr.write('usage: node scripts/start.mjs PROGRAM [ARGS…]\n');
   process.exit(2);
 }
 try {

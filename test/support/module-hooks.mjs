@@ -1,0 +1,39 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { transformSync } from '@swc/core';
+import { SWC_OPTIONS } from './swc-options.mjs';
+
+/* Node.js module hooks with which tests run the TypeScript sources, outside Jest's VM. */
+
+const GLOBALS = new URL('jest-globals.mjs', import.meta.url).href;
+/** Export conditions for the crypto package's `#` imports. */
+let conditions = [];
+
+export function initialize(data) {
+  ({ conditions } = data);
+}
+
+export async function resolve(specifier, context, next) {
+  if (specifier === '@jest/globals') return { url: GLOBALS, shortCircuit: true };
+  if (context.parentURL?.includes('/node_modules/') !== false) return next(specifier, context);
+  let url;
+  if (specifier.startsWith('.')) url = new URL(specifier, context.parentURL);
+  else if (/^(@wardkeep\/|#)/.test(specifier)) {
+    const own = specifier.startsWith('#') ? conditions : [];
+    const built = await next(specifier, { ...context, conditions: [...own, ...context.conditions] });
+    url = new URL(built.url.replace(/(\/libs\/[\w-]+)\/dist\//, '$1/src/'));
+  } else return next(specifier, context);
+  // A test gets a module graph of its own by importing `./file.js?instance=N`.
+  const { search } = new URL(context.parentURL);
+  if (search.startsWith('?instance=')) url.search = search;
+  const source = new URL(url);
+  source.pathname = url.pathname.replace(/\.js$/, '.ts');
+  return next((existsSync(source) ? source : url).href, context);
+}
+
+export function load(url, context, next) {
+  if (!new URL(url).pathname.endsWith('.ts')) return next(url, context);
+  const filename = fileURLToPath(url);
+  const options = { ...SWC_OPTIONS, filename, swcrc: false, inlineSourcesContent: false };
+  return { format: 'module', source: transformSync(readFileSync(filename, 'utf8'), options).code, shortCircuit: true };
+}

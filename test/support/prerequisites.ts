@@ -1,0 +1,17 @@
+import { describe, it } from '@jest/globals';
+import { arePrerequisitesRequired, findProgram } from '#scripts/test/prerequisites.mjs';
+
+/**
+ * Declares tests that need programs on the `PATH`. Without one of them the tests are skipped by name, or fail under `.ci/run`.
+ *
+ * @param programs - Names of the programs.
+ */
+export function describeWith(programs: readonly string[], title: string, tests: () => void): void {
+  const missing = programs.filter((name) => findProgram(name) === null).join(', ');
+  if (missing === '') describe(title, tests);
+  else if (!arePrerequisitesRequired()) describe.skip(`${title} (needs ${missing})`, tests);
+  else
+    it(`${title} has its prerequisites`, () => {
+      throw new Error(`not on the PATH: ${missing}`);
+    });
+}
