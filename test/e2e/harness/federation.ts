@@ -58,13 +58,24 @@ export class RunningFederation {
    * @param world - where; a new one when left out
    */
   static async found(plan: FederationPlan = {}, world = new World()): Promise<RunningFederation> {
-    const { guardians = 5, proxied = [], database, logLevel, tls, environment, behindProxy, ...founding } = plan;
+    const {
+      guardians = 5,
+      proxied = [],
+      database,
+      logLevel,
+      tls,
+      environment,
+      behindProxy,
+      program,
+      ...founding
+    } = plan;
     const common = {
       ...(database && { database }),
       ...(logLevel && { logLevel }),
       ...(tls && { tls }),
       ...(environment && { environment }),
       ...(behindProxy && { behindProxy }),
+      ...(program && { program }),
     };
     try {
       const indexes = Array.from({ length: guardians }, (_, at) => at + 1);

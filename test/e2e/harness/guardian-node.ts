@@ -37,6 +37,8 @@ export interface NodePlan {
   readonly environment?: Readonly<Record<string, string>> | undefined;
   /** Believes `X-Forwarded-For`, so that a test can call it from addresses of the internet. */
   readonly behindProxy?: boolean | undefined;
+  /** Path of the guardian bundle to run, such as an earlier release's; this checkout's when left out. */
+  readonly program?: string | undefined;
 }
 
 const portsOf = (nodes: readonly GuardianNode[]): string => nodes.map(({ plan }) => String(plan.publicPort)).join(' ');
@@ -260,7 +262,10 @@ export class GuardianNode {
   #spawn(args: string[]): ChildProcess {
     const log = openSync(this.plan.logFile, 'a', 0o600);
     try {
-      return spawn(process.execPath, [MAIN, ...args], { stdio: ['ignore', log, log], env: this.#environment() });
+      return spawn(process.execPath, [this.plan.program ?? MAIN, ...args], {
+        stdio: ['ignore', log, log],
+        env: this.#environment(),
+      });
     } finally {
       closeSync(log);
     }
