@@ -51,7 +51,7 @@ export async function ensureBuilt({ force = false } = {}) {
   await ensureGenerated();
   const before = fingerprintOfBuild();
   if (force || before === null || readStamp(BUILT) !== before) {
-    await step('compiling', () => runCompiler(['-b'], { stdio: TO_STDERR }));
+    await step('compiling', () => runCompiler(['-b', 'test'], { stdio: TO_STDERR }));
     await step('bundling the programs', () => run(process.execPath, [join(ROOT, BUNDLER)], { stdio: TO_STDERR }));
     writeStamp(BUILT, fingerprintOfBuild() ?? '');
   }
