@@ -1,62 +1,89 @@
-// Writes the migration that leads from the last migrated model to today's, for both engines.
-//   npm run migration -- NAME        one more migration
-//   npm run migration -- --initial   the only migration again, from nothing (until the first release)
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+// Adds a migration for both engines. Existing migrations and their recorded digests are never rewritten.
+import { createHash } from 'node:crypto';
+import { appendFile, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 
 const { readSchema, schemaFolder, withSchemaEngine } = await import('../dist/platform/database/schema-engine.js');
 const { offlinePostgres } = await import('../dist/platform/database/offline-postgres.js');
-const { adaptersFor, EVERYTHING } = await import('../dist/platform/database/migrations.js');
+const { adaptersFor, EVERYTHING, readMigrations } = await import('../dist/platform/database/migrations.js');
 
-const { values, positionals } = parseArgs({ options: { initial: { type: 'boolean' } }, allowPositionals: true });
-const [name] = values.initial ? ['initial'] : positionals;
-if (!/^[a-z][a-z0-9_]*$/.test(name ?? '')) {
-  console.error('usage: npm run migration -- NAME | --initial (name of lower case letters, digits and _)');
-  process.exit(2);
-}
+const USAGE = `usage: npm run migration -- NAME          write the SQL from the last migrated model to prisma/model.prisma
+       npm run migration -- NAME --data   the same, also when the model is unchanged and only rows change
+       npm run migration -- --record      append the digests of finished migrations to prisma/migrations.sha256
+NAME has lower case letters, digits and _. Migrations are append-only: none is ever regenerated.`;
+const PROVIDERS = ['sqlite', 'postgresql'];
+const DIGESTS = new URL('../migrations.sha256', schemaFolder('sqlite'));
+const snapshotOf = (provider) => new URL('migrations/model.snapshot', schemaFolder(provider));
 
-/** The schema as it was when the last migration was written; nothing before the first. */
-async function readMigrated(provider) {
-  const files = await readSchema(provider);
-  const model = await readFile(new URL('migrations/model.snapshot', schemaFolder(provider)), 'utf8');
-  return files.map((file) => (file.path.endsWith('model.prisma') ? { ...file, content: model } : file));
-}
-
-const scratch = await mkdtemp(join(tmpdir(), 'wardkeep-migration-'));
-for (const provider of ['sqlite', 'postgresql']) {
-  const folder = new URL('migrations/', schemaFolder(provider));
+/** SQL from the model as it was at the last migration to today's; empty when they are equal. */
+async function diff(provider, scratch) {
   const adapters =
     provider === 'sqlite' ? await adaptersFor({ provider, path: join(scratch, 'empty.db') }) : offlinePostgres;
   const files = await readSchema(provider);
-  const from = values.initial ? { tag: 'empty' } : { tag: 'schemaDatamodel', files: await readMigrated(provider) };
-  const to = { tag: 'schemaDatamodel', files };
+  const content = await readFile(snapshotOf(provider), 'utf8');
+  const migrated = files.map((file) => (file.path.endsWith('model.prisma') ? { ...file, content } : file));
+  const [from, to] = [migrated, files].map((each) => ({ tag: 'schemaDatamodel', files: each }));
   const { stdout } = await withSchemaEngine(adapters, files, (engine) =>
     engine.diff({ from, to, script: true, exitCode: null, filters: EVERYTHING }),
   );
-  if (stdout === null || /^\s*(-- This is an empty migration.*)?\s*$/.test(stdout)) {
-    console.log(`${provider}: nothing to migrate`);
-    continue;
-  }
-  if (values.initial) {
-    await mkdir(folder, { recursive: true });
-    for (const entry of await readdir(folder)) await rm(new URL(entry, folder), { recursive: true });
-  }
-  const stamp = values.initial ? '00000000000000' : new Date().toISOString().replace(/\D/g, '').slice(0, 14);
-  const target = new URL(`${stamp}_${name}/`, folder);
-  await mkdir(target, { recursive: true });
+  if (stdout === null || /^\s*(-- This is an empty migration.*)?\s*$/.test(stdout)) return '';
   // The schema is there already, and asking for it takes a right that the node's database user need not have.
-  const script = stdout.replace('-- CreateSchema\nCREATE SCHEMA IF NOT EXISTS "public";\n\n', '');
-  await writeFile(new URL('migration.sql', target), script);
-  await writeFile(new URL('migration_lock.toml', folder), `provider = "${provider}"\n`);
-  await cp(
-    new URL('model.prisma', schemaFolder(provider)),
-    new URL('migrations/model.snapshot', schemaFolder(provider)),
-    {
-      dereference: true,
-    },
-  );
-  console.log(`${provider}: wrote ${stamp}_${name}`);
+  return stdout.replace('-- CreateSchema\nCREATE SCHEMA IF NOT EXISTS "public";\n\n', '');
 }
-await rm(scratch, { recursive: true });
+
+/** Migrations run in the order of their names, so a new one must sort last whatever this machine's clock says. */
+async function nextStamp() {
+  const last = Number((await readMigrations('sqlite')).at(-1).name.slice(0, 14));
+  return String(Math.max(Number(new Date().toISOString().replace(/\D/g, '').slice(0, 14)), last + 1));
+}
+
+async function add(name, isData) {
+  const scratch = await mkdtemp(join(tmpdir(), 'wardkeep-migration-'));
+  const scripts = new Map();
+  try {
+    for (const provider of PROVIDERS) scripts.set(provider, await diff(provider, scratch));
+  } finally {
+    await rm(scratch, { recursive: true });
+  }
+  if (!isData && [...scripts.values()].every((script) => script === '')) {
+    console.log('nothing to migrate: the model is unchanged (use --data for a migration of rows only)');
+    return;
+  }
+  // One name for both engines: a share file names its schema and restores to either.
+  const stamp = await nextStamp();
+  for (const [provider, script] of scripts) {
+    const target = new URL(`migrations/${stamp}_${name}/`, schemaFolder(provider));
+    await mkdir(target);
+    await writeFile(new URL('migration.sql', target), script || '-- No change of schema.\n');
+    await cp(new URL('model.prisma', schemaFolder(provider)), snapshotOf(provider), { dereference: true });
+    console.log(`${provider}: wrote ${stamp}_${name}`);
+  }
+  console.log('Review and finish the SQL, then run: npm run migration -- --record');
+}
+
+async function record() {
+  const recorded = await readFile(DIGESTS, 'utf8');
+  for (const provider of PROVIDERS)
+    for (const { name, sql } of await readMigrations(provider)) {
+      const path = `${provider}/migrations/${name}/migration.sql`;
+      const line = `${createHash('sha256').update(sql).digest('hex')}  ${path}\n`;
+      if (recorded.includes(line)) continue;
+      if (recorded.includes(path)) {
+        console.error(`${path} changed after it was recorded: undo the change and add a new migration`);
+        process.exitCode = 1;
+      } else {
+        await appendFile(DIGESTS, line);
+        console.log(`${provider}: recorded ${name}`);
+      }
+    }
+}
+
+const args = process.argv.slice(2);
+const [name = '', ...extra] = args.filter((arg) => arg !== '--data');
+if (args.join() === '--record') await record();
+else if (/^[a-z][a-z0-9_]*$/.test(name) && extra.length === 0) await add(name, args.includes('--data'));
+else {
+  console.error(USAGE);
+  process.exitCode = 2;
+}

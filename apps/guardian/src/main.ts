@@ -185,8 +185,9 @@ async function start(values: Values): Promise<void> {
 
 async function migrate(values: Values): Promise<void> {
   const config = await loadConfig(optionsOf(values));
-  const { ensureMigrated } = await import('./platform/database/open-database.js');
-  await ensureMigrated(config.database);
+  const { migrateNode } = await import('./node/migrate-node.js');
+  const { createLog } = await import('./platform/logging/logger.js');
+  await migrateNode(config, createLog(config.file.logLevel));
 }
 
 const COMMANDS: Readonly<Record<string, (values: Values) => Promise<void>>> = { init, start, migrate, backup, restore };

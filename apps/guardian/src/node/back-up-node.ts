@@ -3,11 +3,14 @@ import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { ShareFileHeader } from '@wardkeep/protocol';
 import { BackupRepository } from '../modules/enrolment/backup.repository.js';
-import { ShareFileWriter } from '../modules/share-files/share-file-writer.js';
+import { type NewShareFile, ShareFileWriter } from '../modules/share-files/share-file-writer.js';
 import { noteShareFile } from '../modules/share-files/share-file-note.js';
+import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { writeNewFile } from '../platform/config/new-file.js';
-import { isEmptyDatabase, openDatabase } from '../platform/database/open-database.js';
+import type { Database } from '../platform/database/database.js';
+import { hasPendingMigrations, isEmptyDatabase, openDatabase } from '../platform/database/open-database.js';
+import { readAsMigrated } from '../platform/database/read-older.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
@@ -36,13 +39,9 @@ export async function backUpNode(config: NodeConfig, out: string, passphrase: st
   if (await isEmptyDatabase(config.database)) throw new StartError('KEYS_MISSING', 'database holds no node');
   const database = await openDatabase(config.database);
   try {
-    const node = await openOwn(config, database);
-    const made = node === null ? askForShareFile(config, passphrase) : writerOf(config, node).make(passphrase);
-    const { header, name, bytes } = await made;
-    const path = resolve(out);
-    const isFolder = existsSync(path) && (await stat(path)).isDirectory();
-    const file = isFolder ? join(path, name) : path;
-    await writeNewFile(file, bytes);
+    const { file, header } = (await hasPendingMigrations(config.database))
+      ? await backUpOlder(config, out, passphrase)
+      : await backUpCurrent(config, database, out, passphrase);
     const settings = new SettingsRepository(database);
     // The file is whole all the same: at worst the node's page shows the age of the one before.
     await database.write((tx) => noteShareFile(settings, tx, header, file)).catch(() => undefined);
@@ -52,4 +51,41 @@ export async function backUpNode(config: NodeConfig, out: string, passphrase: st
   } finally {
     await database.close();
   }
+}
+
+async function backUpCurrent(
+  config: NodeConfig,
+  database: Database,
+  out: string,
+  passphrase: string | null,
+): Promise<MadeShareFile> {
+  const node = await openOwn(config, database);
+  return save(
+    await (node === null ? askForShareFile(config, passphrase) : writerOf(config, node).make(passphrase)),
+    out,
+  );
+}
+
+/** A backup never migrates: the older version may still run, or be started again. */
+async function backUpOlder(config: NodeConfig, out: string, passphrase: string | null): Promise<MadeShareFile> {
+  const lock = FolderLock.tryAcquire(config.folder);
+  if (lock === null) return save(await askForShareFile(config, passphrase), out);
+  try {
+    return await readAsMigrated(config.database, async (database, snapshot) => {
+      const node = await openOwn(config, database);
+      const made =
+        node === null ? askForShareFile(config, passphrase) : writerOf(config, node).makeFrom(snapshot, passphrase);
+      return save(await made, out);
+    });
+  } finally {
+    lock.release();
+  }
+}
+
+async function save({ header, name, bytes }: NewShareFile, out: string): Promise<MadeShareFile> {
+  const path = resolve(out);
+  const isFolder = existsSync(path) && (await stat(path)).isDirectory();
+  const file = isFolder ? join(path, name) : path;
+  await writeNewFile(file, bytes);
+  return { file, header };
 }

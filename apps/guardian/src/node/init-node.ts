@@ -16,6 +16,7 @@ import { Keystore } from '../platform/keystore/keystore.js';
 import { hasNodeKeys } from '../platform/keystore/node-key.repository.js';
 import { copyRootKeyFile, createRootKeyFile, RootKey } from '../platform/keystore/root-key.js';
 import { hashSetupCode, newSetupCode } from '../platform/keystore/setup-code.js';
+import { createLog } from '../platform/logging/logger.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
@@ -98,7 +99,9 @@ async function makeNode(config: NodeConfig, options: InitOptions, clock: Clock, 
 async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock, rng: Rng): Promise<string | null> {
   await cryptoReady();
   const root = await RootKey.load(config.keyFile);
-  await ensureMigrated(config.database);
+  // A further process of a guardian may find an older database. Standard output is for the command's result.
+  const isUpgrade = !(await isEmptyDatabase(config.database));
+  await ensureMigrated(config.database, { clock, log: createLog(isUpgrade ? 'info' : 'silent', process.stderr) });
   const database = await openDatabase(config.database);
   try {
     const keystore = new Keystore(root, database, rng);

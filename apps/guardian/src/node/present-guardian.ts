@@ -3,7 +3,8 @@ import { type OpenShareFile, type ShareFileHeader, verifyCard } from '@wardkeep/
 import { ConfigRepository } from '../modules/federation-core/config.repository.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import type { Database } from '../platform/database/database.js';
-import { isEmptyDatabase, openDatabase } from '../platform/database/open-database.js';
+import { isEmptyDatabase } from '../platform/database/open-database.js';
+import { readDatabase } from '../platform/database/read-older.js';
 import { RootKey } from '../platform/keystore/root-key.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
@@ -35,14 +36,11 @@ interface Replaced {
 export async function requirePlace({ config, replace, isNode }: Replaced, file: OpenShareFile): Promise<void> {
   if (isNode && replace === config.file.name) return;
   if (await isEmptyDatabase(config.database)) return;
-  const database = await openDatabase(config.database);
-  try {
+  await readDatabase(config.database, async (database) => {
     const name = isNode ? config.file.name : await findName(database);
     const present = name === null || replace === name ? null : await findPlace(config, database, file);
     if (name !== null && present !== null) requireSuccessor(present, file.header, name);
-  } finally {
-    await database.close();
-  }
+  });
 }
 
 /**

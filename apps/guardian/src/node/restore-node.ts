@@ -13,7 +13,9 @@ import { withPassing } from '../platform/config/passing-files.js';
 import { withPrivateFiles } from '../platform/config/private-files.js';
 import { loadCertificate } from '../platform/config/tls-files.js';
 import { removeTornFiles, writeWholeFile } from '../platform/config/whole-file.js';
-import { isEmptyDatabase, openDatabase } from '../platform/database/open-database.js';
+import { removeSnapshots } from '../platform/database/migration-snapshot.js';
+import { isEmptyDatabase } from '../platform/database/open-database.js';
+import { readDatabase } from '../platform/database/read-older.js';
 import { UnfinishedDatabase } from '../platform/database/unfinished-database.js';
 import { KeySource } from '../platform/keystore/key-source.js';
 import { prepareRootKey, settleRootKey } from '../platform/keystore/next-root-key.js';
@@ -119,6 +121,7 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
     await writeWholeFile(join(folder, CONFIG_FILE), `${JSON.stringify(content, null, 2)}\n`);
     // Its count is of the database that has gone.
     await rm(join(folder, 'starts.json'), { force: true });
+    if (config.database.provider === 'sqlite') await removeSnapshots(config.database.path);
     const opensAtStart = await new KeySource(config, systemRng).opensAtStart();
     return { header: file.header, folder, opensAtStart, ...checked };
   } finally {
@@ -164,12 +167,8 @@ async function fillDatabase(
 
 /** Whoever breaks off a transaction may not know whether it was done: the database tells. */
 async function settleDatabase(lock: FolderLock, config: NodeConfig): Promise<void> {
-  const database = (await isEmptyDatabase(config.database)) ? null : await openDatabase(config.database);
-  try {
-    await settleRootKey(lock, config, database);
-  } finally {
-    await database?.close();
-  }
+  if (await isEmptyDatabase(config.database)) await settleRootKey(lock, config, null);
+  else await readDatabase(config.database, (database) => settleRootKey(lock, config, database));
 }
 
 function newConfig(node: object, header: ShareFileHeader, options: StartOptions): NodeConfig {

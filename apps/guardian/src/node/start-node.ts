@@ -7,6 +7,7 @@ import { withPrivateFiles } from '../platform/config/private-files.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import type { Database } from '../platform/database/database.js';
 import { ensureMigrated, isEmptyDatabase, openDatabase } from '../platform/database/open-database.js';
+import { startSnapshotExpiry } from '../platform/database/snapshot-expiry.js';
 import { ConnectionLimits } from '../platform/http/connection-limits.js';
 import { Listeners, type Ports } from '../platform/http/listeners.js';
 import { KeySource } from '../platform/keystore/index.js';
@@ -14,6 +15,7 @@ import { settleRootKey } from '../platform/keystore/next-root-key.js';
 import { createLog, type Log } from '../platform/logging/logger.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
+import type { RepeatingTask } from '../platform/tasks/repeating-task.js';
 import { keysMissing, SealableNode } from './sealable-node.js';
 
 /** What tests and the command line may replace. */
@@ -44,6 +46,7 @@ export type RunningNode = {
  */
 export async function startNode(config: NodeConfig, overrides: StartOverrides = {}): Promise<RunningNode> {
   const log = overrides.log ?? createLog(config.file.logLevel);
+  const { clock = new SystemClock(), rng = systemRng } = overrides;
   const lock = FolderLock.tryAcquire(config.folder);
   if (lock === null && config.database.provider === 'sqlite') {
     throw new StartError('ALREADY_RUNNING', 'another process uses this folder');
@@ -51,10 +54,9 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
   let database: Database | undefined;
   try {
     if (lock !== null) await removeTornFiles(config.folder);
-    database = await prepareDatabase(config);
+    database = await prepareDatabase(config, log, clock);
     await cryptoReady();
     if (lock !== null) await settleRootKey(lock, config, database);
-    const { clock = new SystemClock(), rng = systemRng } = overrides;
     const connections = new ConnectionLimits(config);
     const node = new SealableNode({ config, database, connections, clock, rng, log }, new KeySource(config, rng));
     await node.start();
@@ -62,7 +64,8 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
     const ports = await listeners.open(lock !== null);
     const { name, publicUrl } = config.file;
     log.info({ name, publicUrl, ports, sealed: node.isSealed, pid: process.pid }, 'listening');
-    const parts = { config, node, listeners, database, lock, log };
+    const snapshotExpiry = startSnapshotExpiry(config.database, clock, log);
+    const parts = { config, node, listeners, database, snapshotExpiry, lock, log };
     return {
       get app() {
         return node.app;
@@ -78,11 +81,11 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
   }
 }
 
-async function prepareDatabase(config: NodeConfig): Promise<Database> {
+async function prepareDatabase(config: NodeConfig, log: Log, clock: Clock): Promise<Database> {
   return withPrivateFiles(async () => {
     // Nothing is made in a database that init has not made: it is another than the one meant.
     if (await isEmptyDatabase(config.database)) throw keysMissing();
-    await ensureMigrated(config.database);
+    await ensureMigrated(config.database, { log, clock });
     return openDatabase(config.database);
   });
 }
@@ -92,6 +95,7 @@ type Parts = {
   readonly node: SealableNode;
   readonly listeners: Listeners;
   readonly database: Database;
+  readonly snapshotExpiry: RepeatingTask;
   readonly lock: FolderLock | null;
   readonly log: Log;
 };
@@ -114,6 +118,7 @@ function stopper(parts: Parts): () => Promise<void> {
     parts.node.announceStop();
     await parts.listeners.close();
     await parts.node.stop();
+    await parts.snapshotExpiry.stop();
     await parts.database.close();
     parts.lock?.release();
     parts.log.info('stopped');

@@ -25,6 +25,7 @@ export type StartErrorCode =
   | 'SHARE_OF_OTHER_GUARDIAN'
   | 'SHARE_STALE'
   | 'SHARE_SUPERSEDED'
+  | 'SNAPSHOT_FAILED'
   | 'TLS_INVALID'
   | 'TLS_REQUIRED'
   | 'USAGE';

@@ -88,16 +88,17 @@ describeOnBothEngines('a share file', (databases) => {
     const location = await databases.createEmpty();
     await importShareFile(location, await fileOf(shared), nothing);
     const before = await read(location);
-    const failing = [
-      importShareFile(location, await fileOf(['owners']), () => Promise.reject(new Error('at last'))),
-      importShareFile(location, await fileOf(['owners', 'owners']), nothing),
-      importShareFile(location, await fileOf(['owners; DROP TABLE owners']), nothing),
-      importShareFile(location, await fileOf(['owners'], '99990101000000_later'), nothing),
-    ];
-    const codes = await Promise.all(
-      failing.map((each) => each.catch((error: unknown) => (error as { code?: string }).code ?? 'no code')),
-    );
-    expect(codes).toEqual(['no code', expect.any(String), 'SHARE_FILE_ALTERED', 'SHARE_FILE_NEWER']);
+    // One after the other: SQLite waits for a lock synchronously, so imports that overlap in one process block each other.
+    const failing = async (names: readonly string[], schema?: string) =>
+      importShareFile(location, await fileOf(names, schema), nothing);
+    const atLast = importShareFile(location, await fileOf(['owners']), () => Promise.reject(new Error('at last')));
+    await expect(atLast).rejects.toThrow('at last');
+    await expect(failing(['owners', 'owners'])).rejects.toThrow(/unique constraint/i);
+    await expect(failing(['owners; DROP TABLE owners'])).rejects.toMatchObject({ code: 'SHARE_FILE_ALTERED' });
+    await expect(failing(['owners'], '99990101000000_later')).rejects.toMatchObject({
+      code: 'SHARE_FILE_NEWER',
+      message: expect.stringContaining('migration 99990101000000_later'),
+    });
     expect(await read(location)).toEqual(before);
   });
 });

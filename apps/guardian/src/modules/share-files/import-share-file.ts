@@ -1,14 +1,14 @@
 // Puts what a share file holds in the place of a database, whole or not at all.
 import type { OpenShareFile, ShareCell, SharedTable } from '@wardkeep/protocol';
 import { ProtocolError } from '@wardkeep/protocol';
-import type { DatabaseLocation } from '../../platform/database/migrations.js';
+import type { DatabaseLocation, Migration } from '../../platform/database/migrations.js';
 import { rebuildDatabase } from '../../platform/database/rebuild.js';
 import type { Statements, Unit } from '../../platform/database/unit.js';
 import { insertRows, ROWS_AT_ONCE } from '../../platform/database/whole-tables.js';
 import { codeOf } from '../../platform/system-fault.js';
 
 const BYTES_AT_ONCE = 1024 * 1024;
-const NAME = /^[a-z][a-z_]*$/;
+const NAME = /^[a-z][a-z0-9_]*$/;
 
 /**
  * Replaces a database by the rows of a share file, in one transaction. An earlier software's rows are brought up to date.
@@ -16,6 +16,7 @@ const NAME = /^[a-z][a-z_]*$/;
  * @param location - Of the database, which may not exist yet; no node uses it.
  * @param file - Freshly opened.
  * @param afterwards - Looks at what was written, and may add to it; what it throws undoes everything.
+ * @param migrations - Those of this version by default.
  * @returns What `afterwards` returned.
  * @throws ProtocolError as `openShareFile`, and SHARE_FILE_NEWER when its rows are of a later software.
  */
@@ -23,15 +24,15 @@ export async function importShareFile<T>(
   location: DatabaseLocation,
   file: OpenShareFile,
   afterwards: (tx: Unit) => Promise<T>,
+  migrations?: readonly Migration[],
 ): Promise<T> {
   const { schema, software } = file.header;
   try {
-    return await rebuildDatabase(location, schema, (statements) => insertAll(statements, file), afterwards);
+    return await rebuildDatabase(location, schema, (statements) => insertAll(statements, file), afterwards, migrations);
   } catch (cause) {
     if (codeOf(cause) !== 'DATABASE_NEWER') throw cause;
-    throw new ProtocolError('SHARE_FILE_NEWER', `share file is of version ${software}: update this software`, {
-      cause,
-    });
+    const what = `share file was written by version ${software} with migration ${schema}, which this version lacks`;
+    throw new ProtocolError('SHARE_FILE_NEWER', `${what}: update this software`, { cause });
   }
 }
 

@@ -61,6 +61,17 @@ export class ShareFileWriter {
     return { header, name: shareFileName(header), bytes };
   }
 
+  /**
+   * As {@link make}, within a transaction of the caller's.
+   *
+   * @param snapshot - Sees one moment of the database until the bytes have been read.
+   */
+  async makeFrom(snapshot: Statements, passphrase: string | null): Promise<NewShareFile> {
+    const header = await this.describe();
+    const plain = this.write(header, snapshot);
+    return { header, name: shareFileName(header), bytes: passphrase === null ? plain : encryptAge(plain, passphrase) };
+  }
+
   /** The epoch whose parts a file would hold: the last one in which this node is a guardian. */
   async epoch(): Promise<number> {
     const membership = await this.federation.find();
@@ -100,13 +111,20 @@ export class ShareFileWriter {
   private async *read(header: ShareFileHeader): AsyncGenerator<Uint8Array> {
     const connection = await connectForMigration(this.config.database, 'read');
     if (connection === null) throw new Error('database has gone');
-    const rootKey = this.keystore.copyRootKey();
     try {
       await connection.beginReading();
-      yield* writeShareFile(header, rootKey, tablesOf(connection.statements));
+      yield* this.write(header, connection.statements);
+    } finally {
+      await connection.close();
+    }
+  }
+
+  private async *write(header: ShareFileHeader, snapshot: Statements): AsyncGenerator<Uint8Array> {
+    const rootKey = this.keystore.copyRootKey();
+    try {
+      yield* writeShareFile(header, rootKey, tablesOf(snapshot));
     } finally {
       rootKey.wipe();
-      await connection.close();
     }
   }
 }

@@ -101,8 +101,8 @@ export abstract class Database extends Reader {
   abstract freeBytes(): Promise<number>;
 
   /**
-   * Writes over keys that were deleted, so that no file of the database has them any more. What PostgreSQL keeps beside its tables, its
-   * own log and copies, is for whoever runs it.
+   * Writes over keys that were deleted, so that no file of the database has them any more, and deletes migration snapshots. What
+   * PostgreSQL keeps beside its tables, its own log and copies, is for whoever runs it.
    */
   abstract scrub(): Promise<void>;
 

@@ -75,6 +75,8 @@ async function connectSqlite(path: string): Promise<MigrationConnection> {
     begin: () => {
       // A table that is made anew would take the rows that refer to it along; within a transaction this cannot be set.
       sqlite.run('PRAGMA foreign_keys = OFF');
+      // Otherwise a dropped table leaves copies of keys in free pages, where a later erasure does not reach them.
+      sqlite.run('PRAGMA secure_delete = ON');
       return execute('BEGIN IMMEDIATE');
     },
     commit: async () => {

@@ -9,11 +9,17 @@ import { readSchema, withSchemaEngine } from './schema-engine.js';
 /** Everything that the engine's own catalogue says of tables, columns, keys and indexes, but for Prisma's own table. */
 async function describeTables(database: Database): Promise<unknown[]> {
   if (database.provider === 'sqlite') {
-    return database.query(
-      `SELECT name, sql FROM sqlite_master WHERE tbl_name <> '_prisma_migrations' AND sql IS NOT NULL ORDER BY name`,
-      [],
-      {},
-    );
+    // Not the text of CREATE TABLE, which differs where a later migration added a column.
+    const tables = `(SELECT name, sql FROM sqlite_master WHERE type = 'table' AND name <> '_prisma_migrations') AS t`;
+    const parts = [
+      `SELECT t.name, t.sql LIKE '%AUTOINCREMENT%' AS is_numbered FROM ${tables} ORDER BY 1`,
+      `SELECT t.name AS relation, c.name, c.type, c."notnull", c.dflt_value, c.pk
+       FROM ${tables}, pragma_table_info(t.name) AS c ORDER BY 1, 2`,
+      `SELECT t.name, k."from", k."table", k."to", k.on_update, k.on_delete
+       FROM ${tables}, pragma_foreign_key_list(t.name) AS k ORDER BY 1, 2`,
+      `SELECT name, sql FROM sqlite_master WHERE type <> 'table' AND sql IS NOT NULL ORDER BY name`,
+    ];
+    return (await Promise.all(parts.map((sql) => database.query(sql, [], {})))).flat();
   }
   const columns = await database.query(
     `SELECT table_name, column_name, data_type, is_nullable, column_default FROM information_schema.columns
@@ -36,6 +42,8 @@ async function describeTables(database: Database): Promise<unknown[]> {
 }
 
 describeOnBothEngines('migrations', (databases) => {
+  const allNames = async () => (await readMigrations(databases.provider)).map(({ name }) => name);
+
   it('give exactly the tables of the model', async () => {
     const files = await readSchema(databases.provider);
     const adapters =
@@ -83,7 +91,7 @@ describeOnBothEngines('migrations', (databases) => {
     const database = await databases.open(location);
     await database.write((tx) =>
       tx.execute(`INSERT INTO _prisma_migrations (id, checksum, finished_at, migration_name, started_at, applied_steps_count)
-                  SELECT 'x', 'x', finished_at, '99999999999999_later', started_at, 1 FROM _prisma_migrations`),
+                  SELECT 'x', 'x', finished_at, '99999999999999_later', started_at, 1 FROM _prisma_migrations LIMIT 1`),
     );
     const refusal = { code: 'DATABASE_NEWER', message: expect.stringContaining('which this version does not know') };
     await expect(describeMigrations(location)).rejects.toMatchObject(refusal);
@@ -97,12 +105,12 @@ describeOnBothEngines('migrations', (databases) => {
     await connection.execute(sql.slice(0, sql.indexOf(';', sql.length / 2) + 1));
     await connection.close();
     expect(await describeMigrations(location)).toEqual({ isEmpty: true, isPending: true });
-    expect(await migrate(location)).toEqual(['00000000000000_initial']);
+    expect(await migrate(location)).toEqual(await allNames());
   });
 
   it('begin again where a tool that knows no transaction was killed in the middle of the first', async () => {
     const location = await databases.createEmpty();
-    await migrate(location);
+    await migrate(location, { migrations: (await readMigrations(databases.provider)).slice(0, 1) });
     const database = await databases.open(location);
     // What is left then: some tables, and an intention.
     await database.write(async (tx) => {
@@ -110,7 +118,7 @@ describeOnBothEngines('migrations', (databases) => {
       await tx.execute('UPDATE _prisma_migrations SET finished_at = NULL');
     });
     expect(await describeMigrations(location)).toEqual({ isEmpty: true, isPending: true });
-    expect(await migrate(location)).toEqual(['00000000000000_initial']);
+    expect(await migrate(location)).toEqual(await allNames());
     expect(await describeMigrations(location)).toEqual({ isEmpty: false, isPending: false });
   });
 
@@ -132,7 +140,7 @@ describeOnBothEngines('migrations', (databases) => {
     it('are applied once by processes that start together', async () => {
       const location = await databases.createEmpty();
       const applied = await Promise.all([migrate(location), migrate(location), migrate(location)]);
-      expect(applied.flat()).toEqual(['00000000000000_initial']);
+      expect(applied.flat()).toEqual(await allNames());
     });
   }
 });

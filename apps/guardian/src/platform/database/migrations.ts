@@ -1,9 +1,12 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import type { SqlMigrationAwareDriverAdapterFactory } from '@prisma/driver-adapter-utils';
+import { type Clock, SystemClock } from '../clock/clock.js';
+import type { Log } from '../logging/logger.js';
 import { StartError } from '../start-error.js';
 import type { DatabaseProvider } from './database.js';
 import { connectForMigration, type MigrationConnection } from './migration-connection.js';
+import { SNAPSHOT_LIFETIME, writeSnapshot } from './migration-snapshot.js';
 import { schemaFolder } from './schema-engine.js';
 
 /** Where a guardian's database is. */
@@ -11,7 +14,7 @@ export type DatabaseLocation =
   { readonly provider: 'sqlite'; readonly path: string } | { readonly provider: 'postgresql'; readonly url: string };
 
 /** A migration as it lies in the repository. */
-type Migration = { readonly name: string; readonly sql: string };
+export type Migration = { readonly name: string; readonly sql: string };
 
 /** As Prisma makes it, in words that both engines take, so that its tools can read what was applied. */
 const RECORD_TABLE = `CREATE TABLE IF NOT EXISTS _prisma_migrations (
@@ -71,7 +74,7 @@ function comparePending(migrations: readonly Migration[], applied: Applied): Mig
   const known = new Set(migrations.map(({ name }) => name));
   const unknown = [...applied.keys()].find((name) => !known.has(name));
   if (unknown !== undefined) {
-    const todo = 'start the newer version, or put a backup of before the update back';
+    const todo = 'start the newer version, or go back as docs/operations/upgrading.md describes';
     throw new StartError(
       'DATABASE_NEWER',
       `database has migration ${unknown}, which this version does not know: ${todo}`,
@@ -103,6 +106,12 @@ async function removeHalfApplied(
   await connection.execute('DELETE FROM _prisma_migrations WHERE finished_at IS NULL');
 }
 
+/** @returns Every name that a table has at some point of these migrations. */
+export const tablesOf = (migrations: readonly Migration[]): string[] =>
+  migrations.flatMap(({ sql }) =>
+    [...sql.matchAll(/(?:^CREATE TABLE|RENAME TO) "(\w+)"/gm)].map(([, name = '']) => name),
+  );
+
 /** Drops the tables that migrations make, as far as they are there. */
 export async function dropTables(
   connection: MigrationConnection,
@@ -110,8 +119,7 @@ export async function dropTables(
   migrations: readonly Migration[],
 ): Promise<void> {
   const cascade = provider === 'postgresql' ? ' CASCADE' : '';
-  for (const [, table = ''] of migrations.flatMap(({ sql }) => [...sql.matchAll(/^CREATE TABLE "(\w+)"/gm)]))
-    await connection.execute(`DROP TABLE IF EXISTS "${table}"${cascade}`);
+  for (const table of tablesOf(migrations)) await connection.execute(`DROP TABLE IF EXISTS "${table}"${cascade}`);
 }
 
 /** Applies migrations within the transaction that is open, and writes down that it did. */
@@ -127,6 +135,18 @@ export async function applyMigrations(
        VALUES ('${randomUUID()}', '${checksumOf(sql)}', CURRENT_TIMESTAMP, '${name}', 1)`,
     );
   }
+}
+
+/**
+ * @param migrations - All that this version has.
+ * @returns Those that the database lacks.
+ * @throws StartError as {@link describeMigrations}.
+ */
+export async function findPending(
+  connection: MigrationConnection,
+  migrations: readonly Migration[],
+): Promise<Migration[]> {
+  return comparePending(migrations, await findApplied(connection));
 }
 
 /** What a database has and lacks. */
@@ -154,25 +174,59 @@ export async function describeMigrations(location: DatabaseLocation): Promise<Mi
   }
 }
 
+/** Options of {@link migrate}. */
+export interface MigrateOptions {
+  /** Gets a line for the snapshot and for each migration. */
+  readonly log?: Log;
+  /** Dates the snapshot. */
+  readonly clock?: Clock;
+  /** Those of this version by default. */
+  readonly migrations?: readonly Migration[];
+}
+
 /**
  * Applies every migration that the database lacks, all in one transaction: whatever ends it, a kill or a full disk, leaves the
- * database as it was, and the next start begins again. Several processes may try at once: they take turns.
+ * database as it was, and the next start begins again. Several processes may try at once: they take turns. A SQLite database that
+ * is not new is copied to a snapshot first.
  *
  * @returns Names of the migrations applied.
- * @throws StartError as {@link describeMigrations}.
+ * @throws StartError SNAPSHOT_FAILED, and as {@link describeMigrations}.
  */
-export async function migrate(location: DatabaseLocation): Promise<string[]> {
-  const migrations = await readMigrations(location.provider);
+export async function migrate(location: DatabaseLocation, options: MigrateOptions = {}): Promise<string[]> {
+  const migrations = options.migrations ?? (await readMigrations(location.provider));
   const connection = await connectForMigration(location, 'write');
   try {
     await connection.begin();
     await connection.execute(RECORD_TABLE);
-    const pending = comparePending(migrations, await findApplied(connection));
-    await removeHalfApplied(connection, location.provider, migrations);
-    await applyMigrations(connection, pending);
+    const pending = await findPending(connection, migrations);
+    const names = pending.map(({ name }) => name);
+    if (names.length > 0) options.log?.info({ migrations: names }, 'migrating database');
+    // Within the transaction, so that nothing is written between the snapshot and the migration.
+    const snapshot = pending.length < migrations.length ? await takeSnapshot(location, pending, options) : null;
+    try {
+      await removeHalfApplied(connection, location.provider, migrations);
+      await applyMigrations(connection, pending);
+    } catch (error) {
+      // The database is unchanged, and the operator may go back to a version that never deletes snapshots.
+      if (snapshot !== null) await rm(snapshot);
+      throw error;
+    }
     await connection.commit();
-    return pending.map(({ name }) => name);
+    for (const migration of names) options.log?.info({ migration }, 'migration applied');
+    return names;
   } finally {
     await connection.close();
   }
+}
+
+async function takeSnapshot(
+  location: DatabaseLocation,
+  [next]: readonly Migration[],
+  { log, clock = new SystemClock() }: MigrateOptions,
+): Promise<string | null> {
+  if (location.provider !== 'sqlite' || next === undefined) return null;
+  const now = clock.now();
+  const snapshot = await writeSnapshot(location.path, next.name, now);
+  log?.info({ snapshot, keptUntil: new Date(now + SNAPSHOT_LIFETIME).toISOString() }, 'database snapshot written');
+  return snapshot;
 }

@@ -1,17 +1,24 @@
 import { StartError } from '../start-error.js';
 import { toStartError } from '../system-fault.js';
 import type { Database } from './database.js';
-import { type DatabaseLocation, describeMigrations, migrate } from './migrations.js';
+import { type DatabaseLocation, describeMigrations, migrate, type MigrateOptions } from './migrations.js';
 
 /**
  * Brings the schema up to date.
  *
- * @throws StartError `DATABASE_UNAVAILABLE`, `DATABASE_NEWER`, or what {@link toStartError} makes of the machine's fault.
+ * @throws StartError `DATABASE_UNAVAILABLE`, `DATABASE_NEWER`, `SNAPSHOT_FAILED`, or what {@link toStartError} makes of the machine's fault.
  */
-export async function ensureMigrated(location: DatabaseLocation): Promise<void> {
-  await coded(async () => {
-    if ((await describeMigrations(location)).isPending) await migrate(location);
-  });
+export async function ensureMigrated(location: DatabaseLocation, options: MigrateOptions = {}): Promise<void> {
+  if (await hasPendingMigrations(location)) await coded(() => migrate(location, options));
+}
+
+/**
+ * Tells whether a database lacks a migration of this version.
+ *
+ * @throws StartError as {@link ensureMigrated}.
+ */
+export async function hasPendingMigrations(location: DatabaseLocation): Promise<boolean> {
+  return coded(async () => (await describeMigrations(location)).isPending);
 }
 
 /**

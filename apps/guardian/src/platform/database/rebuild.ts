@@ -1,8 +1,14 @@
 // Makes a database anew in the place of another, in one transaction.
 import { StartError } from '../start-error.js';
 import { connectForMigration, type MigrationConnection } from './migration-connection.js';
-import { applyMigrations, type DatabaseLocation, dropTables, readMigrations } from './migrations.js';
-import { type TableName, TABLES } from './tables.js';
+import {
+  applyMigrations,
+  type DatabaseLocation,
+  dropTables,
+  type Migration,
+  readMigrations,
+  tablesOf,
+} from './migrations.js';
 import { type Statements, Unit } from './unit.js';
 
 /**
@@ -13,6 +19,7 @@ import { type Statements, Unit } from './unit.js';
  * @param schema - Newest migration that the rows are made for.
  * @param fill - Inserts them.
  * @param afterwards - Works on the database as it will be.
+ * @param known - Migrations; those of this version by default.
  * @returns What `afterwards` returned.
  * @throws StartError DATABASE_NEWER when there is no such migration here; ALREADY_RUNNING when a node uses the database.
  */
@@ -21,8 +28,9 @@ export async function rebuildDatabase<T>(
   schema: string,
   fill: (statements: Statements) => Promise<void>,
   afterwards: (tx: Unit) => Promise<T>,
+  known?: readonly Migration[],
 ): Promise<T> {
-  const migrations = await readMigrations(location.provider);
+  const migrations = known ?? (await readMigrations(location.provider));
   const last = migrations.findIndex(({ name }) => name === schema);
   if (last < 0) {
     const todo = 'update this software';
@@ -39,8 +47,9 @@ export async function rebuildDatabase<T>(
     await connection.execute('DROP TABLE IF EXISTS _prisma_migrations');
     await applyMigrations(connection, migrations.slice(0, last + 1));
     await fill(connection.statements);
+    // Before the later migrations, which may insert rows of their own.
+    if (location.provider === 'postgresql') await setSequences(connection, tablesOf(migrations));
     await applyMigrations(connection, migrations.slice(last + 1));
-    if (location.provider === 'postgresql') await setSequences(connection);
     const tx = new Unit(connection.statements);
     const result = await afterwards(tx);
     tx.end();
@@ -52,7 +61,7 @@ export async function rebuildDatabase<T>(
 }
 
 /** The folder's lock tells of a node with a SQLite file; one with PostgreSQL may run on another machine. */
-async function requireUnused(connection: MigrationConnection, { provider }: DatabaseLocation): Promise<void> {
+export async function requireUnused(connection: MigrationConnection, { provider }: DatabaseLocation): Promise<void> {
   if (provider === 'sqlite') return;
   const [row] = await connection.query(
     `SELECT COUNT(*)::int AS n FROM pg_stat_activity
@@ -64,16 +73,16 @@ async function requireUnused(connection: MigrationConnection, { provider }: Data
 }
 
 /** Rows came with their numbers: the next one that the server gives has to be above them. */
-async function setSequences(connection: MigrationConnection): Promise<void> {
-  for (const table of Object.keys(TABLES) as TableName[]) {
-    const { key, defaults } = TABLES[table];
-    const columns: Readonly<Record<string, string>> = TABLES[table].columns;
-    const isNumbered = (column: string): boolean =>
-      columns[column] === 'integer' && (defaults as readonly string[]).includes(column);
-    const numbered = key.find(isNumbered);
-    if (numbered === undefined) continue;
-    await connection.execute(
-      `SELECT setval(pg_get_serial_sequence('${table}', '${numbered}'), COALESCE(MAX(${numbered}), 0) + 1, false) FROM ${table}`,
-    );
-  }
+async function setSequences(connection: MigrationConnection, tables: readonly string[]): Promise<void> {
+  // From the catalogue, because the tables may be those of an earlier schema.
+  const numbered = await connection.query(
+    `SELECT quote_ident(table_name) AS relation, quote_ident(column_name) AS field,
+            quote_literal(pg_get_serial_sequence(quote_ident(table_name), column_name)) AS sequence
+     FROM information_schema.columns
+     WHERE table_schema = current_schema() AND column_default LIKE 'nextval(%'
+       AND table_name IN (${tables.map((table) => `'${table}'`).join()})`,
+    { relation: 'text', field: 'text', sequence: 'text' },
+  );
+  for (const { relation, field, sequence } of numbered)
+    await connection.execute(`SELECT setval(${sequence}, COALESCE(MAX(${field}), 0) + 1, false) FROM ${relation}`);
 }

@@ -2,6 +2,7 @@ import { statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { PrismaClient } from '../../generated/sqlite/client.js';
 import { Database, type SqlValue, type Tx } from './database.js';
+import { removeSnapshots } from './migration-snapshot.js';
 import { SqliteConnection } from './sqlite-connection.js';
 import { type WriteConnection, WriteQueue } from './write-queue.js';
 
@@ -133,6 +134,7 @@ export class SqliteDatabase extends Database {
   }
 
   override async scrub(): Promise<void> {
+    await removeSnapshots(this.path);
     const emptied: boolean[] = [];
     await this.write((tx) => {
       // Between two transactions.

@@ -1,0 +1,28 @@
+import type { Clock } from '../clock/clock.js';
+import type { Log } from '../logging/logger.js';
+import { RepeatingTask } from '../tasks/repeating-task.js';
+import { removeSnapshots, SNAPSHOT_LIFETIME } from './migration-snapshot.js';
+import type { DatabaseLocation } from './migrations.js';
+
+const EVERY_MS = 3_600_000;
+
+/**
+ * Deletes expired migration snapshots now and then hourly. It needs no keys, so it also runs while the node is sealed.
+ *
+ * @returns The task; the caller stops it.
+ */
+export function startSnapshotExpiry(location: DatabaseLocation, clock: Clock, log: Log): RepeatingTask {
+  const task = new RepeatingTask({
+    work: async () => {
+      if (location.provider !== 'sqlite') return;
+      // In both directions: a snapshot written under a clock that was years ahead must not stay for years.
+      const isExpired = (writtenAt: number): boolean => Math.abs(clock.now() - writtenAt) >= SNAPSHOT_LIFETIME;
+      for (const snapshot of await removeSnapshots(location.path, isExpired))
+        log.info({ snapshot }, 'expired database snapshot deleted');
+    },
+    everyMs: EVERY_MS,
+    onFailure: (error) => log.error({ err: error }, 'expired database snapshot cannot be deleted'),
+  });
+  task.poke();
+  return task;
+}
