@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from '@jest/globals';
+import { ristretto255_oprf } from '@noble/curves/ed25519.js';
 import {
   blind,
   combineEvaluations,
@@ -22,6 +22,7 @@ import {
   type Rng,
 } from '@wardkeep/crypto';
 import { proveEvaluated, verifyEvaluated } from '../../libs/crypto/src/dleq.js';
+import { describeWithFixtures, readFixture } from './outside-fixtures.js';
 
 interface Vector {
   readonly Batch: number;
@@ -40,14 +41,6 @@ interface Suite {
   readonly vectors: readonly Vector[];
 }
 
-const file = new URL('../../../shared/fixtures/rfc9497-ristretto255-voprf.json', import.meta.url);
-const NONE: Suite = { identifier: '', mode: 0, skSm: '', pkSm: '', vectors: [] };
-/** The vectors lie beside the checkout, not in it; where they are not, this is shown as not run. */
-const isThere = existsSync(file);
-const [suite] = isThere ? (JSON.parse(readFileSync(file, 'utf8')) as [Suite]) : [NONE];
-const describeIfThere = isThere ? describe : describe.skip;
-const title = (text: string): string => (isThere ? text : `${text} (not run: ${file.pathname} is not there)`);
-
 /** A source that gives the scalar of a vector, as 64 bytes to be reduced. */
 function scalarRng(hex: string): Rng {
   return {
@@ -59,22 +52,103 @@ function scalarRng(hex: string): Rng {
   };
 }
 
-/** The vectors with their batches taken apart. */
-const single = suite.vectors.flatMap((vector) => {
-  const field = (name: 'Blind' | 'BlindedElement' | 'EvaluationElement' | 'Input' | 'Output'): string[] =>
-    vector[name].split(',');
-  return field('Input').map((input, i) => ({
-    input: decodeHex(input),
-    blind: SecretBytes.from(decodeHex(field('Blind').at(i) ?? '')),
-    alpha: field('BlindedElement').at(i) ?? '',
-    beta: field('EvaluationElement').at(i) ?? '',
-    output: field('Output').at(i) ?? '',
-  }));
-});
+/** One input with the values that RFC 9497 derives from it, in hex. */
+interface Run {
+  readonly input: Uint8Array;
+  readonly blind: SecretBytes;
+  readonly alpha: string;
+  readonly beta: string;
+  readonly output: string;
+}
+
+/** The RFC's vectors, and their batches split into single runs. */
+function readSuite(): { suite: Suite; single: readonly Run[] } {
+  const [suite] = JSON.parse(readFixture('rfc9497-ristretto255-voprf.json').toString()) as [Suite];
+  const single = suite.vectors.flatMap((vector) => {
+    const field = (name: 'Blind' | 'BlindedElement' | 'EvaluationElement' | 'Input' | 'Output'): string[] =>
+      vector[name].split(',');
+    return field('Input').map((input, i) => ({
+      input: decodeHex(input),
+      blind: SecretBytes.from(decodeHex(field('Blind').at(i) ?? '')),
+      alpha: field('BlindedElement').at(i) ?? '',
+      beta: field('EvaluationElement').at(i) ?? '',
+      output: field('Output').at(i) ?? '',
+    }));
+  });
+  expect(single).toHaveLength(4);
+  return { suite, single };
+}
+
+const SHARINGS: [threshold: number, indexes: number[]][] = [
+  [2, [1, 2, 3]],
+  [3, [1, 2, 3, 4, 5]],
+  [4, [7, 11, 100, 254, 255]],
+  [8, Array.from({ length: 15 }, (_, i) => i + 1)],
+];
 
 beforeAll(cryptoReady);
 
-describeIfThere(title('RFC 9497 A.1.2, VOPRF with ristretto255-SHA512'), () => {
+describe("RFC 9497 against noble's VOPRF with ristretto255-SHA512", () => {
+  const { voprf } = ristretto255_oprf;
+  const { secretKey, publicKey } = voprf.generateKeyPair();
+  const runs = [0, 1, 32, 300].map((length) => {
+    const input = systemRng.bytes(length);
+    const { blind: scalar, blinded } = voprf.blind(input);
+    const { evaluated, proof } = voprf.blindEvaluate(secretKey, publicKey, blinded);
+    const output = encodeHex(voprf.finalize(input, scalar, evaluated, blinded, publicKey, proof));
+    const [alpha, beta] = [encodeHex(blinded), encodeHex(evaluated)];
+    return { length, input, blind: SecretBytes.from(scalar), alpha, beta, output, proof };
+  });
+  const point = (hex: string) => parsePoint(decodeHex(hex));
+
+  it.each(runs)("is a client of noble's server for an input of $length bytes", (run) => {
+    const { alpha } = blind(run.input, run.blind);
+    expect(encodeHex(alpha)).toBe(run.alpha);
+    expect(verifyEvaluation(parsePoint(publicKey), alpha, point(run.beta), run.proof)).toBe(true);
+    expect(verifyEvaluation(parsePoint(publicKey), alpha, alpha, run.proof)).toBe(false);
+    expect(encodeHex(finalize(run.input, run.blind, point(run.beta)))).toBe(run.output);
+  });
+
+  it.each(runs)("is a server of noble's client for an input of $length bytes", (run) => {
+    const [key, alpha] = [parseScalar(secretKey), point(run.alpha)];
+    const { beta, proof } = evaluate(key, multiplyBase(key), alpha, systemRng);
+    expect(encodeHex(voprf.finalize(run.input, run.blind.reveal(), beta, alpha, publicKey, proof))).toBe(run.output);
+    expect(encodeHex(evaluateWhole(key, run.input))).toBe(run.output);
+  });
+
+  it('exchanges proofs over a batch with noble', () => {
+    const pairs = runs.map(({ alpha, beta }) => ({ alpha: point(alpha), beta: point(beta) }));
+    const theirs = voprf.blindEvaluateBatch(
+      secretKey,
+      publicKey,
+      pairs.map(({ alpha }) => alpha),
+    );
+    expect(verifyEvaluated(parsePoint(publicKey), pairs, theirs.proof)).toBe(true);
+    const proof = proveEvaluated(parseScalar(secretKey), parsePoint(publicKey), pairs, systemRng);
+    const items = runs.map(({ input, blind: scalar, alpha, beta }) => {
+      return { input, blind: scalar.reveal(), blinded: decodeHex(alpha), evaluated: decodeHex(beta) };
+    });
+    const outputs = voprf.finalizeBatch(items, publicKey, proof);
+    expect(outputs.map((output) => encodeHex(output))).toEqual(runs.map(({ output }) => output));
+  });
+
+  it.each(SHARINGS)("gives noble's output through %d shares of the key at %j", (threshold, indexes) => {
+    expectSameThroughShares(
+      { skSm: encodeHex(secretKey), pkSm: encodeHex(publicKey) },
+      runs.slice(-1),
+      threshold,
+      indexes,
+    );
+  });
+});
+
+describeWithFixtures('RFC 9497 A.1.2, VOPRF with ristretto255-SHA512', () => {
+  let suite: Suite;
+  let single: readonly Run[];
+  beforeAll(() => {
+    ({ suite, single } = readSuite());
+  });
+
   it('is that suite and mode', () => {
     expect([suite.identifier, suite.mode, single.length]).toEqual(['ristretto255-SHA512', 1, 4]);
     expect(encodeHex(multiplyBase(parseScalar(decodeHex(suite.skSm))))).toBe(suite.pkSm);
@@ -126,36 +200,41 @@ describeIfThere(title('RFC 9497 A.1.2, VOPRF with ristretto255-SHA512'), () => {
   });
 });
 
-describeIfThere.each([
-  [2, [1, 2, 3]],
-  [3, [1, 2, 3, 4, 5]],
-  [4, [7, 11, 100, 254, 255]],
-  [8, Array.from({ length: 15 }, (_, i) => i + 1)],
-])(title('RFC 9497 through %d shares of skSm at %j'), (threshold, indexes) => {
-  it('gives the same evaluation and output for every run of holders', () => {
-    const key = parseScalar(decodeHex(suite.skSm));
-    const { parts, commitments } = shareScalar(key, threshold, indexes, systemRng);
-    expect(encodeHex(multiplyBase(combineParts([...parts].map(([index, part]) => ({ index, part })))))).toBe(
-      suite.pkSm,
-    );
-    for (const vector of single) {
-      const { alpha } = blind(vector.input, vector.blind);
-      const answers = [...parts].map(([index, part]) => {
-        const partPublic = commitmentAt(commitments, index);
-        const { beta, proof } = evaluate(part, partPublic, alpha, systemRng);
-        expect(verifyEvaluation(partPublic, alpha, beta, proof)).toBe(true);
-        return { index, beta };
-      });
-      for (let from = 0; from + threshold <= answers.length; from++) {
-        const combined = combineEvaluations(answers.slice(from, from + threshold));
-        expect(encodeHex(combined)).toBe(vector.beta);
-        expect(encodeHex(finalize(vector.input, vector.blind, combined))).toBe(vector.output);
-      }
-      expect(encodeHex(combineEvaluations(answers.slice(0, threshold - 1)))).not.toBe(vector.beta);
-      // Proven with the whole key, an evaluation does not pass for that of one part.
-      const whole = multiplyPoint(key, alpha);
-      const { proof } = evaluate(key, multiplyBase(key), alpha, systemRng);
-      expect(verifyEvaluation(commitmentAt(commitments, indexes[0] ?? 0), alpha, whole, proof)).toBe(false);
-    }
+for (const [threshold, indexes] of SHARINGS) {
+  describeWithFixtures(`RFC 9497 through ${threshold} shares of skSm at ${JSON.stringify(indexes)}`, () => {
+    it('gives the same evaluation and output for every run of holders', () => {
+      const { suite, single } = readSuite();
+      expectSameThroughShares(suite, single, threshold, indexes);
+    });
   });
-});
+}
+
+function expectSameThroughShares(
+  suite: Pick<Suite, 'skSm' | 'pkSm'>,
+  single: readonly Run[],
+  threshold: number,
+  indexes: readonly number[],
+): void {
+  const key = parseScalar(decodeHex(suite.skSm));
+  const { parts, commitments } = shareScalar(key, threshold, indexes, systemRng);
+  expect(encodeHex(multiplyBase(combineParts([...parts].map(([index, part]) => ({ index, part })))))).toBe(suite.pkSm);
+  for (const vector of single) {
+    const { alpha } = blind(vector.input, vector.blind);
+    const answers = [...parts].map(([index, part]) => {
+      const partPublic = commitmentAt(commitments, index);
+      const { beta, proof } = evaluate(part, partPublic, alpha, systemRng);
+      expect(verifyEvaluation(partPublic, alpha, beta, proof)).toBe(true);
+      return { index, beta };
+    });
+    for (let from = 0; from + threshold <= answers.length; from++) {
+      const combined = combineEvaluations(answers.slice(from, from + threshold));
+      expect(encodeHex(combined)).toBe(vector.beta);
+      expect(encodeHex(finalize(vector.input, vector.blind, combined))).toBe(vector.output);
+    }
+    expect(encodeHex(combineEvaluations(answers.slice(0, threshold - 1)))).not.toBe(vector.beta);
+    // Proven with the whole key, an evaluation does not pass for that of one part.
+    const whole = multiplyPoint(key, alpha);
+    const { proof } = evaluate(key, multiplyBase(key), alpha, systemRng);
+    expect(verifyEvaluation(commitmentAt(commitments, indexes[0] ?? 0), alpha, whole, proof)).toBe(false);
+  }
+}

@@ -1,35 +1,76 @@
-/** Real files of Vultisig. They lie beside the checkout, not in it; where they are not, their tests are shown as not run. */
+/** Vultisig vault shares for tests: real files from `WARDKEEP_FIXTURES`, and generated ones. */
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { describe } from '@jest/globals';
 import { createCipheriv, createHash, pbkdf2Sync } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFixture } from './outside-fixtures.js';
 
-const folder = new URL('../../../shared/fixtures/vultisig/', import.meta.url);
+export { describeWithFixtures as describeWithVultisigFiles } from './outside-fixtures.js';
 
-/** One of them. */
-export const vultisigFile = (name: string): Buffer => readFileSync(new URL(name, folder));
+/** A real file. */
+export const vultisigFile = (name: string): Buffer => readFixture(`vultisig/${name}`);
 
-/** Describes tests that need them. */
-export function describeWithVultisigFiles(title: string, tests: () => void): void {
-  if (existsSync(folder)) describe(title, tests);
-  else describe.skip(`${title} (not run: ${folder.pathname} is not there)`, tests);
+/** What differs between generated shares. */
+export interface VaultFacts {
+  readonly protocol: 'GG20' | 'DKLS';
+  readonly device: string;
+  /** Changes the key shares, as a reshare does. */
+  readonly round?: number;
+}
+
+/** The vault that every generated share belongs to. */
+export const GENERATED_VAULT = {
+  name: 'Family savings',
+  id: `02${'5a'.repeat(30)}c0de`,
+  signers: ['Phone-1A2', 'Zoë’s laptop-3B4', 'Server-56789'],
+} as const;
+
+/** A protobuf `Vault` with every field that Vultisig's apps write, and key shares of a realistic size that open nothing. */
+export function generatedVault({ protocol, device, round = 1 }: VaultFacts): Buffer {
+  const { name, id, signers } = GENERATED_VAULT;
+  const eddsa = 'ed'.repeat(32);
+  const writer = new BinaryWriter();
+  const text = (field: number, value: string) => writer.tag(field, WireType.LengthDelimited).string(value);
+  text(1, name);
+  text(2, id);
+  text(3, eddsa);
+  for (const signer of signers) text(4, signer);
+  writer.tag(5, WireType.LengthDelimited).fork().tag(1, WireType.Varint).int64(1_700_000_000).join();
+  text(6, 'cc'.repeat(32));
+  for (const publicKey of [id, eddsa]) {
+    writer.tag(7, WireType.LengthDelimited).fork();
+    text(1, publicKey);
+    text(2, `${device} in round ${round};`.repeat(400));
+    writer.join();
+  }
+  text(8, device);
+  // Protobuf omits a field that has its default value, and GG20 is 0.
+  if (protocol === 'DKLS') writer.tag(10, WireType.Varint).int32(1);
+  return Buffer.from(writer.finish());
+}
+
+/** A `.vult` file: base64 of the protobuf `VaultContainer`. */
+export function vaultFile(content: Buffer, isEncrypted = false): Buffer {
+  const writer = new BinaryWriter().tag(1, WireType.Varint).uint64(1);
+  writer.tag(2, WireType.LengthDelimited).string(content.toString('base64'));
+  if (isEncrypted) writer.tag(3, WireType.Varint).bool(true);
+  return Buffer.from(Buffer.from(writer.finish()).toString('base64'));
 }
 
 const [nonce, salt] = [Buffer.alloc(12, 7), Buffer.alloc(16, 8)];
 
-/** One of them with a password, as Vultisig's apps have encrypted it `formerly` and do `today`; there is no real file of either. */
-export function lockedVultisigFile(name: string, password: string, since: 'formerly' | 'today'): Buffer {
+/** A `.vult` file with a password, as Vultisig's apps encrypted it `formerly` or do `today`. */
+export function lockedVaultFile(vault: Buffer, password: string, since: 'formerly' | 'today'): Buffer {
   const isNew = since === 'today';
   const key = isNew
     ? pbkdf2Sync(password, salt, 600_000, 32, 'sha256')
     : createHash('sha256').update(password).digest();
   const head = isNew ? Buffer.concat([Buffer.from('VLT\x02', 'latin1'), salt]) : Buffer.alloc(0);
   const cipher = createCipheriv('aes-256-gcm', key, nonce);
-  const plain = vaultIn(vultisigFile(name));
-  const sealed = Buffer.concat([head, nonce, cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
-  const writer = new BinaryWriter().tag(1, WireType.Varint).uint64(1).tag(2, WireType.LengthDelimited);
-  const container = writer.string(sealed.toString('base64')).tag(3, WireType.Varint).bool(true).finish();
-  return Buffer.from(Buffer.from(container).toString('base64'));
+  return vaultFile(Buffer.concat([head, nonce, cipher.update(vault), cipher.final(), cipher.getAuthTag()]), true);
+}
+
+/** A real file, encrypted here: the fixtures have no real file with a password. */
+export function lockedVultisigFile(name: string, password: string, since: 'formerly' | 'today'): Buffer {
+  return lockedVaultFile(vaultIn(vultisigFile(name)), password, since);
 }
 
 /** The string `vault` of a container without a password is base64 of the vault. */

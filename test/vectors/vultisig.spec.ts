@@ -2,7 +2,56 @@ import { afterAll, describe, expect, it } from '@jest/globals';
 import { openAesGcm, pbkdf2Sha256, utf8 } from '@wardkeep/crypto';
 import '@wardkeep/testing';
 import { readVaultShare } from '../../libs/client/src/vault-share/read-vault-share.js';
-import { describeWithVultisigFiles, lockedVultisigFile, vultisigFile } from './vultisig-files.js';
+import {
+  describeWithVultisigFiles,
+  GENERATED_VAULT,
+  generatedVault,
+  lockedVaultFile,
+  lockedVultisigFile,
+  vaultFile,
+  vultisigFile,
+  type VaultFacts,
+} from './vultisig-files.js';
+
+describe('when a generated .vult file is read', () => {
+  const PHONE: VaultFacts = { protocol: 'DKLS', device: 'Phone-1A2' };
+  const read = (facts: VaultFacts) => readVaultShare(vaultFile(generatedVault(facts)));
+
+  it.each([
+    ['GG20', 'Phone-1A2', 'Family savings-c0de-part1of3.vult'],
+    ['GG20', 'Server-56789', 'Family savings-c0de-part3of3.vult'],
+    ['DKLS', 'Zoë’s laptop-3B4', 'Family savings-c0de-share2of3.vult'],
+  ] as const)('knows vault, signers and file name of a %s share of %s', async (protocol, device, fileName) => {
+    expect(await read({ protocol, device })).toEqual({
+      isEncrypted: false,
+      vault: { ...GENERATED_VAULT, device, fileName, round: expect.any(String) },
+    });
+  });
+
+  it('tells the shares of one device apart after a reshare', async () => {
+    const [first, again, second] = await Promise.all([1, 1, 2].map((round) => read({ ...PHONE, round })));
+    expect(again).toEqual(first);
+    expect(second!.vault!.round).not.toBe(first!.vault!.round);
+  });
+
+  it.each(['today', 'formerly'] as const)('opens the encryption of %s with its password only', async (since) => {
+    const file = lockedVaultFile(generatedVault(PHONE), 'correct horse', since);
+    expect(await readVaultShare(file, 'correct horse')).toEqual({ ...(await read(PHONE)), isEncrypted: true });
+    expect(await readVaultShare(file)).toEqual({ isEncrypted: true, vault: null });
+    await expect(readVaultShare(file, 'correct house')).rejects.toThrowCode('VAULT_PASSWORD_WRONG', 'InputError');
+  });
+
+  it('throws VAULT_SHARE_DAMAGED for a truncated vault, and for a device that is not a signer', async () => {
+    for (const vault of [generatedVault(PHONE).subarray(0, 5000), generatedVault({ ...PHONE, device: 'Tablet' })])
+      await expect(readVaultShare(vaultFile(vault))).rejects.toThrowCode('VAULT_SHARE_DAMAGED', 'InputError');
+  });
+
+  it('returns null for a truncated file and for other files', async () => {
+    const file = vaultFile(generatedVault(PHONE));
+    for (const other of [file.subarray(0, 9000), file.subarray(1), Buffer.from('CAESCg=='), new Uint8Array()])
+      expect(await readVaultShare(other)).toBeNull();
+  });
+});
 
 describeWithVultisigFiles('when a file of Vultisig is read', () => {
   const rounds = new Set<string>();
