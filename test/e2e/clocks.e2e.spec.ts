@@ -57,6 +57,7 @@ describe('when the clock of a node is 10 minutes off', () => {
       // No peer talks to it either, and its operator learns why.
       await expect(caseOn(federation, 5, claimId)).rejects.toThrowCode('CLAIM_NOT_FOUND');
       const { peers } = await federation.at(5).get('/admin/v1/federation');
+      expect(peers).toHaveLength(4);
       for (const { clockDifferenceMs } of peers as { clockDifferenceMs: number }[]) {
         expect(Math.abs(clockDifferenceMs + shift)).toBeLessThan(5000);
       }

@@ -1,8 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { existsSync } from 'node:fs';
 import { cp, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { waitFor } from './harness/wait.js';
 import { kill, runGuardian, spawnGuardian, startGuardian } from './interrupted/guardian-command.js';
 
 /** A restore takes about a second: its start-up, the transaction, the key, the configuration. */
@@ -65,12 +67,13 @@ describe('when a restore is killed at any moment', () => {
   }, 60_000);
 
   it('leaves no torn file where a share file is written', async () => {
-    for (const [position, delay] of DELAYS.entries()) {
+    // The last run is killed as soon as the file appears, so that at least one file is checked.
+    for (const [position, delay] of [...DELAYS, null].entries()) {
       const out = at(`killed-${String(position)}`);
       const child = spawnGuardian(['backup', '--dir', at('Ada'), '--out', out]);
-      await sleep(delay);
+      await (delay === null ? waitFor('the share file', () => existsSync(out), 60_000) : sleep(delay));
       await kill(child);
-      if (!(await readdir(folder)).includes(`killed-${String(position)}`)) continue;
+      if (!existsSync(out)) continue;
       const looked = await runGuardian(['restore', '--check', '--dir', at('none'), '--file', out]);
       expect(looked.json).toMatchObject({ header: { guardian: 'Ada' } });
     }

@@ -45,6 +45,7 @@ describe('when guardians speak TLS with certificates of their own', () => {
     expect(new X509Certificate(ca).subjectAltName).toBe('IP Address:127.0.0.1, DNS:localhost');
     const { sealed, acting, peers } = await federation.at(1).get('/admin/v1/federation');
     expect({ sealed, acting }).toEqual({ sealed: true, acting: true });
+    expect(peers).toHaveLength(federation.nodes.length - 1);
     for (const peer of peers) expect(peer).toMatchObject({ reachable: true, urls: [expect.stringMatching(/^https:/)] });
   });
 

@@ -57,6 +57,7 @@ describe('routes', () => {
   });
 
   it('are not there on a listener that they do not belong to', async () => {
+    expect(routes.length).toBeGreaterThan(5);
     for (const route of routes) {
       const { listener } = route.rule!;
       for (const other of ['public', 'admin'] as const) {

@@ -82,9 +82,10 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     expect(state.enrolments).toEqual([]);
     expect(state.backups).toMatchObject([{ backupId: result.backupId, label: 'wallet', backupVersion: 1 }]);
     expect(state.owners).toHaveLength(1);
-    expect(asked('/v1/enrolments/stage').every(({ body }) => (body as { invite?: object }).invite !== undefined)).toBe(
-      true,
+    const hasInvite = asked('/v1/enrolments/stage').map(
+      ({ body }) => (body as { invite?: object }).invite !== undefined,
     );
+    expect(new Set(hasInvite)).toEqual(new Set([true]));
   });
   it('joins and enrols in one call', async () => {
     store = memoryStore();

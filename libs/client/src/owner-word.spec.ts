@@ -100,7 +100,7 @@ describe.each(EPOCHS)('when an owner says a word on a backup in %s', (_name, bui
       };
       const context = clientContext({ store, clock, transport: withFaults(nodes.transport, failing) });
       const { outcomes } = await clock.drive<{ outcomes: readonly { outcome: string }[] }>(say(context, backupId));
-      expect(outcomes.every(({ outcome }) => outcome === 'ok')).toBe(true);
+      expect(outcomes.map(({ outcome }) => outcome)).toEqual([...nodes.guardians.keys()].map(() => 'ok'));
     });
 
     it('counts among those to whom the guardians have handed over meanwhile', async () => {

@@ -58,7 +58,7 @@ describe('when an owner says who is to get a backup', () => {
     expect(named[0]!.digest).not.toBe(named[1]!.digest);
     const paths = { inheritance: { ...DEFAULT_INHERITANCE, executors: named, together: 2 } };
     const outcomes = await changePolicy(device(), { backupId, paths, plan: { ...plan, executors: told } });
-    expect(outcomes.every(({ outcome }) => outcome === 'ok')).toBe(true);
+    expect(outcomes.map(({ outcome }) => outcome)).toEqual([...nodes.guardians.keys()].map(() => 'ok'));
     const changed = await readPolicy(device(), backupId);
     expect(changed).toMatchObject({ number: 2, paths, plan: { executors: told, facts: 'born in Uster' } });
   });

@@ -94,7 +94,7 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     const context = clientContext({ store, clock, transport: withFaults(nodes.transport, busy) });
     const before = clock.now();
     const outcomes = await clock.drive(veto(context, { claimId: CLAIM, backupId }));
-    expect(outcomes.every(({ outcome }) => outcome === 'ok')).toBe(true);
+    expect(outcomes.map(({ outcome }) => outcome)).toEqual([...nodes.guardians.keys()].map(() => 'ok'));
     expect(clock.now() - before).toBeGreaterThanOrEqual(4000);
   });
 

@@ -2,7 +2,12 @@ import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { collectFrame, framesOf, MOST_FRAMES, textOf, type Collected } from './frames.js';
 
-const exported = fc.string({ unit: fc.constantFrom('a', 'Z', '0', '-', '_', ':'), minLength: 1, maxLength: 5000 });
+const exported = fc.string({
+  unit: fc.constantFrom('a', 'Z', '0', '-', '_', ':'),
+  minLength: 1,
+  maxLength: 5000,
+  size: 'max',
+});
 const collect = (frames: readonly string[], from: Collected | null = null): Collected | null =>
   frames.reduce(collectFrame, from);
 
@@ -13,11 +18,17 @@ describe('when a text is shown as frames', () => {
       const again = fc.array(fc.constantFrom(...frames), { maxLength: 9 });
       return fc.tuple(fc.constant(text), again, fc.shuffledSubarray(frames, { minLength: frames.length }));
     });
-    fc.assert(fc.property(shuffled, ([text, again, all]) => textOf(collect([...again, ...all])) === text));
+    fc.assert(fc.property(shuffled, ([text, again, all]) => expect(textOf(collect([...again, ...all]))).toBe(text)));
   });
 
   it('fits into codes that a phone reads', () => {
-    fc.assert(fc.property(exported, (text) => framesOf(text).every((frame) => frame.length <= 720)));
+    fc.assert(
+      fc.property(exported, (text) => {
+        const lengths = framesOf(text).map((frame) => frame.length);
+        expect(lengths).toHaveLength(Math.ceil(text.length / 700));
+        expect(Math.max(...lengths)).toBeLessThanOrEqual(720);
+      }),
+    );
   });
 
   it('has no frames when nobody could film them all', () => {
@@ -33,9 +44,12 @@ describe('when something else is read in between', () => {
 
   it('passes over whatever is no frame of this transfer', () => {
     fc.assert(
-      fc.property(fc.string(), (read) => collectFrame(some, read) === some && collectFrame(null, read) === null),
+      fc.property(fc.string(), (read) => {
+        expect(collectFrame(some, read)).toBe(some);
+        expect(collectFrame(null, read)).toBeNull();
+      }),
     );
-    fc.assert(fc.property(exported, (text) => collect(framesOf(text), some) === some));
+    fc.assert(fc.property(exported, (text) => expect(collect(framesOf(text), some)).toBe(some)));
   });
 
   it.each([

@@ -16,6 +16,8 @@ describe('when heirs ask for tickets where there is nothing to guess', () => {
   });
 
   it('leaves nine of ten numbers to others, whatever one claim asks for', () => {
+    let highest = 0;
+    const greediest = Array.from({ length: 100 }, (_, at) => (at + 1) * MOST);
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 1000 }), { maxLength: 200 }), (wanted) => {
         let [last, given] = [0, 0];
@@ -24,7 +26,10 @@ describe('when heirs ask for tickets where there is nothing to guess', () => {
           [last, given] = [attempt, given + 1];
         }
         expect(last).toBeLessThanOrEqual(100);
+        highest = Math.max(highest, last);
       }),
+      { examples: [[greediest]] },
     );
+    expect(highest).toBe(100);
   });
 });

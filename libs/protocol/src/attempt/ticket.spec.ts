@@ -68,8 +68,9 @@ describe('when a ticket is asked for', () => {
   it('never lets more guesses through than the limit over two versions that count together, in any interleaving', () => {
     const asks = fc.array(
       fc.record({ node: fc.nat(6), version: fc.nat(1), number: fc.integer({ min: 1, max: 5 }), name: fc.nat(2) }),
-      { maxLength: 200 },
+      { maxLength: 200, size: 'max' },
     );
+    let runsAtLimit = 0;
     const sizes = fc.constantFrom<[number, number, number]>([3, 2, 2], [4, 3, 3], [5, 3, 3], [7, 4, 5]);
     fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 5 }), asks, ([n, t, q], limit, steps) => {
@@ -88,8 +89,11 @@ describe('when a ticket is asked for', () => {
           size.hasApprovalQuorum([...by].map((index) => parseGuardianIndex(index))),
         );
         expect(evaluable.length).toBeLessThanOrEqual(limit);
+        if (evaluable.length === limit) runsAtLimit += 1;
       }),
+      { numRuns: 1000 },
     );
+    expect(runsAtLimit).toBeGreaterThan(0);
   });
 
   it('never lets more guesses through than the formula says, in any interleaving with c < q corrupt guardians', () => {
@@ -104,8 +108,9 @@ describe('when a ticket is asked for', () => {
         claim: fc.nat(1),
         later: fc.boolean(),
       }),
-      { maxLength: 200 },
+      { maxLength: 200, size: 'max' },
     );
+    let runsAtLimit = 0;
     fc.assert(
       fc.property(sizes, fc.nat(3), fc.integer({ min: 1, max: 3 }), asks, (size, corruptWanted, limit, steps) => {
         const corrupt = Math.min(corruptWanted, size.approvalThreshold - 1);
@@ -129,9 +134,11 @@ describe('when a ticket is asked for', () => {
         }
         expect(evaluated.size).toBeLessThanOrEqual(size.maxGuesses(limit, corrupt));
         for (const each of nodes) expect(each.last).toBeLessThanOrEqual(limit);
+        if (evaluated.size >= limit) runsAtLimit += 1;
       }),
       { numRuns: 300 },
     );
+    expect(runsAtLimit).toBeGreaterThan(0);
   });
 });
 

@@ -154,6 +154,7 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
         }),
         { maxLength: 14 },
       );
+      let moves = 0;
       fc.assert(
         fc.property(events, (steps) => {
           let [status, now]: [ClaimStatus, number] = ['open', NOW];
@@ -166,9 +167,11 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
             if (next === status || isFinalClaimStatus(status)) continue;
             expect(CLAIM_TRANSITIONS[status]).toContain(next);
             status = next;
+            moves += 1;
           }
         }),
       );
+      expect(moves).toBeGreaterThan(0);
     });
   });
 });

@@ -233,6 +233,7 @@ describe('when votes of two epochs are sorted into ballots', () => {
     const pick = <T>(from: readonly T[]) =>
       fc.uniqueArray(fc.nat(from.length - 1)).map((at) => at.map((each) => from[each]!));
     const owner = ({ configId, index }: SignedBy) => `${configId}/${String(index)}`;
+    let vouchedVotes = 0;
     fc.assert(
       fc.property(pick(all), pick(vouches), (votes, vouched) => {
         const ballots = ballotsOf(known(votes), told(vouched), membership);
@@ -246,9 +247,11 @@ describe('when votes of two epochs are sorted into ballots', () => {
               ({ body, by }) => body.voteId === vote.statement.id && by.index === vote.guardian,
             );
             expect(owner(vote.by) === `${config.id}/${String(vote.guardian)}` || isVouched).toBe(true);
+            if (vote.by.configId !== config.id) vouchedVotes += 1;
           }
         }
       }),
     );
+    expect(vouchedVotes).toBeGreaterThan(0);
   });
 });

@@ -111,13 +111,17 @@ describe('when a backup with a path for heirs was replaced or given up', () => {
 
   it('is never given up without a deletion or without that path, and stays given up', () => {
     const claimed = fc.option(time);
+    let givenUp = 0;
     fc.assert(
       fc.property(time, claimed, time, time, (deletedAt, claimedSince, now, later) => {
         expect(isGivenUp({ deletedAt: null, claimedSince, now }, WILL)).toBe(false);
         expect(isGivenUp({ deletedAt, claimedSince, now }, RECOVERY)).toBe(false);
-        if (isGivenUp({ deletedAt, claimedSince, now }, WILL))
-          expect(isGivenUp({ deletedAt, claimedSince, now: now + later }, WILL)).toBe(true);
+        if (!isGivenUp({ deletedAt, claimedSince, now }, WILL)) return;
+        expect(isGivenUp({ deletedAt, claimedSince, now: now + later }, WILL)).toBe(true);
+        givenUp += 1;
       }),
+      { numRuns: 500 },
     );
+    expect(givenUp).toBeGreaterThan(0);
   });
 });

@@ -77,18 +77,25 @@ describe('properties of normalizeIdentity', () => {
   });
 
   it('gives canonical form or a coded refusal for any text at all', () => {
-    const text = fc.string({ unit: 'binary', maxLength: 30 });
+    // Arbitrary code points alone are nearly always rejected, so half of the texts are printable ASCII.
+    const text = fc.oneof(fc.string({ unit: 'binary', maxLength: 30 }), fc.string({ maxLength: 6 }));
+    let accepted = 0;
     fc.assert(
       fc.property(text, text, (surname, given) => {
+        let identity;
         try {
-          parseCanonicalIdentity(canonical(surname, given));
+          identity = canonical(surname, given);
         } catch (error) {
           expect(['IDENTITY_MALFORMED', 'MRZ_MALFORMED', 'SCRIPT_NOT_SUPPORTED']).toContain(
             (error as { code?: string }).code,
           );
+          return;
         }
+        expect(() => parseCanonicalIdentity(identity)).not.toThrow();
+        accepted += 1;
       }),
       { numRuns: 2000 },
     );
+    expect(accepted).toBeGreaterThan(0);
   });
 });

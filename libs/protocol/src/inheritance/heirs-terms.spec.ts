@@ -89,6 +89,7 @@ describe('when what heirs are asked is read', () => {
 
   it('never asks less than any policy in force since the claim opened', () => {
     const one = fc.record({ day: fc.integer({ min: 0, max: 90 }), waiting: fc.integer({ min: 7, max: 60 }) });
+    let checked = 0;
     fc.assert(
       fc.property(fc.array(one, { minLength: 1, maxLength: 8 }), fc.integer({ min: 0, max: 120 }), (said, opened) => {
         const policies = said.map(({ day, waiting }, at) =>
@@ -97,8 +98,10 @@ describe('when what heirs are asked is read', () => {
         const stricterLater = said.filter(({ day }, at) => day > opened && at === said.length - 1);
         const { waitingSeconds } = asked(policies, opened);
         for (const { waiting } of stricterLater) expect(waitingSeconds).toBeGreaterThanOrEqual(waiting * DAYS);
+        checked += stricterLater.length;
       }),
     );
+    expect(checked).toBeGreaterThan(0);
   });
 });
 

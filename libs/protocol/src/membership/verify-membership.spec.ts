@@ -93,7 +93,10 @@ describe('when one part of a membership is altered', () => {
   const [successor] = record.successors as [MembershipRecord['successors'][0]];
   const [instance, ...instances] = record.instances as [string[], ...string[][]];
   const withSuccessor = (change: object) => ({ ...record, successors: [{ ...successor, ...change }] });
-  const eachText = (texts: readonly string[]) => texts.map((_, at) => texts.with(at, spoilt(texts[at]!)));
+  const eachText = (texts: readonly string[]) => {
+    expect(texts).not.toHaveLength(0);
+    return texts.map((_, at) => texts.with(at, spoilt(texts[at]!)));
+  };
 
   it('throws SIGNATURE_INVALID for a flipped bit in the founding config', async () => {
     expect(await read({ ...record, founding: spoilt(record.founding) })).toBe('SIGNATURE_INVALID');

@@ -91,6 +91,7 @@ describe('when it was made up', () => {
 describe('the assessment of any text', () => {
   it('is finite, not negative, and of the level that its bits say', () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 60 }).filter((typed) => /[\p{L}\p{N}]/u.test(typed));
+    const levels = new Set<string>();
     fc.assert(
       fc.property(text, (typed) => {
         fc.pre(!/[\p{Cc}\p{Cn}]/u.test(typed));
@@ -99,8 +100,11 @@ describe('the assessment of any text', () => {
         expect(Number.isFinite(bits)).toBe(true);
         if (level === 'fair') expect(bits).toBeGreaterThanOrEqual(MEMORABLE_LEVEL_BITS.fair);
         if (level === 'strong') expect(bits).toBeGreaterThanOrEqual(MEMORABLE_LEVEL_BITS.strong);
+        levels.add(level);
       }),
+      { numRuns: 500 },
     );
+    expect([...levels]).toEqual(expect.arrayContaining(['fair', 'strong']));
   });
 
   it('does not take long for what is as long as allowed', () => {

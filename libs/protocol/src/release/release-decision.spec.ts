@@ -115,19 +115,24 @@ describe.each(EPOCHS)('when a backup is asked for in epoch $epoch', (federation)
   });
 
   it('is allowed only with q standing approvals, no veto, and a delay that is over, whatever the facts', () => {
-    const vote = fc.record({
-      nth: fc.nat(indexes.length - 1),
-      reject: fc.boolean(),
-      after: fc.nat(72),
-    });
+    // Weighted towards release: with uniform choices almost no run has a quorum, and the property checks nothing.
+    const rarely = fc.nat(7).map((drawn) => drawn === 7);
+    const voters = fc
+      .tuple(
+        fc.shuffledSubarray([...indexes.keys()], { minLength: q - 1 }),
+        fc.array(fc.nat(indexes.length - 1), { maxLength: 3 }),
+      )
+      .map((lists) => lists.flat());
+    const voteBy = (nth: number) => fc.record({ nth: fc.constant(nth), reject: rarely, after: fc.nat(72) });
     const given = fc.record({
-      cast: fc.array(vote, { maxLength: 10 }),
-      hours: fc.nat(2000),
-      vetoed: fc.boolean(),
+      cast: voters.chain((all) => fc.tuple(...all.map(voteBy))),
+      hours: fc.oneof(fc.nat(200), fc.nat(2000)),
+      vetoed: rarely,
       approvals: fc.nat(6),
       delaySeconds: fc.nat(200_000),
-      isPractice: fc.boolean(),
+      isPractice: rarely,
     });
+    const outcomes = new Set<string>();
     const signed = (decision: 'approve' | 'reject') => indexes.map((index) => voteOf(index, decision, {}, federation));
     const [approvals, rejections] = [signed('approve'), signed('reject')];
     fc.assert(
@@ -141,13 +146,22 @@ describe.each(EPOCHS)('when a backup is asked for in epoch $epoch', (federation)
         const rejecters = new Set(cast.filter(({ reject }) => reject).map(({ nth }) => nth));
         const standing = new Set(cast.map(({ nth }) => nth).filter((nth) => !rejecters.has(nth)));
         const needed = config.size.effectiveApprovals(rest.approvals);
+        outcomes.add(verdict.allowed ? 'allowed' : verdict.code);
         if (!verdict.allowed) return;
         expect([isPractice, rest.vetoed]).toEqual([false, false]);
         expect(standing.size).toBeGreaterThanOrEqual(needed);
         expect(verdict.certificate.approvals).toHaveLength(standing.size);
-        expect(now).toBeGreaterThanOrEqual(NOW + rest.delaySeconds * 1000);
+        // The delay cannot start before enough distinct guardians have approved.
+        const approving = cast.filter(({ reject }) => !reject).toSorted((a, b) => a.after - b.after);
+        const completing = approving.find(
+          (_, at) => new Set(approving.slice(0, at + 1).map(({ nth }) => nth)).size === needed,
+        );
+        expect(now).toBeGreaterThanOrEqual(NOW + completing!.after * HOUR + rest.delaySeconds * 1000);
       }),
-      { numRuns: 300 },
+      { numRuns: 2000 },
+    );
+    expect([...outcomes]).toEqual(
+      expect.arrayContaining(['allowed', 'CLAIM_IS_PRACTICE', 'CLAIM_VETOED', 'DELAY_NOT_OVER', 'NOT_APPROVED']),
     );
   });
 });

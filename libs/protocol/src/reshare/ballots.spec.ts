@@ -163,30 +163,41 @@ describe.each(SIZES)('when %d guardians decide, %d of whom are a quorum and %d l
     expect(decisions).toBeGreaterThan(0);
   });
 
-  it('lets any q honest ones decide at any time, or see that people have to', () => {
-    if (guardians - liars < quorum) return;
-    fc.assert(
-      fc.property(steps, fc.nat(), (all, rotation) => {
-        const reshare = begin();
-        for (const each of all) take(reshare, each);
-        const { honest } = reshare;
-        const some = honest.map((_, at) => honest[(at + rotation) % honest.length]!).slice(0, quorum);
-        for (let ballot = MOST_BALLOT + 1; ; ballot++) {
-          for (const index of some) reshare.promise(index, ballot);
-          if (reshare.ballots.needsSettlement(ballot)) return;
-          const choice = reshare.choices(ballot)[0];
-          // At most the second of two in a row has the parity that their last votes allow.
-          if (choice === undefined) expect(ballot).toBe(MOST_BALLOT + 1);
-          else {
-            for (const index of some) reshare.vote(index, ballot, ...choice);
-            expect(reshare.ballots.certificate()).toHaveLength(quorum);
-            return;
-          }
-        }
-      }),
-      { numRuns: 200 },
-    );
-  });
+  if (guardians - liars >= quorum)
+    it('lets any q honest ones decide at any time, or see that people have to', () => {
+      let decisions = 0;
+      fc.assert(
+        fc.property(steps, fc.nat(), (all, rotation) => {
+          const reshare = begin();
+          for (const each of all) take(reshare, each);
+          const { honest } = reshare;
+          const some = honest.map((_, at) => honest[(at + rotation) % honest.length]!).slice(0, quorum);
+          // At most the second of two ballots in a row has the parity that their last votes allow.
+          const ballot = [MOST_BALLOT + 1, MOST_BALLOT + 2].find((next) => {
+            for (const index of some) reshare.promise(index, next);
+            return reshare.ballots.needsSettlement(next) || reshare.choices(next).length > 0;
+          });
+          expect(ballot).toBeDefined();
+          if (reshare.ballots.needsSettlement(ballot!)) return;
+          const choice = reshare.choices(ballot!)[0]!;
+          for (const index of some) reshare.vote(index, ballot!, ...choice);
+          expect(reshare.ballots.certificate()).toHaveLength(quorum);
+          decisions += 1;
+        }),
+        { numRuns: 200 },
+      );
+      expect(decisions).toBeGreaterThan(0);
+    });
+  else
+    it('lets the honest ones decide nothing alone, since they are fewer than q', () => {
+      const reshare = begin();
+      for (const index of reshare.honest) reshare.vote(index, 0, PREPARED[0]!, []);
+      for (const ballot of [1, 2]) {
+        for (const index of reshare.honest) reshare.promise(index, ballot);
+        expect(reshare.choices(ballot)).toEqual([]);
+      }
+      expect(reshare.ballots.certificate()).toBeNull();
+    });
 });
 
 describe('when as many lie as quorums have in common', () => {

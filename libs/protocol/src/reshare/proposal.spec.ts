@@ -7,6 +7,7 @@ import {
   guardianStatement,
   ISSUED_AT,
   nextSeats,
+  reshared,
   restored,
   successorText,
   type Federation,
@@ -73,8 +74,7 @@ describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federat
   });
 
   it('throws EPOCH_OVER once that epoch is over', async () => {
-    const next = EPOCHS.find(({ epoch }) => epoch > federation.epoch)?.membership;
-    if (next !== undefined) expect(await check({}, next)).toBe('EPOCH_OVER');
+    expect(await check({}, reshared(federation).membership)).toBe('EPOCH_OVER');
   });
 
   describe('and another is asked to sign', () => {

@@ -24,17 +24,19 @@ describe('base64urlUpTo', () => {
   });
 
   it('agrees with base64urlOf on texts of one length', () => {
+    const unit = fc.constantFrom('A', 'B', 'Q', 'g', 'w', 'M', 'Z', '_', '-', '=');
+    const sized = fc.nat(5).chain((bytes) => {
+      const length = Math.ceil((bytes * 4) / 3);
+      return fc.tuple(fc.constant(bytes), fc.string({ unit, minLength: length, maxLength: length }));
+    });
+    const verdicts = new Set<boolean>();
     fc.assert(
-      fc.property(
-        fc.integer({ min: 0, max: 5 }),
-        fc.string({ unit: fc.constantFrom('A', 'B', 'Q', 'g', 'w', 'M', 'Z', '_', '-', '='), maxLength: 8 }),
-        (bytes, text) => {
-          const length = Math.ceil((bytes * 4) / 3);
-          if (text.length !== length) return;
-          expect(accepts(text)).toBe(base64urlOf(bytes).safeParse(text).success);
-        },
-      ),
+      fc.property(sized, ([bytes, text]) => {
+        expect(accepts(text)).toBe(base64urlOf(bytes).safeParse(text).success);
+        verdicts.add(accepts(text));
+      }),
     );
+    expect(verdicts).toEqual(new Set([true, false]));
   });
 });
 

@@ -72,7 +72,8 @@ describe('events', () => {
     await node.running.app
       .get(Database, { strict: false })
       .write((tx) => settings.save(tx, 'newest-evidence', 'digest'));
-    await eventually(() => told() === 2);
+    await eventually(() => told() > 1);
+    expect(told()).toBe(2);
   });
 
   it('throw EVENTS_FULL when too many pages watch', async () => {

@@ -65,10 +65,13 @@ describe('when operators or peers ask for what a reshare does not allow', () => 
 
   it('throws QUORUM_ABSENT while too few are there to agree, whoever is to leave', async () => {
     const request = { reason: 'loss', leaving: [2, 3] };
+    let code: unknown;
     await eventually(async () => {
       for (const index of request.leaving) first.get(PeerStatusService).missed(index);
-      return (await codeAt(first, '/reshares', request)) === 'QUORUM_ABSENT';
+      code = await codeAt(first, '/reshares', request);
+      return code === 'QUORUM_ABSENT';
     });
+    expect(code).toBe('QUORUM_ABSENT');
   });
 
   it('has a guardian agree to one of two reshares, also when it is asked both at once', async () => {

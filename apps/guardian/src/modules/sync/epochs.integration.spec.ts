@@ -191,6 +191,8 @@ describe('when a federation has moved to its next epoch', () => {
     await second.start();
     await eventually(() => isActing(second));
     await isReached(second);
+    const { peers } = await second.admin('GET', '/federation');
+    expect(peers).toContainEqual(expect.objectContaining({ index: 4, reachable: true }));
   });
 });
 

@@ -59,6 +59,7 @@ describeOnPostgres('when a guardian runs several processes on PostgreSQL', () =>
     for (const node of [federation.nodes[0]!, twin]) {
       const { inviteId } = await node.admin<{ inviteId: string }>('POST', '/invites', {});
       for (const peer of federation.nodes) await eventually(() => knows(peer, inviteId));
+      expect(await knows(twin, inviteId)).toBe(true);
     }
   });
 
@@ -75,6 +76,7 @@ describeOnPostgres('when a guardian runs several processes on PostgreSQL', () =>
     const { inviteId } = await twin.admin<{ inviteId: string }>('POST', '/invites', {});
     for (const peer of nodes) await eventually(() => knows(peer, inviteId));
     await first!.get(EpochMove).eraseEpoch(1);
-    await eventually(() => epochs() === '2');
+    await eventually(() => epochs() !== '1,2');
+    expect(epochs()).toBe('2');
   });
 });

@@ -95,6 +95,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       await first.stop();
       await second.start();
       await reaches(second, inviteId);
+      expect(await knows(second, inviteId)).toBe(true);
       await first.start();
       for (const node of federation.nodes) await eventually(() => isActing(node));
     });

@@ -132,11 +132,12 @@ describeOnBothEngines('Database', (databases) => {
     // Closed already: a second time must do no harm.
   });
 
-  it('cannot write through the reading client', async () => {
-    const database = await databases.open();
-    if (database.provider !== 'sqlite') return;
-    const prisma = await database.prisma();
-    await expect(prisma.setting.create({ data: { key: 'a', value: 'a' } })).rejects.toThrow();
-    await expect(database.query("INSERT INTO settings VALUES ('a', 'a')", [], {})).rejects.toThrow();
-  });
+  // Only SQLite has a separate, read-only connection.
+  if (databases.provider === 'sqlite')
+    it('cannot write through the reading client', async () => {
+      const database = await databases.open();
+      const prisma = await database.prisma();
+      await expect(prisma.setting.create({ data: { key: 'a', value: 'a' } })).rejects.toThrow();
+      await expect(database.query("INSERT INTO settings VALUES ('a', 'a')", [], {})).rejects.toThrow();
+    });
 });

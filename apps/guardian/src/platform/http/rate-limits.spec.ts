@@ -40,7 +40,9 @@ describe('RateLimits', () => {
   it('counts addresses and buckets apart', () => {
     const rates = limits();
     for (const address of ['192.0.2.1', '192.0.2.2']) for (let i = 0; i < 2; i++) rates.take('small', address);
-    rates.take('other', '192.0.2.1');
+    expect(() => rates.take('small', '192.0.2.1')).toThrow(limited);
+    expect(() => rates.take('small', '192.0.2.2')).toThrow(limited);
+    expect(() => rates.take('other', '192.0.2.1')).not.toThrow();
   });
 
   it('does not forget one bucket for those who fill another', () => {
