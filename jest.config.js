@@ -38,6 +38,10 @@ export default {
       setupFiles: [support('argon2-light')],
       globalSetup: support('argon2-light-everywhere'),
     }),
-    project('browser', ['test/**/*.browser.spec.ts']),
+    project('browser', ['test/**/*.browser.spec.ts'], {
+      setupFiles: [support('argon2-light')],
+      setupFilesAfterEnv: ['<rootDir>/test/browser/harness/matchers.ts'],
+      globalSetup: '<rootDir>/test/browser/harness/global-setup.mjs',
+    }),
   ],
 };

@@ -67,11 +67,11 @@ describe('when operators sign in and vote', () => {
     await page.getByLabel('Name of the device').fill('my phone');
     await page.getByRole('button', { name: 'Add a passkey' }).click();
     await stepUp(page);
-    await page.getByText('my phone', { exact: true }).waitFor();
+    await expect(page.getByText('my phone', { exact: true })).toBeVisible();
     await page.getByRole('button', { name: 'Account of maria' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
     await page.getByRole('button', { name: 'Sign in with a passkey' }).click();
-    await page.getByText('my phone', { exact: true }).waitFor();
+    await expect(page.getByText('my phone', { exact: true })).toBeVisible();
   });
 
   it('signs in, finds the case and approves it with keys alone', async () => {
@@ -81,13 +81,13 @@ describe('when operators sign in and vote', () => {
     const person = await newPerson();
     const page = await person.open(`${federation.at(2).adminUrl}/#/cases/${claimId}`);
     const tabTo = (name: string): Promise<void> => pressTabTo(page, name);
-    await passwordOf(page).waitFor();
+    await expect(passwordOf(page)).toBeVisible();
     await tabTo('Name');
     await page.keyboard.type('maria');
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: 'Your decision' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Your decision' })).toBeVisible();
     await tabTo('Not yet');
     await page.keyboard.press('ArrowRight');
     await tabTo('Surname');
@@ -107,11 +107,11 @@ describe('when operators sign in and vote', () => {
     await tabTo('Or type the six words');
     await page.keyboard.type(words.join(' '));
     await page.keyboard.press('Enter');
-    await page.getByRole('dialog', { name: 'Is it still you?' }).waitFor();
+    await expect(page.getByRole('dialog', { name: 'Is it still you?' })).toBeVisible();
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
-    await page.getByText('You have approved this claim.').waitFor();
+    await expect(page.getByText('You have approved this claim.')).toBeVisible();
   });
 
   it('keeps what was typed when the login ends while a case is open', async () => {
@@ -121,12 +121,12 @@ describe('when operators sign in and vote', () => {
     const page = await signIn(person, federation.at(1), `/cases/${claimId}`, 'paul');
     await fillApproval(page, identity);
     await person.context.clearCookies();
-    await page.getByRole('button', { name: 'Hold to approve' }).click({ delay: 1700 });
+    await hold(page, 'Hold to approve');
     const dialog = page.getByRole('dialog', { name: 'Your login has ended' });
     await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('paul');
     await passwordOf(dialog).fill(PASSWORD);
     await dialog.getByRole('button', { name: 'Sign in', exact: true }).click();
-    await dialog.waitFor({ state: 'hidden' });
+    await expect(dialog).toBeHidden();
     expect(await page.getByLabel('Surname').inputValue()).toBe(identity.surname);
   });
 
@@ -140,7 +140,7 @@ describe('when operators sign in and vote', () => {
     for (const page of pages) {
       await fillApproval(page, identity);
       await hold(page, 'Hold to approve');
-      await page.getByRole('dialog', { name: 'Is it still you?' }).waitFor();
+      await expect(page.getByRole('dialog', { name: 'Is it still you?' })).toBeVisible();
     }
     await Promise.all(
       pages.map(async (page) => {
@@ -179,7 +179,7 @@ describe('when a page is given what is wrong or hostile', () => {
       await page
         .locator('input[type=file]')
         .setInputFiles({ name, mimeType: 'application/pdf', buffer: Buffer.from(text) });
-      await page.getByText('This is not a PDF, PNG or JPEG').waitFor();
+      await expect(page.getByText('This is not a PDF, PNG or JPEG')).toBeVisible();
       expect(await page.getByText(name).count()).toBe(0);
     }
   });
@@ -188,7 +188,7 @@ describe('when a page is given what is wrong or hostile', () => {
     const identity = newIdentity();
     const { claimId } = await claimAs(federation, identity, { contact: SCRIPT });
     const tab = await signIn(await newPerson(), federation.at(1), `/cases/${claimId}`);
-    await tab.getByText(SCRIPT).waitFor();
+    await expect(tab.getByText(SCRIPT)).toBeVisible();
     expect(await tab.title()).not.toBe('1');
   });
 

@@ -53,8 +53,8 @@ const claim = async (person: Pick<Enrolled, 'identity'>, choices: ClaimChoices =
 const enrolled = async (): Promise<Enrolled> => enrolPerson(federation, { device: await time.device() });
 
 const look = (name: string): Promise<void> => reviewer.look(page, name);
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
-const heading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 async function show(claimId: string): Promise<void> {
   const url = `${federation.at(1).url}/#/claims/${claimId}`;
@@ -115,7 +115,7 @@ describe('when somebody waits for a claim', () => {
     await says('Your papers did not match the claim: “The photo is of somebody else”');
     await says('did not decide');
     expect(await page.getByText('waits for you').count()).toBe(0);
-    await page.getByRole('link', { name: 'Open a new claim' }).waitFor();
+    await expect(page.getByRole('link', { name: 'Open a new claim' })).toBeVisible();
     await page.getByText('What has happened so far').click();
     await says(/^You sent the claim with the words: \w+( \w+){5}$/);
     await says('Too many guardians had said no');
@@ -150,7 +150,7 @@ describe('when somebody waits for a claim', () => {
     const send = page.getByRole('button', { name: 'Send the corrected claim' });
     await claimant.context.route('**/v1/claims', (route) => route.abort());
     await send.click();
-    await page.getByRole('alert').getByText('Details').waitFor();
+    await expect(page.getByRole('alert').getByText('Details')).toBeVisible();
     expect((await caseOn(federation, 1, slip)).status).toBe('open');
     await claimant.context.unroute('**/v1/claims');
     await page.reload();
@@ -168,7 +168,7 @@ describe('when somebody waits for a claim', () => {
     const first = page.getByRole('link', { name: 'To the first claim' });
     await first.click();
     // Either claim can be withdrawn on its page.
-    await first.waitFor({ state: 'hidden' });
+    await expect(first).toBeHidden();
     await page.getByText('Withdraw this claim').first().click();
     await hold(page, 'Withdraw this claim');
     await heading('What do you want to do?');

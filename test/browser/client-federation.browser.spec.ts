@@ -6,6 +6,7 @@ import { approve, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { launchChromium } from './harness/chromium.js';
 import { serveClientPage, type ClientPage } from './harness/client-page.js';
+import { useRealArgon2 } from './harness/real-argon2.js';
 
 // Globals of the page under test, for the functions that run there.
 declare const client: BrowserClient;
@@ -23,6 +24,8 @@ let site: ClientPage;
 let browser: Browser;
 let federation: RunningFederation;
 
+// Guardians approve an identity only if they derive the same lookup id as the browser.
+useRealArgon2();
 beforeAll(async () => {
   [site, browser, federation] = await Promise.all([
     serveClientPage(),

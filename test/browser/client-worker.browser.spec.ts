@@ -196,12 +196,17 @@ describe('when a browser stores the state of a device', () => {
 
   it('throws STATE_BUSY while another tab runs an operation that changes much', async () => {
     const second = await openPage();
-    await second.evaluate(() => void navigator.locks.request('wardkeep-operation', () => new Promise(() => undefined)));
+    await second.evaluate(
+      () =>
+        new Promise((held) => void navigator.locks.request('wardkeep-operation', () => new Promise(() => held(true)))),
+    );
     expect(await page.evaluate(() => failureOf(client.forgetDevice()))).toEqual({
       name: 'InputError',
       code: 'STATE_BUSY',
     });
     await second.close();
+    // The lock of a closed tab is released a moment later.
+    await page.evaluate(() => navigator.locks.request('wardkeep-operation', () => undefined));
     expect(await page.evaluate(() => failureOf(client.forgetDevice()))).toBeNull();
   });
 

@@ -20,7 +20,6 @@ import {
 } from './harness/index.js';
 import { claimEstate, DEAD, enrolEstate, HEIR } from './harness/estate.js';
 
-const PATIENCE_MS = 100_000;
 const DIED = '2026-11-02';
 
 let browser: Browser;
@@ -32,7 +31,7 @@ const reviewer = new Reviewer();
 /** Of a case officer of guardian 1. */
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string | RegExp): Locator =>
   page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
 
@@ -44,8 +43,6 @@ async function typeIdentity(part: Locator, identity: typeof DEAD): Promise<void>
 
 async function pageOf(name: string, path: string): Promise<Page> {
   const person = await Person.with(browser);
-  // Each name that is compared takes a node one Argon2id call, beside everything else on the machine.
-  person.context.setDefaultTimeout(PATIENCE_MS);
   people.push(person);
   return signIn(person, federation.at(1), path, name);
 }
@@ -60,7 +57,7 @@ beforeAll(async () => {
   owner = await enrolEstate(federation);
   claim = await claimEstate(federation, HEIR);
   page = await pageOf('paul', '/cases');
-}, 300_000);
+});
 afterAll(async () => {
   await browser?.close();
   await federation?.close();
@@ -77,7 +74,7 @@ describe('when somebody tells a guardian that a person has died', () => {
     await reviewer.look(page, 'deaths-typed');
     await hold(page, 'Hold to tell all guardians');
     await stepUp(page);
-    await section('Who is said to have died').getByText('SAMPLE, ADA MARIA').waitFor();
+    await expect(section('Who is said to have died').getByText('SAMPLE, ADA MARIA')).toBeVisible();
     await says('Told by: Her neighbour, +41 44 333 33 33');
     await says(/^No answer yet. If the person has left anything, the heirs are told on /);
     expect(await form.getByLabel('Surname').inputValue()).toBe('');
@@ -85,24 +82,24 @@ describe('when somebody tells a guardian that a person has died', () => {
       const { notices } = await federation.at(2).get('/admin/v1/death-notices');
       return (notices as unknown[]).length === 1;
     });
-  }, 300_000);
+  });
 
   it('looks the same for somebody who has left nothing, and says so once the owner answers', async () => {
     const identity = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
     await federation.at(2).post('/admin/v1/death-notices', { identity });
-    await section('Who is said to have died').getByText('NOBODY, NILS').waitFor();
+    await expect(section('Who is said to have died').getByText('NOBODY, NILS')).toBeVisible();
     expect(await page.getByText(/^No answer yet/).count()).toBe(2);
     await checkIn(owner.device, owner.backupId);
     await page.reload();
     await says(/^The owner answered on /);
     expect(await page.getByText(/^No answer yet/).count()).toBe(1);
     await reviewer.look(page, 'deaths-answered');
-  }, 300_000);
+  });
 
   it('shows it to who may only look, in Spanish too', async () => {
     const visitor = await pageOf('vera', '/deaths');
     await visitor.getByRole('banner').getByLabel('Language').selectOption('es');
-    await visitor.getByText('NOBODY, NILS').waitFor();
+    await expect(visitor.getByText('NOBODY, NILS')).toBeVisible();
     expect(await englishOn(visitor, 'apps/admin')).toEqual([]);
     expect(await visitor.getByRole('textbox').count()).toBe(0);
   });
@@ -126,7 +123,7 @@ describe('when a node has lists of offices of its own', () => {
     await page.reload();
     const fault = page.getByRole('alert').filter({ hasText: 'A list of your node cannot be read' });
     await fault.getByText('Details', { exact: true }).click();
-    await fault.getByText('checklists/it.json').waitFor();
+    await expect(fault.getByText('checklists/it.json')).toBeVisible();
     await page.getByLabel('Country').selectOption('CH');
   });
 });
@@ -140,7 +137,7 @@ describe('when somebody says no with the key of the dead', () => {
     await veto(owner.device, { claimId: claim.claimId, backupId: owner.backupId });
     await page.getByRole('button', { name: 'Owner key is in wrong hands' }).click();
     const backups = section('Backups and guesses');
-    await backups.getByText(/ 90 days after enough guardians/).waitFor();
+    await expect(backups.getByText(/ 90 days after enough guardians/)).toBeVisible();
     await typeIdentity(backups, HEIR);
     await backups.getByLabel('Met in person').check();
     await backups.getByLabel('Passport').check();
@@ -152,7 +149,7 @@ describe('when somebody says no with the key of the dead', () => {
     await says(/^Guardian 1 said on .* The key has been in wrong hands since Nov 5, 2026\.$/);
     const { overrides } = await caseOn(federation, 1, claim.claimId);
     expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05') }]);
-  }, 300_000);
+  });
 });
 
 describe('when all was shown', () => {

@@ -26,8 +26,9 @@ const look = (name: string): Promise<void> => reviewer.look(page, name);
 /** The page that the tests go on with. */
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
-const heading = (name: string | RegExp): Promise<void> => page.getByRole('heading', { name }).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string | RegExp): Promise<void> =>
+  expect(page.getByRole('heading', { name }).first()).toBeVisible();
 const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
 const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
 

@@ -36,7 +36,7 @@ beforeAll(async () => {
   const options = ['--outDir', built, '--emptyOutDir', '--logLevel', 'warn'];
   expect(await runTool('vite/bin/vite.js', ['build', example, ...options], { stdio: ['ignore', 2, 2] })).toBe(0);
   site = await serveFolder(built, ['ws://127.0.0.1:*']);
-  federation = await RunningFederation.found();
+  federation = await RunningFederation.found({ guardians: 3 });
   ({ code } = await federation.createInvite({ uses: 100 }));
   const agreed = { ...founded, 'wardkeep:invite': code };
   filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
@@ -52,7 +52,7 @@ afterAll(async () => {
 }, 30_000);
 
 const result = () => page.getByRole('status');
-const guardians = () => page.getByText(/^.+: .+, .+, .+, .+, .+$/);
+const guardians = () => page.getByText(/^Valley mint: Guardian 1, Guardian 2, Guardian 3$/);
 
 async function paste(text: string): Promise<void> {
   await page.getByLabel('paste its text').fill(text);
@@ -63,14 +63,14 @@ describe('when a new user shows the camera the invite of a Fedimint federation',
   it('finds the guardians that it names, though one of its own guardians lies, and enrols', async () => {
     person = await Person.with(browser, { viewport: SIZES.phone, permissions: ['camera'] });
     page = await person.open(site.url);
-    await guardians().waitFor();
+    await expect(guardians()).toBeVisible();
     await page.getByLabel('Seed').fill('legal winner thank year wave sausage worth useful legal winner thank yellow');
     await page.getByLabel('Surname').fill('Eriksson');
     await page.getByLabel('Given names').fill('Anna Maria');
     await page.getByLabel('Date of birth').fill('1974-08-12');
     await page.getByLabel('only you remember').fill('the boat we called Margit');
     await page.getByRole('button', { name: 'Protect' }).click();
-    await result().getByText('5 guardians hold their parts.').waitFor();
+    await expect(result().getByText('3 guardians hold their parts.')).toBeVisible();
     expect(person.complaints).toEqual([]);
   }, 60_000);
 });
@@ -80,7 +80,7 @@ describe('when the user has no camera, or refuses it', () => {
     await person.context.close();
     person = await Person.with(browser, { viewport: SIZES.phone });
     page = await person.open(site.url);
-    await result().getByText('No picture from a camera').waitFor();
+    await expect(result().getByText('No picture from a camera')).toBeVisible();
   });
 
   it('reads a picture, and the meta of the founding where no other was agreed on', async () => {
@@ -90,27 +90,27 @@ describe('when the user has no camera, or refuses it', () => {
     });
     const buffer = Buffer.from(encodeQR(invite, 'gif', { ecc: 'low', border: 4, scale: 6 }));
     await page.getByLabel('picture').setInputFiles({ name: 'invite.gif', mimeType: 'image/gif', buffer });
-    await guardians().waitFor();
+    await expect(guardians()).toBeVisible();
   });
 
   it('takes the text of an invite from a guardian of secrets', async () => {
     await paste(code);
-    await guardians().waitFor();
+    await expect(guardians()).toBeVisible();
   });
 
   it('says so where the invite of a Fedimint federation is altered', async () => {
     await paste(filmed.invite.replace(/.$/, (last) => (last === 'q' ? 'p' : 'q')));
-    await result().getByText('Fedimint: ').waitFor();
+    await expect(result().getByText('Fedimint: ')).toBeVisible();
   });
 
   it('says so where the federation names no guardians of secrets', async () => {
     await paste((await fedimint({ founded, since: [founded, founded, founded, founded] })).invite);
-    await result().getByText('names no guardians').waitFor();
+    await expect(result().getByText('names no guardians')).toBeVisible();
   });
 
   it('believes no meta of which two of four guardians say something else', async () => {
     const [one, other] = [{ 'wardkeep:invite': code }, founded];
     await paste((await fedimint({ founded, since: [one, one, other, other] })).invite);
-    await result().getByText('Too few guardians').waitFor();
+    await expect(result().getByText('Too few guardians')).toBeVisible();
   });
 });

@@ -21,7 +21,7 @@ const all = <T>(work: (tab: Page, index: number) => Promise<T>): Promise<T[]> =>
 /** As its operator copies it from the page. */
 async function cardOf(tab: Page): Promise<string> {
   await tab.getByRole('button', { name: 'Copy the card' }).click();
-  await tab.getByRole('button', { name: 'Copied' }).waitFor();
+  await expect(tab.getByRole('button', { name: 'Copied' })).toBeVisible();
   return tab.evaluate(() => navigator.clipboard.readText());
 }
 
@@ -52,11 +52,11 @@ describe('when five operators found a federation in their browsers', () => {
       await passwordOf(tab).fill(PASSWORD);
       await create.click();
       if (at === 0) {
-        await tab.getByText('This setup code is wrong').waitFor();
+        await expect(tab.getByText('This setup code is wrong')).toBeVisible();
         await tab.getByRole('textbox', { name: 'Setup code' }).fill(code);
         await create.click();
       }
-      await tab.getByRole('heading', { name: 'Founding' }).waitFor();
+      await expect(tab.getByRole('heading', { name: 'Founding' })).toBeVisible();
     });
   });
 
@@ -73,37 +73,37 @@ describe('when five operators found a federation in their browsers', () => {
       await first.getByRole('button', { name: 'Add this card' }).click();
     };
     await paste('<script>alert(1)</script>');
-    await first.getByText('This is not a whole card').waitFor();
+    await expect(first.getByText('This is not a whole card')).toBeVisible();
     await paste(cards[0] ?? '');
-    await first.getByText('This is your own card').waitFor();
+    await expect(first.getByText('This is your own card')).toBeVisible();
     for (const [at, card] of cards.slice(1).entries()) {
       await paste(card);
-      await first.getByText(new RegExp(`^${String(at + 1)} cards? taken in$`)).waitFor();
+      await expect(first.getByText(new RegExp(`^${String(at + 1)} cards? taken in$`))).toBeVisible();
     }
   });
 
   it('keeps the cards while the tab is closed, and proposes', async () => {
     tabs[0] = await person.reopen(tabAt(0));
     const first = tabAt(0);
-    await first.getByText('4 cards taken in').waitFor();
+    await expect(first.getByText('4 cards taken in')).toBeVisible();
     await first.getByLabel('Name of the federation').fill('Valley mint');
     await first.getByLabel('Delay before a release').fill('0.01');
-    await first.getByText('Time in which the owner can stop a claim: 36 seconds.').waitFor();
+    await expect(first.getByText('Time in which the owner can stop a claim: 36 seconds.')).toBeVisible();
     const borne = first.getByRole('region', { name: 'What this federation bears' }).locator('dd:nth-of-type(1)');
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '2 of 5', '1 of 5', '0 of 5']);
     await first.getByLabel('Approvals of a claim').fill('4');
-    await borne.nth(3).filter({ hasText: '1 of 5' }).waitFor();
+    await expect(borne.nth(3).filter({ hasText: '1 of 5' })).toBeVisible();
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '1 of 5', '1 of 5', '1 of 5']);
     await first.getByLabel('Approvals of a claim').fill('3');
     await first.getByLabel('This federation is only a trial').check();
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
-    await all((tab) => tab.getByRole('heading', { name: 'Proposal: Valley mint' }).waitFor());
-    await all((tab) => tab.getByText('36 seconds').waitFor());
-    await all((tab) => tab.getByText('Only to try Wardkeep.').waitFor());
+    await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible());
+    await all((tab) => expect(tab.getByText('36 seconds')).toBeVisible());
+    await all((tab) => expect(tab.getByText('Only to try Wardkeep.')).toBeVisible());
   });
 
   it('shows that all nodes reach each other, and the same twelve words to everybody', async () => {
-    await all((tab) => tab.getByText('All 5 nodes reach each other').waitFor({ timeout: 60_000 }));
+    await all((tab) => expect(tab.getByText('All 5 nodes reach each other')).toBeVisible());
     const words = await all((tab) => tab.getByRole('list', { name: 'Words of the federation' }).innerText());
     expect(new Set(words).size).toBe(1);
     expect(words[0]?.match(/[a-z]{3,}/g)).toHaveLength(12);
@@ -112,9 +112,9 @@ describe('when five operators found a federation in their browsers', () => {
   it('asks before it gives the proposal up', async () => {
     const tab = tabAt(0);
     await tab.getByRole('button', { name: 'Abandon this proposal' }).click();
-    await tab.getByText('a signature that they have already stays valid').waitFor();
+    await expect(tab.getByText('a signature that they have already stays valid')).toBeVisible();
     await tab.getByRole('button', { name: 'Cancel' }).click();
-    await tab.getByRole('button', { name: 'Abandon this proposal' }).waitFor();
+    await expect(tab.getByRole('button', { name: 'Abandon this proposal' })).toBeVisible();
   });
 
   it('does not sign before the words were compared, nor by a click', async () => {
@@ -122,7 +122,7 @@ describe('when five operators found a federation in their browsers', () => {
     expect(await sign.isDisabled()).toBe(true);
     await compare(tabAt(1));
     await sign.click();
-    await tabAt(1).getByText('1 of 5 have signed').waitFor();
+    await expect(tabAt(1).getByText('1 of 5 have signed')).toBeVisible();
   });
 
   it('signs everywhere, with one tab closed and opened in the middle', async () => {
@@ -133,10 +133,10 @@ describe('when five operators found a federation in their browsers', () => {
       }),
     );
     tabs[4] = await person.reopen(tabAt(4));
-    await tabAt(4).getByText('4 of 5 have signed').waitFor();
+    await expect(tabAt(4).getByText('4 of 5 have signed')).toBeVisible();
     await compare(tabAt(4));
     await hold(tabAt(4), 'Hold to sign');
-    await all((tab) => tab.getByText('Valley mint is sealed').waitFor({ timeout: 60_000 }));
+    await all((tab) => expect(tab.getByText('Valley mint is sealed')).toBeVisible());
   });
 
   it('has complained about nothing and asked nobody else', () => {

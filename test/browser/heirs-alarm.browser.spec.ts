@@ -22,7 +22,7 @@ const look = (name: string): Promise<void> => reviewer.look(page, name);
 /** The page that the tests go on with. */
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
@@ -61,7 +61,7 @@ describe('when somebody says that a living owner has died', () => {
     const owner = await newOwner(identity);
     await claimOf(identity);
     page = await owner.open(`${federation.at(1).url}/#/backups`);
-    await page.getByRole('alert', { name: 'Somebody says that you have died' }).waitFor();
+    await expect(page.getByRole('alert', { name: 'Somebody says that you have died' })).toBeVisible();
     await look('alarm-of-heirs');
     await holdSpaceOn(page, 'Stop this claim');
     await says('Enough guardians know that you live.');

@@ -6,8 +6,6 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { addOperator, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
 import { claimEstate, DEAD, enrolEstate, HEIR, joinEstate, MARRIED, sendPapers } from './harness/estate.js';
 
-const PATIENCE_MS = 100_000;
-
 let browser: Browser;
 let federation: RunningFederation;
 let person: Person;
@@ -16,7 +14,7 @@ const reviewer = new Reviewer();
 let page: Page;
 let claim: TestClaim;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string | RegExp): Locator =>
   page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
 const group = (name: string): Locator => page.getByRole('group', { name, exact: true });
@@ -44,8 +42,6 @@ beforeAll(async () => {
   claim = await claimEstate(federation, HEIR);
   person = await Person.with(browser);
   page = await signIn(person, federation.at(1), '/cases', 'paul');
-  // Each name that is compared takes a node one Argon2id call, beside everything else on the machine.
-  page.setDefaultTimeout(PATIENCE_MS);
 });
 afterAll(async () => {
   await browser?.close();
@@ -54,14 +50,14 @@ afterAll(async () => {
 
 describe('when heirs open a claim', () => {
   it('stands apart and needs no vote until somebody has talked to them', async () => {
-    await section('Heirs whom nobody has talked to').getByRole('table').waitFor();
+    await expect(section('Heirs whom nobody has talked to').getByRole('table')).toBeVisible();
     await says('Needs my vote (0)');
     await says('Waits for others (0)');
     await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
     await says('Do nothing until they get in touch with you.');
-    await section('Who has died').getByText(DEAD.givenNames, { exact: true }).waitFor();
-    await section('Who claims it').getByText(HEIR.givenNames, { exact: true }).waitFor();
-    await section('Who claims it').getByText('+41 44 111 11 11').waitFor();
+    await expect(section('Who has died').getByText(DEAD.givenNames, { exact: true })).toBeVisible();
+    await expect(section('Who claims it').getByText(HEIR.givenNames, { exact: true })).toBeVisible();
+    await expect(section('Who claims it').getByText('+41 44 111 11 11')).toBeVisible();
   });
 
   it('asks for a vote once they were let in, and shows their documents by kind', async () => {
@@ -69,7 +65,7 @@ describe('when heirs open a claim', () => {
     await says('Each guardian meets the claimant');
     await says('needs your vote');
     await sendPapers(claim);
-    await page.getByRole('button', { name: 'Look at it' }).nth(1).waitFor();
+    await expect(page.getByRole('button', { name: 'Look at it' }).nth(1)).toBeVisible();
     const kinds = section('Evidence')
       .locator('li')
       .getByText(/^(proof of death|other paper)$/);
@@ -78,8 +74,8 @@ describe('when heirs open a claim', () => {
 
   it('shows who joined, with words of their own', async () => {
     await joinEstate(federation, claim);
-    await page.getByRole('list', { name: `Six words of ${MARRIED.givenNames}` }).waitFor();
-  }, 300_000);
+    await expect(page.getByRole('list', { name: `Six words of ${MARRIED.givenNames}` })).toBeVisible();
+  });
 });
 
 describe('when guardians vote on a death', () => {
@@ -109,9 +105,9 @@ describe('when guardians vote on a death', () => {
       await stepUp(page);
     });
     const vote = section('Votes of all guardians').locator('li');
-    await vote.getByText(/^Death on .*2026.*I looked into the register$/).waitFor();
-    await vote.getByText('signature verified').waitFor();
-  }, 300_000);
+    await expect(vote.getByText(/^Death on .*2026.*I looked into the register$/)).toBeVisible();
+    await expect(vote.getByText('signature verified')).toBeVisible();
+  });
 });
 
 describe('when a quorum has approved', () => {
@@ -135,7 +131,7 @@ describe('when a quorum has approved', () => {
     await reviewer.look(page, 'heirs-match');
     await signed('match', () => hold(page, 'Hold to sign'));
     await says('Guardian 1 ticked 1 backup');
-  }, 300_000);
+  });
 
   it('sends another match when something was forgotten, and says what is missing until nothing is', async () => {
     const { heirs } = await caseOn(federation, 1, claim.claimId);
@@ -156,7 +152,7 @@ describe('when a quorum has approved', () => {
     await signed('hold', () => hold(page, 'Hold to ask for two weeks'));
     await says('A guardian has asked for more time.');
     await says(/^Guardian 1, until .*: The sister is away until Monday$/);
-    await page.getByRole('button', { name: 'Hold to ask for two weeks' }).waitFor({ state: 'detached' });
+    await expect(page.getByRole('button', { name: 'Hold to ask for two weeks' })).toBeDetached();
     await waitFor('guardian 2 to know', async () => {
       const { heirs } = await caseOn(federation, 2, claim.claimId);
       return (heirs as { holds: unknown[] }).holds.length === 1;
@@ -172,12 +168,12 @@ describe('when others claim the same', () => {
       const { heirs } = await caseOn(federation, 1, claim.claimId);
       return (heirs as { rivals: unknown[] }).rivals.length === 1;
     };
-    await waitFor('guardian 1 to have compared the names', isSeen, PATIENCE_MS);
+    await waitFor('guardian 1 to have compared the names', isSeen);
     await page.reload();
     const rivals = section('Others claim the same');
-    await rivals.getByRole('link', { name: /^RIVAL, ROLF/ }).waitFor();
-    await rivals.getByText('this claim').waitFor();
-  }, 300_000);
+    await expect(rivals.getByRole('link', { name: /^RIVAL, ROLF/ })).toBeVisible();
+    await expect(rivals.getByText('this claim')).toBeVisible();
+  });
 });
 
 describe('when all was shown', () => {

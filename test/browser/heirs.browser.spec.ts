@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { encodeClaimCode } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { caseOn, untilKnown } from '../e2e/claims/index.js';
@@ -11,13 +11,14 @@ import {
   hold,
   launchChromium,
   leaveWill,
+  type LeftBackup,
   matchHeirs,
   Person,
   Reviewer,
+  skipPollingWaits,
   textOfDownload,
   typeHeir,
   typeIdentity,
-  type LeftBackup,
 } from './harness/index.js';
 
 const DEAD = { surname: 'Keller', givenNames: 'Ada Maria', dateOfBirth: '1931-02-03' };
@@ -36,10 +37,6 @@ const PHOTO = Buffer.concat([
   Buffer.from([0xff, 0xda, 0, 2, 1, 2, 3, 0xff, 0xd9]),
 ]);
 
-/** Each name costs an Argon2id call, and there are four people in this story. */
-jest.setTimeout(300_000);
-const PATIENCE_MS = 90_000;
-
 let browser: Browser;
 let federation: RunningFederation;
 let alone: LeftBackup;
@@ -49,7 +46,7 @@ const reviewer = new Reviewer();
 
 async function newPerson(options: Parameters<typeof Person.with>[1] = {}): Promise<Person> {
   const person = await Person.with(browser, options);
-  person.context.setDefaultTimeout(PATIENCE_MS);
+  await person.context.clock.install();
   people.push(person);
   return person;
 }
@@ -78,9 +75,9 @@ describe('when somebody has died, and two executors come for what is left', () =
   let joining: Page;
   let claimId: string;
   const url = (): string => federation.at(1).url;
-  const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+  const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
   const heading = (name: string): Promise<void> =>
-    page.getByRole('heading', { name, exact: true }).waitFor({ timeout: PATIENCE_MS });
+    expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
   const look = (name: string): Promise<void> => reviewer.look(page, `heirs-${name}`);
 
   it('asks the guardians from the address of one alone', async () => {
@@ -148,8 +145,8 @@ describe('when somebody has died, and two executors come for what is left', () =
     await findGuardians(joining, url());
     await typeHeir(joining, OTHER);
     await joining.getByRole('button', { name: 'Join the claim' }).click();
-    await joining.getByRole('heading', { name: 'You have joined' }).waitFor({ timeout: PATIENCE_MS });
-    await joining.getByText('0 of 2 approvals').waitFor();
+    await expect(joining.getByRole('heading', { name: 'You have joined' })).toBeVisible();
+    await expect(joining.getByText('0 of 2 approvals')).toBeVisible();
     const words = await joining.getByRole('list', { name: 'Your six words' }).getByRole('listitem').allInnerTexts();
     const plain = words.map((word) => word.replace(/[^a-z]/g, '')).join(' ');
     await reviewer.look(joining, 'heirs-joined');
@@ -159,21 +156,27 @@ describe('when somebody has died, and two executors come for what is left', () =
 
   it('says what is missing for each of two backups', async () => {
     for (const index of QUORUM) await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR });
-    await heading('Something is still missing');
-    await says('What the guardians have found: 2 backups');
+    await skipPollingWaits(page, heading('Something is still missing'));
+    await skipPollingWaits(page, says('What the guardians have found: 2 backups'));
     await says('More guardians have to confirm that this was the person');
     await look('missing');
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, [both], [claimId]);
-    await says('1 of 2 people who must come together are here.');
-    await joining.getByText('1 of 2 people who must come together are here.').waitFor();
+    await skipPollingWaits(page, says('1 of 2 people who must come together are here.'));
+    await skipPollingWaits(
+      joining,
+      expect(joining.getByText('1 of 2 people who must come together are here.')).toBeVisible(),
+    );
   });
 
   it('opens what guardians alone open, shows the message, and gives a receipt', async () => {
     const view = await caseOn(federation, 1, claimId);
     const persons = [claimId, view.heirs.joins[0].joinId as string];
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, [alone, both], persons);
-    await heading('You can open it now');
-    await waitFor('both to be open', async () => (await page.getByRole('radio').count()) === 2);
+    await skipPollingWaits(page, heading('You can open it now'));
+    await skipPollingWaits(
+      page,
+      waitFor('both to be open', async () => (await page.getByRole('radio').count()) === 2),
+    );
     await look('open');
     // Newest first.
     await page.getByRole('radio').last().check();
@@ -211,7 +214,7 @@ describe('when somebody has died, and two executors come for what is left', () =
   it('speaks Spanish, goes on with a claim from another device, and withdraws it', async () => {
     const spaniard = await newPerson({ locale: 'es-ES' });
     const claimed = await spaniard.open(`${url()}/#/heirs`);
-    await claimed.getByRole('heading', { name: '¿Quiénes eran sus guardianes?' }).waitFor();
+    await expect(claimed.getByRole('heading', { name: '¿Quiénes eran sus guardianes?' })).toBeVisible();
     expect(await englishOn(claimed)).toEqual([]);
     page = await heir.reopen(page);
     await page.getByRole('link', { name: /^Somebody has died/ }).click();

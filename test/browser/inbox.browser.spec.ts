@@ -16,7 +16,7 @@ const reviewer = new Reviewer();
 let page: Page;
 const claims: string[] = [];
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const rows = (): Locator => page.locator('.admin-cases tbody tr');
 const section = (name: string): Locator =>
   page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
@@ -66,14 +66,12 @@ describe('when an operator looks through the cases', () => {
     await page.getByLabel('Search').fill('nobody');
     await says('Nothing here');
     await page.getByLabel('Search').fill(words);
-    await rows()
-      .getByRole('link', { name: /^MUNOZ/ })
-      .waitFor();
+    await expect(rows().getByRole('link', { name: /^MUNOZ/ })).toBeVisible();
     await page.getByLabel('Search').fill('');
   });
 
   it('sorts them by a column, and the other way round', async () => {
-    const first = (name: RegExp): Promise<void> => rows().first().getByRole('link', { name }).waitFor();
+    const first = (name: RegExp): Promise<void> => expect(rows().first().getByRole('link', { name })).toBeVisible();
     await page.getByRole('button', { name: 'Who' }).click();
     await first(/^ABEL/);
     await page.getByRole('button', { name: 'Who' }).click();
@@ -102,8 +100,8 @@ describe('when operators share a case', () => {
     await reviewer.look(page, 'case-columns');
     await page.getByRole('link', { name: 'All cases' }).click();
     const row = rows().filter({ hasText: 'YOUNG' });
-    await row.getByText('Calls again at noon').waitFor();
-    await row.getByText('nora').waitFor();
+    await expect(row.getByText('Calls again at noon')).toBeVisible();
+    await expect(row.getByText('nora')).toBeVisible();
     await reviewer.look(page, 'inbox-notes');
     await row.getByRole('link').click();
   });
@@ -111,7 +109,7 @@ describe('when operators share a case', () => {
   it('removes a note after asking', async () => {
     await section('Among your operators').getByRole('button', { name: 'Remove' }).click();
     await page.getByRole('button', { name: 'Yes, remove' }).click();
-    await page.getByText('Calls again at noon').waitFor({ state: 'detached' });
+    await expect(page.getByText('Calls again at noon')).toBeDetached();
   });
 });
 

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { portalDigest, type PortalAnswer } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
-import { launchChromium, Person, Reviewer, takeOver } from './harness/index.js';
+import { launchFullChromium, Person, Reviewer, takeOver } from './harness/index.js';
 
 const BUILT = readFileSync(join(ROOT, 'apps/portal/dist/index.html'), 'utf8');
 /** Takes over at once, and shows a page of its own from then on. */
@@ -26,7 +26,7 @@ const reviewer = new Reviewer();
 const start = (): string => `${federation.at(1).url}/`;
 const served = async (): Promise<PortalAnswer> => (await fetch(`${start()}v1/portal`)).json() as Promise<PortalAnswer>;
 const newVersion = () => page.getByRole('status', { name: 'There is a new version of this portal' });
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 
 /** A page that is not the one that was built, and can be told from it. */
 const changedPage = (page: string, mark: string): string => page.replace('<head>', `<head><meta name="${mark}" />`);
@@ -53,7 +53,7 @@ async function serveChanged(listed: string, mark = listed): Promise<string> {
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
-    launchChromium(),
+    launchFullChromium(),
     RunningFederation.found({ guardians: 3, proxied: [1] }),
   ]);
   const { device } = await enrolPerson(federation);
@@ -104,8 +104,8 @@ describe('when the guardian serves other bytes', () => {
   it('goes on with the copy, and says which version there is and who else has it', async () => {
     const digest = await serveChanged('other');
     await page.reload();
-    await newVersion().getByText(digest).waitFor();
-    await newVersion().getByText('No other guardian that this device knows serves it').waitFor();
+    await expect(newVersion().getByText(digest)).toBeVisible();
+    await expect(newVersion().getByText('No other guardian that this device knows serves it')).toBeVisible();
     expect(await marksOf(page, 'other')).toBe(0);
     await reviewer.look(page, 'kept-new-version');
   });
@@ -121,7 +121,7 @@ describe('when the guardian serves other bytes', () => {
   it('refuses with PORTAL_INVALID what is not what the guardian lists', async () => {
     await serveChanged('other', 'worse');
     await page.getByRole('button', { name: 'Take the new version' }).click();
-    await page.getByRole('alert', { name: 'This version cannot be had here' }).waitFor();
+    await expect(page.getByRole('alert', { name: 'This version cannot be had here' })).toBeVisible();
     await page.reload();
     expect([await marksOf(page, 'other'), await marksOf(page, 'worse')]).toEqual([0, 0]);
   });
@@ -129,15 +129,15 @@ describe('when the guardian serves other bytes', () => {
   it('takes the new version when it is told to', async () => {
     await serveChanged('other');
     await page.getByRole('button', { name: 'Take the new version' }).click();
-    await page.locator('meta[name=other]').waitFor({ state: 'attached' });
-    await page.getByRole('heading', { level: 1 }).waitFor();
+    await expect(page.locator('meta[name=other]')).toBeAttached();
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     expect(await newVersion().count()).toBe(0);
   });
 
   it('says which other guardians have a version', async () => {
     federation.proxyAt(1).reset();
     await page.reload();
-    await newVersion().getByText('Also served by Guardian 2 and Guardian 3.').waitFor();
+    await expect(newVersion().getByText('Also served by Guardian 2 and Guardian 3.')).toBeVisible();
   });
 });
 
@@ -152,12 +152,12 @@ describe('when the portal is installed as an app', () => {
     await app.evaluate(async () => {
       await navigator.serviceWorker.ready;
     });
-    await app.waitForFunction(async () => (await caches.match('./')) !== undefined);
+    await waitFor('the copy', () => app.evaluate(async () => (await caches.match('./')) !== undefined));
     const type = { 'content-type': 'text/javascript' };
     const stolen = { status: 200, headers: type, body: Buffer.from(THIEF) };
     federation.proxyAt(1).on('/worker.js', async () => stolen);
     await app.reload();
-    await app.getByRole('alert', { name: /changes how your copy of this portal is kept/ }).waitFor();
+    await expect(app.getByRole('alert', { name: /changes how your copy of this portal is kept/ })).toBeVisible();
     // Time enough for the thief, if anything let it.
     await app.waitForTimeout(2000);
     expect(await app.getByRole('alert').count()).toBe(1);
@@ -172,9 +172,9 @@ describe('when no guardian can be reached', () => {
     await Promise.all(federation.nodes.map((node) => node.stop()));
     await page.close();
     page = await owner.open(start());
-    await page.getByRole('status', { name: /cannot be reached/ }).waitFor();
+    await expect(page.getByRole('status', { name: /cannot be reached/ })).toBeVisible();
     await page.getByRole('link', { name: /^My backup/ }).click();
-    await page.getByRole('link', { name: 'Change or renew' }).waitFor();
+    await expect(page.getByRole('link', { name: 'Change or renew' })).toBeVisible();
     await reviewer.look(page, 'kept-offline');
   });
 
@@ -185,7 +185,7 @@ describe('when no guardian can be reached', () => {
     }, 91 * 86_400_000);
     await page.goto(start());
     await page.reload();
-    await page.getByRole('link', { name: /^Look after your backup/ }).waitFor();
+    await expect(page.getByRole('link', { name: /^Look after your backup/ })).toBeVisible();
   });
 
   it('says so when the copy is gone, before it shows what the guardian serves', async () => {

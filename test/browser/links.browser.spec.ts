@@ -30,7 +30,8 @@ let kit: string;
 let claim: string;
 let words: readonly string[];
 
-const heading = (page: Page, name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const heading = (page: Page, name: string): Promise<void> =>
+  expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 const field = (page: Page) => page.getByLabel(/^Invite code/);
 const wordsOn = (page: Page, name: string): Promise<string[]> =>
   page.getByRole('list', { name }).getByRole('listitem').allInnerTexts();
@@ -135,7 +136,7 @@ describe("when an owner's kit is scanned", () => {
     await goOn(protecting);
     await typeMemorable(protecting, 'the blue boat at Arosa sank in a dry winter');
     await protecting.getByRole('button', { name: 'Protect it now' }).click();
-    await protecting.getByRole('heading', { name: 'It is protected' }).waitFor({ timeout: 60_000 });
+    await expect(protecting.getByRole('heading', { name: 'It is protected' })).toBeVisible();
     kit = await scan(protecting, 'Code that finds your guardians');
     expect(kit).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
   });
@@ -171,20 +172,20 @@ describe('when a claim is scanned', () => {
     const code = page.getByLabel('Code of a claim, or the link with it');
     await code.fill('a wrong one');
     await page.getByRole('button', { name: 'Open the case' }).click();
-    await page.getByText('There is no whole code of a claim in this').waitFor();
+    await expect(page.getByText('There is no whole code of a claim in this')).toBeVisible();
     await reviewer.look(page, 'find-case');
     await code.fill(claim);
     await page.getByRole('button', { name: 'Open the case' }).click();
-    await page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ }).waitFor();
+    await expect(page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ })).toBeVisible();
   });
 });
 
 describe('when the link of a mail is opened', () => {
   it('leads to the case that needs a vote', async () => {
     const page = await signIn(await somebody(), federation.at(1), '/waiting');
-    await page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ }).waitFor();
+    await expect(page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ })).toBeVisible();
     await page.getByRole('link', { name: 'All cases' }).first().click();
-    await page.getByRole('link', { name: 'Find by code' }).waitFor();
+    await expect(page.getByRole('link', { name: 'Find by code' })).toBeVisible();
   });
 });
 

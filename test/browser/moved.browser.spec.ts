@@ -11,7 +11,7 @@ let owner: Person;
 const reviewer = new Reviewer();
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const HOLD = '3 of 3 guardians have proven that they hold their part';
 
 /** Opens the owner's backups in a tab whose first check-up ends so. */
@@ -56,7 +56,7 @@ describe('when a check-up finds that guardians have changed', () => {
 
   it('goes on saying so after the next check-up, which finds no change any more', async () => {
     await page.getByRole('button', { name: 'Check again' }).click();
-    await page.locator('button[data-loading]').waitFor({ state: 'detached' });
+    await expect(page.locator('button[data-loading]')).toBeDetached();
     await says(HOLD);
     expect(await notice().count()).toBe(1);
   });
@@ -64,7 +64,7 @@ describe('when a check-up finds that guardians have changed', () => {
   it('leads to a new kit by the keyboard', async () => {
     await pressOn(page, 'Print a new owner');
     await page.waitForURL('**/kit/**');
-    await page.getByRole('heading', { level: 1 }).waitFor();
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   });
 
   it('names nobody where all have stayed and only their keys are new', async () => {
@@ -97,7 +97,7 @@ describe('when a check-up fails because of a change', () => {
     const message = 'guardian 2 is in another epoch than this device';
     const fields = { code: 'FEDERATION_MOVED', index: 2, reason: 'EPOCH_OVER' };
     await backupsWhere({ error: { name: 'MovedError', message, fields } });
-    await alert('Your guardians have changed').getByText('This was not done').waitFor();
+    await expect(alert('Your guardians have changed').getByText('This was not done')).toBeVisible();
     await lookTwice('backups-federation-moved');
     await page.getByRole('button', { name: 'Check again' }).click();
     await says(HOLD);

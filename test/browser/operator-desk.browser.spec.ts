@@ -18,7 +18,7 @@ const reviewer = new Reviewer();
 /** Of an admin of guardian 1. */
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string): Locator =>
   page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
 
@@ -31,7 +31,7 @@ async function pageOf(index: number, name: string, path: string): Promise<Page> 
 /** Goes to a screen by the navigation. */
 async function goTo(name: string): Promise<void> {
   await page.getByRole('navigation').getByRole('link', { name }).click();
-  await page.getByRole('heading', { level: 1, name }).waitFor();
+  await expect(page.getByRole('heading', { level: 1, name })).toBeVisible();
 }
 
 beforeAll(async () => {
@@ -53,7 +53,7 @@ describe('when two guardians practise', () => {
   it('opens a claim of an invented person, which all say is practice', async () => {
     await page.getByRole('link', { name: 'Practise' }).click();
     await page.getByRole('button', { name: 'Open the practice claim' }).click();
-    await page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ }).waitFor();
+    await expect(page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ })).toBeVisible();
     await says('Nobody has lost anything');
     await says('A practice claim has no backup.');
   });
@@ -63,13 +63,13 @@ describe('when two guardians practise', () => {
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, [2]);
     const other = await pageOf(2, 'nora', `/cases/${claimId}`);
-    await other.getByText('Nobody has lost anything').waitFor();
+    await expect(other.getByText('Nobody has lost anything')).toBeVisible();
     await approveCase(other, identity);
     await approveCase(page, identity);
-    await page.getByRole('timer').waitFor();
+    await expect(page.getByRole('timer')).toBeVisible();
     await reviewer.look(page, 'practice-approved');
     await goTo('Cases');
-    await page.getByRole('table', { name: 'Cases' }).getByText('PRACTICE', { exact: true }).waitFor();
+    await expect(page.getByRole('table', { name: 'Cases' }).getByText('PRACTICE', { exact: true })).toBeVisible();
   });
 });
 
@@ -78,8 +78,8 @@ describe('when owners are invited', () => {
     await goTo('Invites');
     await page.getByLabel('How many people').fill('2');
     await page.getByRole('button', { name: 'Create the invite' }).click();
-    await page.getByRole('heading', { name: `Invite to ${NAME}` }).waitFor();
-    await page.getByRole('img', { name: 'Invite as QR code' }).waitFor();
+    await expect(page.getByRole('heading', { name: `Invite to ${NAME}` })).toBeVisible();
+    await expect(page.getByRole('img', { name: 'Invite as QR code' })).toBeVisible();
     await reviewer.look(page, 'invite-sheet');
     const code = await page.locator('.ward-mono').first().innerText();
     await page.getByRole('button', { name: 'Done' }).click();
@@ -99,7 +99,7 @@ describe('when owners are invited', () => {
     await page.getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('button', { name: 'Revoke' }).click();
     await page.getByRole('button', { name: 'Yes, revoke' }).click();
-    await page.locator('.admin-list').getByText('revoked').waitFor();
+    await expect(page.locator('.admin-list').getByText('revoked')).toBeVisible();
     await reviewer.look(page, 'invites');
   });
 
@@ -127,11 +127,8 @@ describe('when an operator reads the log', () => {
     await page.getByLabel('Signed by guardian number').fill('2');
     const entries = page.locator('ol.admin-list > li');
     await says(/^[1-9]\d* shown/);
-    await page
-      .getByText(/guardian 2$/)
-      .first()
-      .waitFor();
-    await entries.filter({ hasText: 'guardian 1' }).first().waitFor({ state: 'detached' });
+    await expect(page.getByText(/guardian 2$/).first()).toBeVisible();
+    await expect(entries.filter({ hasText: 'guardian 1' }).first()).toBeDetached();
     const id = await entries.first().locator('.ward-mono').innerText();
     await page.getByLabel('About the id').fill(id);
     await says(/^1 shown/);
@@ -156,7 +153,7 @@ describe('when an admin looks after operators', () => {
     await goTo('Operators');
     await page.getByLabel('Role of paul').selectOption('admin');
     await says('The role is changed.');
-    await theirs.getByRole('navigation').getByRole('link', { name: 'Mail' }).waitFor();
+    await expect(theirs.getByRole('navigation').getByRole('link', { name: 'Mail' })).toBeVisible();
     await theirs.close();
   });
 
@@ -169,27 +166,27 @@ describe('when an admin looks after operators', () => {
       await ends.first().click();
       await waitFor('it to be gone', async () => (await ends.count()) === left);
     }
-    await theirs.getByRole('dialog', { name: 'Your login has ended' }).waitFor();
+    await expect(theirs.getByRole('dialog', { name: 'Your login has ended' })).toBeVisible();
     await reviewer.look(theirs, 'login-ended');
   });
 
   it('knows an operator however the name is typed', async () => {
     await addOperator(federation.at(2), 'Ada');
     const theirs = await pageOf(2, 'ADA', '/account');
-    await theirs.getByRole('button', { name: 'Account of ada' }).waitFor();
+    await expect(theirs.getByRole('button', { name: 'Account of ada' })).toBeVisible();
     await theirs.close();
   });
 
   it('disables an account after asking', async () => {
     await page.getByRole('button', { name: 'Disable' }).click();
     await page.getByRole('button', { name: 'Yes, disable' }).click();
-    await section('Accounts').getByText('disabled', { exact: true }).waitFor();
+    await expect(section('Accounts').getByText('disabled', { exact: true })).toBeVisible();
     await says('wardkeep operator reset NAME');
   });
 
   it('has a menu that stands where a screen reader finds it', async () => {
     await page.getByRole('button', { name: 'Account of maria' }).click();
-    await page.getByRole('menuitem', { name: 'Your account' }).waitFor();
+    await expect(page.getByRole('menuitem', { name: 'Your account' })).toBeVisible();
     await reviewer.look(page, 'account-menu');
     await page.keyboard.press('Escape');
   });
@@ -260,7 +257,7 @@ describe('when a program is to hear of claims', () => {
     await says('An address with https');
     await address.fill('https://hooks.example.org/wardkeep');
     await page.getByRole('button', { name: 'Use this address' }).click();
-    await page.getByText(/^whsec_/).waitFor();
+    await expect(page.getByText(/^whsec_/)).toBeVisible();
     await reviewer.look(page, 'webhook');
   });
 });
@@ -308,7 +305,7 @@ describe('when an operator speaks Spanish', () => {
     for (const path of [(found ?? '').slice(2), ...paths]) {
       await page.evaluate((hash) => void (window.location.hash = hash), `#/${path}`);
       await page.waitForURL(`**/#/${path}`);
-      await page.getByRole('heading', { level: 2 }).or(page.getByRole('table')).first().waitFor();
+      await expect(page.getByRole('heading', { level: 2 }).or(page.getByRole('table')).first()).toBeVisible();
       await reviewer.look(page, `es-${path.replace(/\/.*/, '-one')}`);
       const lines = (await page.locator('body').innerText()).split('\n').map((line) => line.trim());
       left.push(...lines.filter((line) => english.has(line)).map((line) => `${path}: ${line}`));

@@ -1,39 +1,55 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { openClaim, recover, sendEvidence, veto } from '@wardkeep/client';
 import { cryptoReady, utf8 } from '@wardkeep/crypto';
-import { verificationWords } from '@wardkeep/protocol';
+import { type IdentityInput, verificationWords } from '@wardkeep/protocol';
 import type { Browser, Locator, Page } from 'playwright-core';
 import {
   approve,
   caseOn,
   claimAs,
+  type ClaimChoices,
   enrolPerson,
-  joinedDevice,
   newIdentity,
+  type Person as Owner,
   RawClaimant,
   reject,
-  type Person as Owner,
   type TestClaim,
   untilKnown,
 } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { addOperator, fillApproval, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
+import {
+  addOperator,
+  BrowserTime,
+  fillApproval,
+  hold,
+  launchChromium,
+  Person,
+  Reviewer,
+  signIn,
+  stepUp,
+} from './harness/index.js';
 
-const DELAY_SECONDS = 12;
+/** Longer than the tests that look at the delay may take, and shorter than a login. */
+const DELAY_SECONDS = 600;
 const RUN = 'for (const each of [globalThis, parent, top, opener]) if (each) each.evidenceHasRun = true';
 const PAGE = `<!doctype html><script>${RUN}</script><h1>Passport</h1>`;
 const DRAWING = `<svg xmlns="http://www.w3.org/2000/svg"><script>${RUN}</script><text>Passport</text></svg>`;
 
 let browser: Browser;
 let federation: RunningFederation;
+let time: BrowserTime;
 const people: Person[] = [];
 const reviewer = new Reviewer();
 /** Of a case officer of guardian 1. */
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string): Locator =>
   page.locator('section, .ward-card').filter({ has: page.getByRole('heading', { name, exact: true }) });
+
+const enrolled = async (): Promise<Owner> => enrolPerson(federation, { device: await time.device() });
+const claimOf = async (identity: IdentityInput, choices: ClaimChoices = {}): Promise<TestClaim> =>
+  claimAs(federation, identity, { device: await time.device(), ...choices });
 
 /** Opens a case on the page that is there. */
 async function show(claimId: string): Promise<void> {
@@ -42,13 +58,14 @@ async function show(claimId: string): Promise<void> {
   await page.waitForURL(`**/cases/${claimId}`);
   // Until the case is there, the page may still show the one before.
   const words = new RegExp(verificationWords(claimId).join('.*'));
-  await page.getByRole('list', { name: 'The six words' }).filter({ hasText: words }).waitFor();
+  await expect(page.getByRole('list', { name: 'The six words' }).filter({ hasText: words })).toBeVisible();
 }
 
 /** Opens a page of an operator of guardian 1 in a browser of their own. */
 async function pageOf(name: string, path: string): Promise<Page> {
   const person = await Person.with(browser);
   people.push(person);
+  await person.context.clock.install({ time: time.clock.now() });
   return signIn(person, federation.at(1), path, name);
 }
 
@@ -58,6 +75,7 @@ beforeAll(async () => {
     RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: DELAY_SECONDS } }),
     cryptoReady(),
   ]);
+  time = new BrowserTime(federation);
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(1), 'vera', 'viewer');
   page = await pageOf('paul', '/cases');
@@ -74,9 +92,9 @@ describe('when claims are approved', () => {
   let lockedClaim: TestClaim;
 
   beforeAll(async () => {
-    [owner, locked] = [await enrolPerson(federation), await enrolPerson(federation)];
-    lockedClaim = await claimAs(federation, locked.identity, { approvedBy: [1, 2] });
-    claim = await claimAs(federation, owner.identity);
+    [owner, locked] = [await enrolled(), await enrolled()];
+    lockedClaim = await claimOf(locked.identity, { approvedBy: [1, 2] });
+    claim = await claimOf(owner.identity);
     await show(claim.claimId);
   });
 
@@ -87,7 +105,7 @@ describe('when claims are approved', () => {
       await approve(federation, index, claim.claimId, owner.identity);
     }
     const timer = page.getByRole('timer');
-    await timer.waitFor();
+    await expect(timer).toBeVisible();
     const first = await timer.innerText();
     await waitFor('a second to pass', async () => (await timer.innerText()) < first);
     await says('2 of 2');
@@ -97,22 +115,22 @@ describe('when claims are approved', () => {
 
   it('lets an approval be taken back until the end of the delay', async () => {
     await page.locator('label').filter({ hasText: 'Take back' }).click();
-    await page.getByRole('radio', { name: 'My approval was a mistake' }).waitFor();
+    await expect(page.getByRole('radio', { name: 'My approval was a mistake' })).toBeVisible();
     await page.locator('label').filter({ hasText: 'Leave it' }).click();
   });
 
   it('says by itself when the delay is over, and when the claimant has collected', async () => {
+    await time.pass(DELAY_SECONDS * 1000);
+    await page.clock.fastForward(DELAY_SECONDS * 1000);
     await says('the delay is over: the claimant can collect it.');
     await recover(claim.device, { memorable: owner.memorable, afterwards: 'nothing' });
     await says('Handed over to the claimant.');
     expect(await page.getByRole('heading', { name: 'Your decision' }).count()).toBe(0);
     // A guardian that was not asked for its parts does not know that the guess was right.
-    await section('Backups and guesses')
-      .getByText(/^[01] of 10$/)
-      .waitFor();
-    await section('Timeline').getByText('Enough guardians have approved').waitFor();
+    await expect(section('Backups and guesses').getByText(/^[01] of 10$/)).toBeVisible();
+    await expect(section('Timeline').getByText('Enough guardians have approved')).toBeVisible();
     const timeline = section('Timeline').locator('ol > li').filter({ hasText: 'Show the statement' });
-    await timeline.filter({ hasText: 'Release' }).first().waitFor();
+    await expect(timeline.filter({ hasText: 'Release' }).first()).toBeVisible();
     const texts = await timeline.allInnerTexts();
     for (const kind of ['Claim', 'Vote', 'Guess counted', 'Release']) {
       expect(texts.some((text) => text.startsWith(kind))).toBe(true);
@@ -132,7 +150,7 @@ describe('when claims are approved', () => {
       await raw.ticketsOf([1, 2], raw.attempt(locked.manifestId, attempt, alpha));
     }
     await show(lockedClaim.claimId);
-    await section('Backups and guesses').getByText('10 of 10').waitFor();
+    await expect(section('Backups and guesses').getByText('10 of 10')).toBeVisible();
     await says('locked');
     await reviewer.look(page, 'case-locked');
     await page.getByRole('button', { name: 'Allow more guesses' }).click();
@@ -145,7 +163,7 @@ describe('when claims are approved', () => {
       manifestId: locked.manifestId,
       limit: 15,
     });
-    await section('Backups and guesses').getByText('10 of 15').waitFor();
+    await expect(section('Backups and guesses').getByText('10 of 15')).toBeVisible();
     await reviewer.look(page, 'case-unlocked');
   });
 });
@@ -161,23 +179,24 @@ describe('when a claim comes with evidence', () => {
       { mediaType: 'application/pdf', bytes: utf8(PAGE) },
       { mediaType: 'image/png', bytes: utf8(DRAWING) },
     ] as const;
-    const device = await joinedDevice(federation);
+    const device = await time.device();
     const { claimId } = await openClaim(device, { identity: newIdentity(), evidence: documents });
     await show(claimId);
     evidence = section('Evidence');
-    await evidence.getByText('Documents are not sent yet').waitFor();
+    await expect(evidence.getByText('Documents are not sent yet')).toBeVisible();
     await reviewer.look(page, 'case-evidence-waits');
     await evidence.getByRole('button', { name: 'Ask for documents' }).click();
-    await evidence.getByText('Documents are not sent yet').waitFor({ state: 'detached' });
+    await expect(evidence.getByText('Documents are not sent yet')).toBeDetached();
     await sendEvidence(device);
     const pieces = evidence.getByRole('listitem');
     await waitFor('all to be here', async () => (await pieces.getByRole('button').count()) === documents.length);
     for (let at = 0; at < documents.length; at++) await pieces.nth(at).getByRole('button').click();
     const shown = pieces.nth(0).getByRole('img', { name: 'Evidence 1' });
-    await shown.waitFor();
+    await expect(shown).toBeVisible();
     await waitFor('the picture', () => shown.evaluate((image) => (image as HTMLImageElement).naturalWidth === 600));
-    await pieces.nth(1).getByText('A PDF is not shown here').waitFor();
-    for (const at of [2, 3]) await pieces.nth(at).getByText('This file is not what it claims to be').waitFor();
+    await expect(pieces.nth(1).getByText('A PDF is not shown here')).toBeVisible();
+    for (const at of [2, 3])
+      await expect(pieces.nth(at).getByText('This file is not what it claims to be')).toBeVisible();
     await reviewer.look(page, 'case-evidence');
   });
 
@@ -197,20 +216,20 @@ describe('when a claim comes with evidence', () => {
 describe('when guardians disagree with a claim', () => {
   it('refuses an approval whose papers say another name, and says so', async () => {
     const identity = newIdentity();
-    const { claimId } = await claimAs(federation, identity);
+    const { claimId } = await claimOf(identity);
     await show(claimId);
     await fillApproval(page, { ...identity, surname: 'Somebody' });
     await hold(page, 'Hold to approve');
     await says('The papers and the claim differ');
     await reviewer.look(page, 'case-papers-differ');
     await page.getByRole('link', { name: 'All cases' }).click();
-    await page.getByRole('dialog', { name: 'Leave what you have typed?' }).waitFor();
+    await expect(page.getByRole('dialog', { name: 'Leave what you have typed?' })).toBeVisible();
     await reviewer.look(page, 'case-leave');
     await page.getByRole('button', { name: 'Leave', exact: true }).click();
   });
 
   it('shows a rejection with its reason, and that it closed the case', async () => {
-    const { claimId } = await claimAs(federation, newIdentity());
+    const { claimId } = await claimOf(newIdentity());
     await show(claimId);
     await page
       .locator('label')
@@ -224,15 +243,15 @@ describe('when guardians disagree with a claim', () => {
     await untilKnown(federation, claimId, [2]);
     await reject(federation, 2, claimId);
     await says('Too many guardians have rejected it.');
-    await section('Votes of all guardians')
-      .getByText('The six words do not match: they read <b>five</b> words')
-      .waitFor();
+    await expect(
+      section('Votes of all guardians').getByText('The six words do not match: they read <b>five</b> words'),
+    ).toBeVisible();
     await reviewer.look(page, 'case-rejected');
   });
 
   it('shows a veto, and signs that the owner key is in wrong hands', async () => {
-    const person = await enrolPerson(federation);
-    const { claimId } = await claimAs(federation, person.identity);
+    const person = await enrolled();
+    const { claimId } = await claimOf(person.identity);
     await show(claimId);
     await veto(person.device, { claimId, backupId: person.backupId });
     await says('The owner has stopped this claim');
@@ -256,9 +275,9 @@ describe('when guardians disagree with a claim', () => {
 
   it('shows a guardian who votes both ways, and does not count the approval', async () => {
     const identity = newIdentity();
-    const claim = await claimAs(federation, identity, { approvedBy: [2] });
+    const claim = await claimOf(identity, { approvedBy: [2] });
     await show(claim.claimId);
-    await section('Votes of all guardians').getByText('approved').waitFor();
+    await expect(section('Votes of all guardians').getByText('approved')).toBeVisible();
     const liar = await federation.corrupt(2);
     const { votes } = await caseOn(federation, 1, claim.claimId);
     const [yes] = votes as [{ text: string }];
@@ -290,7 +309,7 @@ describe('when cases are many', () => {
   it('lets a viewer look, and not vote', async () => {
     const tab = await pageOf('vera', '/cases?show=vote');
     await tab.locator('.admin-cases a').first().click();
-    await tab.getByText('You can look at this case.').waitFor();
+    await expect(tab.getByText('You can look at this case.')).toBeVisible();
     for (const name of ['Your decision', 'Hold to approve']) {
       expect(await tab.getByRole('heading', { name }).or(tab.getByRole('button', { name })).count()).toBe(0);
     }

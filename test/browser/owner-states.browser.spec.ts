@@ -6,12 +6,13 @@ import type { Browser, Page } from 'playwright-core';
 import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
+  englishOn,
   goOn,
   hold,
   holdSpaceOn,
-  englishOn,
   launchChromium,
   Person,
+  pressBriefly,
   Reviewer,
   SIZES,
   takeOver,
@@ -39,8 +40,8 @@ async function newPerson(): Promise<Person> {
   return person;
 }
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
-const heading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
@@ -77,6 +78,7 @@ async function savedBy(owner: Person): Promise<string> {
 describe('when the owner looks after it', () => {
   it('shows how every guardian stands', async () => {
     await openBackups(await newOwner());
+    for (const { name } of federation.nodes) await says(name);
     await look('backups');
   });
 
@@ -95,7 +97,7 @@ describe('when the owner looks after it', () => {
       await approve(federation, 1, each, IDENTITY);
     }
     page = await owner.open(`${federation.at(1).url}/#/backups`);
-    await page.getByRole('alert', { name: 'Somebody is claiming to be you' }).waitFor();
+    await expect(page.getByRole('alert', { name: 'Somebody is claiming to be you' })).toBeVisible();
     await says('If this was not you, stop it now, then call your guardians.');
     await says('Your own recovery is open');
     await look('alarms');
@@ -183,7 +185,7 @@ describe('when the owner gives it up', () => {
     await page.getByRole('link', { name: 'Give up' }).click();
     await page.getByRole('button', { name: 'Give up this backup' }).hover();
     await page.mouse.down();
-    await page.locator('[data-holding=true]').waitFor();
+    await expect(page.locator('[data-holding=true]')).toBeVisible();
     const busy = page.evaluate(() => {
       const end = performance.now() + 2500;
       while (performance.now() < end);
@@ -196,7 +198,7 @@ describe('when the owner gives it up', () => {
   it('does nothing when the button is let go too early', async () => {
     await openBackups(await newOwner());
     await page.getByRole('link', { name: 'Give up' }).click();
-    await page.getByRole('button', { name: 'Give up this backup' }).click({ delay: 700 });
+    await pressBriefly(page, 'Give up this backup', 700);
     await sleep(1500);
     await says('After that nobody can recover it');
     expect(await page.getByRole('heading', { name: 'The guardians know' }).count()).toBe(0);

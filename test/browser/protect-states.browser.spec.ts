@@ -37,8 +37,8 @@ async function newPerson(): Promise<Person> {
   return person;
 }
 
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
-const heading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
@@ -293,6 +293,7 @@ describe('when the federation winds down', () => {
   it('still recovers', async () => {
     page = await (await newPerson()).open(federation.at(1).url);
     await openClaim(page, federation.at(1).url, { ...IDENTITY, surname: 'Example' });
+    await says('0 of 2 approvals');
   });
 });
 

@@ -20,6 +20,7 @@ import {
   signIn,
   stepUp,
   textOfDownload,
+  useRealArgon2,
 } from './harness/index.js';
 
 const TITLE = 'The database of this node was put back to an earlier day';
@@ -68,6 +69,8 @@ async function putBack(): Promise<void> {
   });
 }
 
+// The emergency page runs as it was built, and opens what Node.js has encrypted.
+useRealArgon2();
 beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
   await addOperator(federation.at(1));
@@ -82,11 +85,11 @@ afterAll(async () => {
 describe('when the database of a node was put back and a guardian is down', () => {
   it('says so on every screen, and leads to what to do', async () => {
     page = await pageOf('maria', '/cases');
-    await alert().getByText('This node does not vote, count guesses or release anything.').waitFor();
+    await expect(alert().getByText('This node does not vote, count guesses or release anything.')).toBeVisible();
     await lookTwice('put-back-elsewhere');
     await alert().getByRole('link', { name: 'What to do' }).click();
     await page.waitForURL('**/federation');
-    await alert().getByText('1 of 2 other guardians have taken note of it.').waitFor();
+    await expect(alert().getByText('1 of 2 other guardians have taken note of it.')).toBeVisible();
     expect(await alert().count()).toBe(1);
   });
 
@@ -96,14 +99,16 @@ describe('when the database of a node was put back and a guardian is down', () =
     expect(text).toContain('It waits for Guardian 3.');
     expect(await page.getByText('This node is catching up').count()).toBe(0);
     await alert().getByRole('button', { name: 'It does not go on' }).click();
-    await alert().getByRole('checkbox', { name: 'No other machine of this guardian exists any more' }).waitFor();
+    await expect(
+      alert().getByRole('checkbox', { name: 'No other machine of this guardian exists any more' }),
+    ).toBeVisible();
     await lookTwice('put-back-missing');
   });
 
   it('tells a viewer whom to ask, and offers no button', async () => {
     const own = page;
     page = await pageOf('vera');
-    await alert().getByText('If it does not go on by itself, ask an administrator of this node.').waitFor();
+    await expect(alert().getByText('If it does not go on by itself, ask an administrator of this node.')).toBeVisible();
     expect(await alert().getByRole('button').count()).toBe(0);
     await lookTwice('put-back-viewer');
     await page.close();
@@ -112,7 +117,7 @@ describe('when the database of a node was put back and a guardian is down', () =
 
   it('goes on by itself when the guardian is up again', async () => {
     await federation.startAll([3]);
-    await alert().waitFor({ state: 'detached' });
+    await expect(alert()).toBeDetached();
     await waitFor('guardian 1 to act', async () => (await statusOf(1)).acting);
     await reviewer.look(page, 'put-back-over');
   });
@@ -126,7 +131,9 @@ describe('when another guardian was restored on its operator’s word', () => {
       const instances = [{ guardian: 2, generation: 2, isAttended: true }];
       await route.fulfill({ response, json: { ...((await response.json()) as object), instances } });
     });
-    await page.getByRole('status', { name: "Guardian 2 was restored on its operator's word alone" }).waitFor();
+    await expect(
+      page.getByRole('status', { name: "Guardian 2 was restored on its operator's word alone" }),
+    ).toBeVisible();
     const badge = page.getByText('Restored on its word');
     expect(await badge.count()).toBe(1);
     expect(await page.getByRole('listitem').filter({ has: badge }).innerText()).toContain('2. Guardian 2');
@@ -138,8 +145,8 @@ describe('when another guardian was restored on its operator’s word', () => {
 describe('when an administrator makes a share file', () => {
   it('says on every screen that there is none, and leads there', async () => {
     await page.getByRole('link', { name: 'No share file yet' }).click();
-    await page.getByRole('heading', { level: 1, name: 'Back up and restore' }).waitFor();
-    await page.getByText('If its disk dies now, this guardian is lost.').waitFor();
+    await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
+    await expect(page.getByText('If its disk dies now, this guardian is lost.')).toBeVisible();
     await lookTwice('share-files');
   });
 
@@ -156,21 +163,21 @@ describe('when an administrator makes a share file', () => {
   it('suggests a passphrase, and saves a file that it opens', async () => {
     const form = page.locator('form').first();
     await form.getByRole('button', { name: 'Save the share file' }).click();
-    await form.getByText('At least 12 characters').waitFor();
+    await expect(form.getByText('At least 12 characters')).toBeVisible();
     await form.getByRole('button', { name: 'Suggest one' }).click();
-    await form.getByText('Strong.').waitFor();
+    await expect(form.getByText('Strong.')).toBeVisible();
     const passphrase = await form.getByLabel('Passphrase of the file').first().inputValue();
     const saved = page.waitForEvent('download');
     await form.getByRole('button', { name: 'Save the share file' }).click();
     await stepUp(page);
     const download = await saved;
     expect(download.suggestedFilename()).toMatch(/-epoch1-share1of3\.wkshare$/);
-    await page.getByText('The share file is complete.').waitFor();
+    await expect(page.getByText('The share file is complete.')).toBeVisible();
     const file = createReadStream(await download.path()) as AsyncIterable<Buffer>;
     const { header, rows } = await openShareFile(file, passphrase);
     expect(header.place).toMatchObject({ index: 1, generation: 2 });
     await rows.return(undefined);
-    await page.getByRole('link', { name: /^Share file of / }).waitFor();
+    await expect(page.getByRole('link', { name: /^Share file of / })).toBeVisible();
     await reviewer.look(page, 'share-file-made');
   });
 });
@@ -185,9 +192,9 @@ describe('when no server is left', () => {
       await mustDo('guardian', 'backup', '--dir', federation.at(index).folder, '--out', out, '--unencrypted');
       shares.push(out);
     }
-    page = await (await browser.newContext({ offline: true })).newPage();
+    page = await (await browser.newContext({ offline: true, reducedMotion: 'reduce' })).newPage();
     await page.goto(pathToFileURL(join(ROOT, 'apps/portal/emergency/dist/index.html')).href);
-    await page.getByRole('heading', { name: 'Recovery without any server' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Recovery without any server' })).toBeVisible();
     await page.locator('input[type=file]').setInputFiles(shares);
     await page.getByLabel('Surname').fill(owner.identity.surname);
     await page.getByLabel('Given names').fill(owner.identity.givenNames);
@@ -197,25 +204,27 @@ describe('when no server is left', () => {
     const photo = { name: 'photo.wkshare', mimeType: 'image/png', buffer: Buffer.alloc(100) };
     await page.locator('input[type=file]').setInputFiles([photo]);
     await page.getByRole('button', { name: 'Open the backup' }).click();
-    await page.getByText('It is the file photo.wkshare.').waitFor();
+    await expect(page.getByText('It is the file photo.wkshare.')).toBeVisible();
     await page.getByRole('button', { name: 'Leave it out' }).last().click();
     await page.getByRole('button', { name: 'Open the backup' }).click();
-    await page.getByText('These words open no backup of this person').waitFor();
+    await expect(page.getByText('These words open no backup of this person')).toBeVisible();
     await reviewer.look(page, 'emergency');
     await typed.fill(owner.memorable);
     await page.getByRole('button', { name: 'Open the backup' }).click();
-    await page.getByRole('heading', { name: 'Here it is' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Here it is' })).toBeVisible();
     await page.getByRole('button', { name: 'Show' }).click();
     const words = page.locator('.ward-words li');
-    await words.first().waitFor();
+    await expect(words.first()).toBeVisible();
     const shown = await words.evaluateAll((items) => items.map((item) => item.lastChild?.textContent));
     expect(shown.join(' ')).toBe(owner.seed);
-    await page.getByText('There is another backup of this person, which these words do not open.').waitFor();
+    await expect(
+      page.getByText('There is another backup of this person, which these words do not open.'),
+    ).toBeVisible();
     await reviewer.look(page, 'emergency-opened');
     await page.getByRole('button', { name: 'Try other words' }).click();
     await typed.fill('of another backup');
     await page.getByRole('button', { name: 'Open the backup' }).click();
-    await page.getByRole('heading', { name: 'Here it is' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Here it is' })).toBeVisible();
   });
 
   it("puts a split kit together there, and keeps what was typed for the backup's sake", async () => {
@@ -228,9 +237,9 @@ describe('when no server is left', () => {
       await page.getByLabel('Lines of the sheet').fill(lines.join('\n'));
       await page.getByRole('button', { name: 'Take this sheet in' }).click();
     }
-    await page.getByRole('heading', { name: 'Your kit is back' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Your kit is back' })).toBeVisible();
     await page.getByText('Show it, where nobody looks').click();
-    await page.getByText(kit.note).waitFor();
+    await expect(page.getByText(kit.note)).toBeVisible();
     await reviewer.look(page, 'emergency-kit');
     await page.getByRole('link', { name: 'Back to the share files' }).first().click();
     expect(await page.getByLabel('Surname').inputValue()).toBe('Imhof');

@@ -47,7 +47,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     const phone = await owner.open(federation.at(1).url);
     const { code } = await federation.createInvite();
     await enrolNote(phone, code, { identity: IDENTITY, memorable: MEMORABLE, note: NOTE });
-    await phone.getByText('Digest of the portal').waitFor();
+    await expect(phone.getByText('Digest of the portal')).toBeVisible();
     await phone.close();
   });
 
@@ -55,16 +55,16 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     claimant = await newPerson();
     page = await claimant.open(`${federation.at(1).url}/#/recover`);
     await page.getByRole('button', { name: `Guardians of ${new URL(federation.at(1).url).host}` }).click();
-    await page.getByRole('heading', { name: 'Are these your guardians?' }).waitFor();
-    await page.getByRole('heading', { name: 'Valley mint' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Are these your guardians?' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Valley mint' })).toBeVisible();
     await page.getByRole('link', { name: 'Wardkeep' }).click();
   });
 
   it('opens a claim from the address of a guardian alone, and shows one that is off as offline', async () => {
     await federation.at(3).kill9();
     claimId = await openClaim(page, federation.at(2).url, IDENTITY);
-    await page.getByText('0 of 2 approvals').waitFor();
-    await page.getByText('offline now').waitFor();
+    await expect(page.getByText('0 of 2 approvals')).toBeVisible();
+    await expect(page.getByText('offline now')).toBeVisible();
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
@@ -95,10 +95,10 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     page = await claimant.reopen(page);
     await page.getByLabel('Memorable information').fill('the red boat');
     await page.getByRole('button', { name: 'Try it' }).click();
-    await page.getByText('That was not it').waitFor({ timeout: 60_000 });
-    await page.getByText('9 tries left').waitFor();
+    await expect(page.getByText('That was not it')).toBeVisible();
+    await expect(page.getByText('9 tries left')).toBeVisible();
     page = await claimant.reopen(page);
-    await page.getByText('9 tries left').waitFor();
+    await expect(page.getByText('9 tries left')).toBeVisible();
   });
 
   it('has the secret back, hidden until asked for, and renews it with all guardians back', async () => {
@@ -108,9 +108,9 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await page.getByRole('link', { name: /Go on with your recovery/ }).click();
     await page.getByLabel('Memorable information').fill(`  ${MEMORABLE.toUpperCase()} `);
     await page.getByRole('button', { name: 'Try it' }).click();
-    await page.getByRole('heading', { name: 'You have it back' }).waitFor({ timeout: 60_000 });
+    await expect(page.getByRole('heading', { name: 'You have it back' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
-    await page.getByText('The backup is renewed').waitFor();
+    await expect(page.getByText('The backup is renewed')).toBeVisible();
     const filled = page.getByRole('main').locator('.mantine-Button-root:not([data-variant]):visible');
     expect(await filled.allInnerTexts()).toEqual(['Show', 'Save as a file']);
   });
@@ -124,9 +124,9 @@ describe('when somebody loses a device and recovers on another, all in browsers'
       () => page.evaluate(() => window.history.back()),
     ]) {
       await leave();
-      await question.waitFor();
+      await expect(question).toBeVisible();
       await question.getByRole('button', { name: 'Stay here' }).click();
-      await page.getByRole('heading', { name: 'You have it back' }).waitFor();
+      await expect(page.getByRole('heading', { name: 'You have it back' })).toBeVisible();
       expect(page.url()).toContain(claimId);
     }
   });
@@ -134,7 +134,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   it('still asks once it is copied, for the clipboard is emptied again', async () => {
     await claimant.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: 'Copy' }).click();
-    await page.getByText('The clipboard is emptied in a minute').waitFor();
+    await expect(page.getByText('The clipboard is emptied in a minute')).toBeVisible();
     await page.getByRole('link', { name: "Owner's kit" }).click();
     const question = page.getByRole('dialog', { name: 'You have not saved it yet' });
     await question.getByRole('button', { name: 'Stay here' }).click();
@@ -150,22 +150,22 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     expect(await page.getByRole('radio').count()).toBe(0);
     expect(await page.getByRole('checkbox').count()).toBe(0);
     await page.getByRole('button', { name: 'Try it' }).click();
-    await page.getByRole('heading', { name: 'You have it back' }).waitFor({ timeout: 60_000 });
-    await page.getByText('The backup is renewed').waitFor();
+    await expect(page.getByRole('heading', { name: 'You have it back' })).toBeVisible();
+    await expect(page.getByText('The backup is renewed')).toBeVisible();
   });
 
   it('lets go who has seen or saved it', async () => {
     await page.getByRole('button', { name: 'Show' }).click();
     expect(await page.locator('pre').innerText()).toBe(NOTE);
     await page.getByRole('link', { name: 'I have it, leave this page' }).click();
-    await page.getByRole('heading', { name: 'My backup' }).waitFor();
+    await expect(page.getByRole('heading', { name: 'My backup' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
   });
 
   it('tells the phone that was replaced, and whom to call if that was somebody else', async () => {
     const phone = await owner.open(`${federation.at(1).url}/#/backups`);
-    await phone.getByText(/by a claim that 2 guardians had approved/).waitFor();
-    await phone.getByText('If that was not you, call your guardians now').waitFor();
+    await expect(phone.getByText(/by a claim that 2 guardians had approved/)).toBeVisible();
+    await expect(phone.getByText('If that was not you, call your guardians now')).toBeVisible();
     expect(await phone.getByText('guardians have proven').count()).toBe(0);
     expect(await phone.getByRole('link', { name: 'Change or renew' }).count()).toBe(0);
     await phone.close();
@@ -173,8 +173,8 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it("says at another guardian's address where the backup may be", async () => {
     const phone = await owner.open(`${federation.at(2).url}/#/backups`);
-    await phone.getByText('No backup on this device').waitFor();
-    await phone.getByText(`This one is ${new URL(federation.at(2).url).host}.`).waitFor();
+    await expect(phone.getByText('No backup on this device')).toBeVisible();
+    await expect(phone.getByText(`This one is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
     await phone.close();
   });
 
@@ -186,9 +186,9 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await approve(federation, 2, second, IDENTITY);
     page = await claimant.reopen(page);
     await hold(page.getByRole('alert', { name: 'Somebody is claiming to be you' }), 'Stop this claim');
-    await page.getByText('The claim is stopped').waitFor();
+    await expect(page.getByText('The claim is stopped')).toBeVisible();
     await page.reload();
-    await page.getByText('3 of 3 guardians have proven that they hold their part').waitFor();
+    await expect(page.getByText('3 of 3 guardians have proven that they hold their part')).toBeVisible();
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 

@@ -5,7 +5,17 @@ import type { Browser, Locator, Page, Route } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { mustDo } from '../e2e/wardkeep.js';
-import { addOperator, englishOn, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
+import {
+  addOperator,
+  dismissNotifications,
+  englishOn,
+  hold,
+  launchChromium,
+  Person,
+  Reviewer,
+  signIn,
+  stepUp,
+} from './harness/index.js';
 
 const RESHARES = '**/admin/v1/reshares';
 
@@ -29,15 +39,14 @@ async function pageOf(node: GuardianNode, path: string, name?: string): Promise<
   return signIn(person, node, path, name);
 }
 
-const says = (text: string | RegExp, on = page): Promise<void> => on.getByText(text).first().waitFor();
+const says = (text: string | RegExp, on = page): Promise<void> => expect(on.getByText(text).first()).toBeVisible();
 const section = (name: string, on = page): Locator => on.getByRole('region', { name, exact: true });
 const newest = async (index: number): Promise<ReshareView> =>
   (await federation.at(index).get('/admin/v1/reshares')).reshares[0];
 
 /** Looks at a page in both languages, and finds no English in Spanish. */
 async function lookTwice(name: string, on = page): Promise<void> {
-  // What was said when something was done stays in the language in which it was said.
-  await on.locator('.mantine-Notification-root').first().waitFor({ state: 'detached' });
+  await dismissNotifications(on);
   await reviewer.look(on, name);
   await on.getByRole('banner').getByLabel('Language').selectOption('es');
   expect(await englishOn(on, 'apps/admin')).toEqual([]);
@@ -76,7 +85,7 @@ describe('when an administrator prepares a renewal', () => {
   it('finds it on the page of the federation', async () => {
     page = await pageOf(federation.at(1), '/federation');
     await page.getByRole('link', { name: 'Prepare a renewal' }).click();
-    await page.getByRole('heading', { level: 1, name: 'Renew or change guardians' }).waitFor();
+    await expect(page.getByRole('heading', { level: 1, name: 'Renew or change guardians' })).toBeVisible();
     await lookTwice('reshare-prepare');
   });
 
@@ -95,7 +104,7 @@ describe('when an administrator prepares a renewal', () => {
     expect((await changes.innerText()).replaceAll('\n', ' ')).toMatch(
       /Joins Guardian 5 Leaves Guardian 4 Stays, with new keys Guardian 1, Guardian 2,? and Guardian 3/,
     );
-    await changes.getByText('What this federation bears').waitFor();
+    await expect(changes.getByText('What this federation bears')).toBeVisible();
     await lookTwice('reshare-changes');
     await page.getByRole('button', { name: 'Remove the card of Guardian 5' }).click();
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).check();
@@ -172,8 +181,8 @@ describe('when a renewal goes on', () => {
       question: { missing: [3], leftBehind: 2 },
     });
     const question = page.getByRole('alert', { name: 'Shall it go on all the same?' });
-    await question.getByText('Guardian 3 is not ready.').waitFor();
-    await question.getByText('2 backups cannot come along').waitFor();
+    await expect(question.getByText('Guardian 3 is not ready.')).toBeVisible();
+    await expect(question.getByText('2 backups cannot come along')).toBeVisible();
     await lookTwice('reshare-question');
     await question.getByRole('button', { name: 'Yes, go on without them' }).click();
     await question.getByRole('button', { name: 'Yes, go on without them' }).click();
@@ -194,7 +203,7 @@ describe('when a renewal goes on', () => {
       maySettle: true,
     } as const;
     await pretend(changes);
-    await page.getByRole('alert', { name: 'The guardians cannot decide this renewal any more' }).waitFor();
+    await expect(page.getByRole('alert', { name: 'The guardians cannot decide this renewal any more' })).toBeVisible();
     await says('New guardians that are ready for it: Guardian 2 and Guardian 3.');
     const settle = page.getByRole('button', { name: 'Hold to settle it' });
     const compared = page.getByRole('checkbox', { name: /I have talked to the other guardians/ });
@@ -219,8 +228,8 @@ describe('when a renewal goes on', () => {
       { index: 2, words: WORDS },
     ];
     await pretend({ ...changes, settlements, maySettle: false });
-    await section('What guardians have said').getByText('2. Guardian 2').waitFor();
-    await settle.waitFor({ state: 'detached' });
+    await expect(section('What guardians have said').getByText('2. Guardian 2')).toBeVisible();
+    await expect(settle).toBeDetached();
     await lookTwice('reshare-settled');
     await page.unroute(RESHARES);
   });
@@ -238,11 +247,11 @@ describe('when the others agree', () => {
   it('asks them on every screen, and has them compare the words first', async () => {
     const other = await pageOf(federation.at(2), '/cases');
     const asked = other.getByRole('alert', { name: 'Guardian 1 asks you to agree to a renewal' });
-    await asked.waitFor();
+    await expect(asked).toBeVisible();
     await lookTwice('reshare-asked', other);
     await asked.getByRole('link', { name: 'Look at the renewal' }).click();
     const agree = other.getByRole('button', { name: 'Hold to agree' });
-    await agree.waitFor();
+    await expect(agree).toBeVisible();
     expect(await agree.isDisabled()).toBe(true);
     await other.getByRole('checkbox', { name: /I have compared/ }).check();
     await reviewer.look(other, 'reshare-agree');
@@ -256,7 +265,7 @@ describe('when the others agree', () => {
     const { reshareId, successor } = await newest(1);
     invited = await pageOf(newcomer, '/');
     const invitation = section(`You are asked to join ${successor.name}`, invited);
-    await invitation.getByText('2. Guardian 2').waitFor();
+    await expect(invitation.getByText('2. Guardian 2')).toBeVisible();
     const words = invitation.getByRole('list', { name: 'Words of the federation' });
     expect((await words.innerText()).replaceAll(/[\d\s]+/g, ' ').trim()).toBe(successor.fingerprint.join(' '));
     await lookTwice('invitation', invited);
@@ -273,22 +282,22 @@ describe('when the others agree', () => {
     await waitFor('all to have agreed', async () => (await newest(1)).stage !== 'proposed');
     await federation.at(3).kill9();
     await waitFor('the newcomer to know', async () => (await newcomer.get('/admin/v1/federation')).sealed);
-    await invited.getByRole('heading', { level: 1, name: 'Renew or change guardians' }).waitFor();
-    await section('How far it is', invited).waitFor();
+    await expect(invited.getByRole('heading', { level: 1, name: 'Renew or change guardians' })).toBeVisible();
+    await expect(section('How far it is', invited)).toBeVisible();
     for (const name of ['Call it off', 'Hold to agree'])
       expect(await invited.getByRole('button', { name }).count()).toBe(0);
     await lookTwice('invitation-joining', invited);
     await invited.getByRole('link', { name: 'Cases' }).click();
-    await invited.getByRole('status').getByText('This node is about to become a guardian').waitFor();
+    await expect(invited.getByRole('status').getByText('This node is about to become a guardian')).toBeVisible();
     await lookTwice('invitation-elsewhere', invited);
     await invited.getByRole('link', { name: 'Look at the renewal' }).click();
     await federation.at(3).start();
   }, 120_000);
 
   it('leads all of them into the next epoch, and says when it is complete', async () => {
-    await page.getByText('The renewal is complete').waitFor({ timeout: 90_000 });
+    await expect(page.getByText('The renewal is complete')).toBeVisible();
     await waitFor('old keys to be destroyed', async () => (await newest(1)).erased.length === 4, 60_000);
-    await section('How far it is').getByText('Old keys are destroyed · done').waitFor();
+    await expect(section('How far it is').getByText('Old keys are destroyed · done')).toBeVisible();
     await lookTwice('reshare-complete');
   }, 180_000);
 
@@ -305,7 +314,7 @@ describe('when the others agree', () => {
     await says('It has destroyed its old keys.', former);
     await lookTwice('reshare-left', former);
     await former.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
-    await former.getByText('This node is no guardian any more').waitFor();
+    await expect(former.getByText('This node is no guardian any more')).toBeVisible();
     expect(await former.getByText('No share file yet').count()).toBe(0);
     await lookTwice('federation-left', former);
     await former.close();
@@ -315,16 +324,16 @@ describe('when the others agree', () => {
 describe('when the share file is one of before', () => {
   it('says so on every screen until there is a new one', async () => {
     const alert = page.getByRole('alert', { name: 'The guardians have new keys' });
-    await alert.getByText('Old share files are worth nothing any more').waitFor();
-    await page.getByRole('link', { name: 'Share file is outdated' }).waitFor();
+    await expect(alert.getByText('Old share files are worth nothing any more')).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
     await alert.getByRole('link', { name: 'Make a share file' }).click();
-    await page.getByRole('heading', { level: 1, name: 'Back up and restore' }).waitFor();
+    await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
     await lookTwice('share-file-outdated');
     await page.getByRole('button', { name: 'Suggest one' }).first().click();
     await page.getByRole('button', { name: 'Save the share file' }).first().click();
-    await page.getByText('The share file is complete.').waitFor();
-    await alert.waitFor({ state: 'detached' });
-    await page.getByRole('link', { name: /^Share file of / }).waitFor();
+    await expect(page.getByText('The share file is complete.')).toBeVisible();
+    await expect(alert).toBeDetached();
+    await expect(page.getByRole('link', { name: /^Share file of / })).toBeVisible();
   });
 });
 

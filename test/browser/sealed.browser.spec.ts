@@ -34,9 +34,9 @@ async function give(of: Page, key: string): Promise<void> {
 /** Waits for what an act leads to. Who sits there is asked for once in five minutes, so perhaps before it. */
 async function until(shown: Locator): Promise<void> {
   const dialog = page.getByRole('dialog', { name: 'Is it still you?' });
-  await dialog.or(shown).first().waitFor();
+  await expect(dialog.or(shown).first()).toBeVisible();
   if (await dialog.isVisible()) await stepUp(page);
-  await shown.waitFor();
+  await expect(shown).toBeVisible();
 }
 
 beforeAll(async () => {
@@ -53,10 +53,10 @@ afterAll(async () => {
 describe('when the key of a node is split among its operators', () => {
   it('says how it is kept, and what else there is', async () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Key of this node' }).click();
-    await page.getByText('Now: in a file on its machine').waitFor();
+    await expect(page.getByText('Now: in a file on its machine')).toBeVisible();
     await page.getByRole('button', { name: 'Change this' }).click();
     await page.getByLabel('Keys needed to open').fill('3');
-    await page.getByText('None may be lost').waitFor();
+    await expect(page.getByText('None may be lost')).toBeVisible();
     await lookTwice(page, 'node-key-choose');
   });
 
@@ -70,20 +70,20 @@ describe('when the key of a node is split among its operators', () => {
   });
 
   it('uses them once each was typed back', async () => {
-    await page.getByText('0 of 3 new keys were typed back').waitFor();
+    await expect(page.getByText('0 of 3 new keys were typed back')).toBeVisible();
     const check = async (key: string): Promise<void> => {
       await page.getByLabel('One of the new keys').fill(key);
       await page.getByRole('button', { name: 'Check it' }).click();
     };
     await check(keys[0]!.slice(1));
-    await page.getByRole('alert', { name: 'A letter is wrong or missing' }).waitFor();
+    await expect(page.getByRole('alert', { name: 'A letter is wrong or missing' })).toBeVisible();
     await check(keys[0]!);
-    await page.getByText('1 of 3 new keys were typed back').waitFor();
+    await expect(page.getByText('1 of 3 new keys were typed back')).toBeVisible();
     await reviewer.look(page, 'node-key-verify');
     await check(keys[1]!);
-    await page.getByText('2 of 3 new keys were typed back').waitFor();
+    await expect(page.getByText('2 of 3 new keys were typed back')).toBeVisible();
     await check(keys[2]!);
-    await page.getByText('Now: by 3 of 3 operators together').waitFor();
+    await expect(page.getByText('Now: by 3 of 3 operators together')).toBeVisible();
   });
 });
 
@@ -91,28 +91,26 @@ describe('when the node is sealed from its page', () => {
   it('shows at once how it is opened, and other guardians that it is sealed', async () => {
     await hold(page, 'Hold to seal the node');
     await until(page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
-    await page.getByText('0 of 3 keys are there').waitFor();
+    await expect(page.getByText('0 of 3 keys are there')).toBeVisible();
     const other = await signIn(await personWith(), federation.at(2), '/federation');
-    await other
-      .locator('.admin-row')
-      .filter({ hasText: '1. Guardian 1' })
-      .getByText('sealed', { exact: true })
-      .waitFor();
+    await expect(
+      other.locator('.admin-row').filter({ hasText: '1. Guardian 1' }).getByText('sealed', { exact: true }),
+    ).toBeVisible();
   });
 
   it('counts the keys of operators in two places, and neither the same twice nor a strange one', async () => {
     const elsewhere = await (await personWith()).open(federation.at(1).adminUrl);
     await give(page, keys[0]!);
-    await page.getByText('1 of 3 keys are there').waitFor();
+    await expect(page.getByText('1 of 3 keys are there')).toBeVisible();
     await give(page, keys[0]!);
-    await page.getByText('That did not count').waitFor();
+    await expect(page.getByText('That did not count')).toBeVisible();
     await lookTwice(page, 'sealed-not-counted');
     await give(elsewhere, keys[2]!);
-    for (const each of [page, elsewhere]) await each.getByText('2 of 3 keys are there').waitFor();
+    for (const each of [page, elsewhere]) await expect(each.getByText('2 of 3 keys are there')).toBeVisible();
     await give(elsewhere, keys[1]!);
     // Nobody has logged in there; the login on the first page still holds.
-    await elsewhere.getByRole('heading', { level: 1, name: 'Sign in' }).waitFor();
-    await page.getByText('Now: by 3 of 3 operators together').waitFor();
+    await expect(elsewhere.getByRole('heading', { level: 1, name: 'Sign in' })).toBeVisible();
+    await expect(page.getByText('Now: by 3 of 3 operators together')).toBeVisible();
   });
 });
 
@@ -127,8 +125,8 @@ describe('when the keys are to be replaced by a passphrase', () => {
     await until(page.getByLabel('New passphrase once more'));
     await page.getByRole('button', { name: 'Give the change up' }).click();
     await page.getByRole('button', { name: 'Yes, give it up' }).click();
-    await page.getByRole('button', { name: 'Change this' }).waitFor();
-    await page.getByText('Now: by 3 of 3 operators together').waitFor();
+    await expect(page.getByRole('button', { name: 'Change this' })).toBeVisible();
+    await expect(page.getByText('Now: by 3 of 3 operators together')).toBeVisible();
   });
 });
 
@@ -136,15 +134,15 @@ describe('when a node is sealed whose key lies in a file', () => {
   it('says that only somebody at its machine can open it', async () => {
     await federation.at(3).post('/admin/v1/seal', {});
     const third = await (await personWith()).open(federation.at(3).adminUrl);
-    await third.getByText('only somebody there can open it').waitFor();
+    await expect(third.getByText('only somebody there can open it')).toBeVisible();
     await reviewer.look(third, 'sealed-by-hand');
     const opening = { kind: 'file', needed: 0, given: 0, nodeName: 'Guardian 3', opensAtStart: true };
     await third.route('**/admin/v1/seal', (route) => route.fulfill({ json: { opening } }));
-    await third.getByRole('alert', { name: 'Do not restart this node' }).waitFor();
+    await expect(third.getByRole('alert', { name: 'Do not restart this node' })).toBeVisible();
     await lookTwice(third, 'sealed-unmarked');
     await third.unroute('**/admin/v1/seal');
     await federation.at(3).post('/admin/v1/unseal', {});
-    await third.getByRole('heading', { level: 1, name: 'Welcome' }).waitFor();
+    await expect(third.getByRole('heading', { level: 1, name: 'Welcome' })).toBeVisible();
   });
 
   it('has shown nothing too wide or hard to read, and complained about nothing', () => {

@@ -59,10 +59,10 @@ describe('when an invite is made for somebody', () => {
   it('says in the list for whom, and nowhere on the sheet that is handed over', async () => {
     await page.getByLabel('For whom (optional)').fill('for Anna');
     await page.getByRole('button', { name: 'Create the invite' }).click();
-    await page.getByRole('img', { name: 'Invite as QR code' }).waitFor();
+    await expect(page.getByRole('img', { name: 'Invite as QR code' })).toBeVisible();
     expect(await page.getByText('for Anna').count()).toBe(0);
     await page.getByRole('button', { name: 'Done' }).click();
-    await page.locator('.admin-row').filter({ hasText: 'for Anna' }).getByText('Used by 0 of 1').waitFor();
+    await expect(page.locator('.admin-row').filter({ hasText: 'for Anna' }).getByText('Used by 0 of 1')).toBeVisible();
     await lookTwice(page, 'invites-labelled');
   });
 });
@@ -80,20 +80,20 @@ describe('when operators change their own password', () => {
   it('finds slips before and after it asks the node', async () => {
     await page.goto(`${federation.at(1).adminUrl}/#/account`);
     await change(PASSWORD, chosen, `${chosen}!`);
-    await page.getByText('The two new passwords are not the same.').waitFor();
+    await expect(page.getByText('The two new passwords are not the same.')).toBeVisible();
     await change('not the password');
-    await page.getByText('That was not right').waitFor();
+    await expect(page.getByText('That was not right')).toBeVisible();
     await lookTwice(page, 'own-password');
   });
 
   it('ends the other logins, and takes the new one from then on', async () => {
     const elsewhere = await pageOf(1, '/cases');
     await change(PASSWORD);
-    await page.getByText('Your password is changed.').waitFor();
-    await elsewhere.getByRole('dialog', { name: 'Your login has ended' }).waitFor();
+    await expect(page.getByText('Your password is changed.')).toBeVisible();
+    await expect(elsewhere.getByRole('dialog', { name: 'Your login has ended' })).toBeVisible();
     await elsewhere.close();
     await change(PASSWORD);
-    await page.getByText('That was not right').waitFor();
+    await expect(page.getByText('That was not right')).toBeVisible();
     // Back to the one that proves who sits there below.
     const changed = page.waitForResponse((answer) => answer.url().endsWith('/me/password') && answer.ok());
     await change(chosen, PASSWORD);
@@ -117,10 +117,10 @@ describe('when guardians look at what holds', () => {
     await lookTwice(other, 'terms-propose');
     await changes.getByRole('button', { name: 'Sign and propose' }).click();
     await stepUp(other);
-    await changes.getByText('You have signed it.').waitFor();
+    await expect(changes.getByText('You have signed it.')).toBeVisible();
     await goTo(page, 'Federation');
     const proposed = section(page, 'Change the name or the policies').locator('.admin-row');
-    await proposed.getByText('Guardian 2 proposed this').waitFor();
+    await expect(proposed.getByText('Guardian 2 proposed this')).toBeVisible();
     const text = await proposed.innerText();
     for (const part of ['Harbour mint', 'Now: ', '2 days', 'Now: 0 seconds', '1 of 2 that are needed']) {
       expect(text).toContain(part);
@@ -129,22 +129,23 @@ describe('when guardians look at what holds', () => {
     await lookTwice(page, 'terms-sign');
     await hold(proposed, 'Hold to sign the change');
     await stepUp(page);
-    for (const each of [page, other]) await each.getByRole('heading', { level: 1, name: 'Harbour mint' }).waitFor();
-    await proposed.waitFor({ state: 'detached' });
+    for (const each of [page, other])
+      await expect(each.getByRole('heading', { level: 1, name: 'Harbour mint' })).toBeVisible();
+    await expect(proposed).toBeDetached();
   });
 
   it('gives owners the new name, and how to reach a guardian now', async () => {
     await other.getByLabel('How people reach you').fill('+41 44 000 00 00, ask for Nora');
     await other.getByRole('button', { name: 'Announce the change' }).click();
-    await section(page, 'Other guardians').getByText('+41 44 000 00 00, ask for Nora').waitFor();
+    await expect(section(page, 'Other guardians').getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
     const owner = await Person.with(browser);
     people.push(owner);
     const portal = await owner.open(`${federation.at(1).url}/#/`);
     await portal.getByRole('link', { name: /Protect something/ }).click();
     await portal.getByLabel(/^Invite code/).fill((await federation.createInvite()).code);
     await goOn(portal);
-    await portal.getByText('Harbour mint').first().waitFor();
-    await portal.getByText('+41 44 000 00 00, ask for Nora').waitFor();
+    await expect(portal.getByText('Harbour mint').first()).toBeVisible();
+    await expect(portal.getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
   });
 
   it('has shown nothing too wide or hard to read, and complained about nothing', () => {

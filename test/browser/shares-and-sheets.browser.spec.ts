@@ -26,8 +26,8 @@ let federation: RunningFederation;
 let people: readonly Person[];
 let page: Page;
 const reviewer = new Reviewer();
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
-const heading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 const choose = (name: string, buffer: Buffer): Promise<void> =>
   page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
 

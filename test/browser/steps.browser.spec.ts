@@ -17,7 +17,7 @@ let person: Person;
 const reviewer = new Reviewer();
 let page: Page;
 
-const heading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 const valueOf = (name: string): Promise<string> => page.getByLabel(name, { exact: true }).inputValue();
 const question = () => page.getByRole('dialog', { name: 'Leave what you have typed?' });
 
@@ -59,7 +59,7 @@ describe('when somebody goes back while protecting something', () => {
     await goOn(page);
     await typeMemorable(page, MEMORABLE);
     await heading('Is everything right?');
-    await page.getByText('Step 7 of 7').waitFor();
+    await expect(page.getByText('Step 7 of 7')).toBeVisible();
     await page.goBack();
     await heading('Type it once more');
     await page.getByRole('button', { name: 'Back' }).click();
@@ -81,7 +81,7 @@ describe('when somebody goes back while protecting something', () => {
     ]) {
       await leave();
       await question().getByRole('button', { name: 'Stay here' }).click();
-      await question().waitFor({ state: 'hidden' });
+      await expect(question()).toBeHidden();
       expect(await page.getByRole('textbox', { name: 'Note' }).inputValue()).toBe(NOTE);
     }
   });
@@ -109,10 +109,10 @@ describe('when somebody goes back while protecting something', () => {
 describe('when somebody goes back while recovering', () => {
   it('goes from the name to the guardians, and has the name still there', async () => {
     await page.getByRole('link', { name: /^Recover/ }).click();
-    await page.getByText('Step 1 of 3').waitFor();
+    await expect(page.getByText('Step 1 of 3')).toBeVisible();
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await heading('Who are you?');
-    await page.getByText('Step 3 of 3').waitFor();
+    await expect(page.getByText('Step 3 of 3')).toBeVisible();
     await page.getByLabel('Surname').fill('Example');
     await page.goBack();
     await heading('Who are your guardians?');
@@ -146,17 +146,17 @@ describe('when a file is protected', () => {
     const limit = await page.getByText(/^Or drop it here/).innerText();
     promised = Math.floor(Number(/Up to ([\d.]+) KiB/.exec(limit)?.[1]) * KIB);
     await choose(0);
-    await page.getByRole('alert').getByText('This file is empty').waitFor();
+    await expect(page.getByRole('alert').getByText('This file is empty')).toBeVisible();
   });
 
   it('refuses one that is larger than promised as soon as it is chosen', async () => {
     await choose(promised + KIB);
-    await page.getByRole('alert').getByText('This file is too large').waitFor();
+    await expect(page.getByRole('alert').getByText('This file is too large')).toBeVisible();
   });
 
   it('takes one of the size that it promises, through to the end', async () => {
     await choose(promised);
-    await page.getByRole('alert').waitFor({ state: 'detached' });
+    await expect(page.getByRole('alert')).toBeDetached();
     await goOn(page);
     await typeIdentity(page, IDENTITY);
     await goOn(page);

@@ -18,7 +18,7 @@ const code = () => old.getByRole('img', { name: /^Code \d+ of \d+$/ });
 const labelOfCode = async (): Promise<string> => (await code().getAttribute('aria-label')) ?? '';
 const wordsShown = (): Promise<string[]> =>
   old.getByRole('list', { name: 'Six words' }).getByRole('listitem').allInnerTexts();
-const says = (text: string): Promise<void> => fresh.getByText(text).waitFor();
+const says = (text: string): Promise<void> => expect(fresh.getByText(text)).toBeVisible();
 const takePhoto = (buffer: Buffer | undefined): Promise<void> =>
   fresh
     .locator('input[type=file]')
@@ -38,7 +38,7 @@ beforeAll(async () => {
   const { device } = await enrolPerson(federation);
   const { url } = federation.at(1);
   const [owner, other] = await Promise.all([
-    Person.with(browser, { viewport: SIZES.phone, deviceScaleFactor: 3 }),
+    Person.with(browser, { viewport: SIZES.phone, deviceScaleFactor: 3, reducedMotion: 'no-preference' }),
     Person.with(browser),
   ]);
   people = [owner, other];
@@ -54,12 +54,12 @@ describe('when the old device shows what it remembers', () => {
   const show = async (): Promise<void> => {
     await old.getByRole('link', { name: 'Show it to the new device' }).click();
     await old.getByRole('button', { name: 'Show the codes' }).click();
-    await code().waitFor();
+    await expect(code()).toBeVisible();
   };
 
   it('has one code after the other, and stands still when asked', async () => {
     await show();
-    await old.getByRole('img', { name: /^Code 2 of/ }).waitFor();
+    await expect(old.getByRole('img', { name: /^Code 2 of/ })).toBeVisible();
     await old.getByRole('button', { name: 'Stand still' }).click();
     const label = await labelOfCode();
     await old.waitForTimeout(600);
@@ -75,7 +75,7 @@ describe('when the old device shows what it remembers', () => {
     expect(await wordsShown()).not.toEqual(words);
     const count = Number((await labelOfCode()).split(' ').at(-1));
     for (let at = 1; at <= count; at += 1) {
-      await old.getByRole('img', { name: `Code ${String(at)} of ${String(count)}` }).waitFor();
+      await expect(old.getByRole('img', { name: `Code ${String(at)} of ${String(count)}` })).toBeVisible();
       photos.push(await code().screenshot());
       await old.getByRole('button', { name: 'Next code' }).click();
     }

@@ -2,10 +2,11 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, newIdentity, untilKnown } from '../e2e/claims/index.js';
-import { type GuardianNode, RunningFederation, World } from '../e2e/harness/index.js';
+import { collectCards, type GuardianNode, RunningFederation, startNewcomers } from '../e2e/harness/index.js';
 import { addOperator, fillApproval, hold, launchChromium, Person, signIn, stepUp } from './harness/index.js';
 
 let browser: Browser;
+let federation: RunningFederation;
 let person: Person;
 let page: Page;
 
@@ -18,41 +19,41 @@ const choose = (name: string): Promise<void> =>
     .click();
 
 beforeAll(async () => {
-  browser = await launchChromium();
+  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
   person = await Person.with(browser);
 });
-afterAll(() => browser?.close(), 30_000);
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
 
 describe('when a guardian decides on a case', () => {
   const identity = newIdentity();
   const surname = () => page.getByLabel('Surname');
-  let federation: RunningFederation;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
     await addOperator(federation.at(1));
     const { claimId } = await claimAs(federation, identity);
     await untilKnown(federation, claimId, [1]);
     page = await signIn(person, federation.at(1), '/cases');
     await page.locator('.admin-cases a').first().click();
   });
-  afterAll(() => federation?.close(), 30_000);
 
   it('lets the page go while nothing is typed, whatever the switch says', async () => {
     await choose('Reject');
     await page.getByRole('link', { name: 'Invites' }).click();
-    await page.getByRole('heading', { name: 'Invites', exact: true }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
     await page.goBack();
   });
 
   it('keeps both forms while the switch moves', async () => {
     await fillApproval(page, identity);
     await choose('Reject');
-    await surname().waitFor({ state: 'hidden' });
+    await expect(surname()).toBeHidden();
     await page.getByLabel('In your own words (optional)').fill('no answer');
     await choose('Not yet');
     await choose('Approve');
-    await surname().waitFor();
+    await expect(surname()).toBeVisible();
     expect(await surname().inputValue()).toBe(identity.surname);
     expect(await page.getByLabel('Met in person').isChecked()).toBe(true);
     await choose('Reject');
@@ -64,7 +65,7 @@ describe('when a guardian decides on a case', () => {
     for (const leave of [() => page.goBack(), () => page.getByRole('link', { name: 'Invites' }).click()]) {
       await leave();
       await answer('Stay here');
-      await question().waitFor({ state: 'hidden' });
+      await expect(question()).toBeHidden();
     }
     await choose('Approve');
     expect(await surname().inputValue()).toBe(identity.surname);
@@ -73,14 +74,13 @@ describe('when a guardian decides on a case', () => {
   it('asks no more once the decision is sent', async () => {
     await hold(page, 'Hold to approve');
     await stepUp(page);
-    await page.getByText('You have approved this claim.').waitFor();
+    await expect(page.getByText('You have approved this claim.')).toBeVisible();
     await page.getByRole('link', { name: 'Invites' }).click();
-    await page.getByRole('heading', { name: 'Invites', exact: true }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
   });
 });
 
 describe('when a guardian proposes a federation', () => {
-  const world = new World();
   const name = () => page.getByLabel('Name of the federation');
   const recover = () => page.getByLabel('Parts to recover');
   const approvals = () => page.getByLabel('Approvals of a claim');
@@ -92,14 +92,13 @@ describe('when a guardian proposes a federation', () => {
   };
 
   beforeAll(async () => {
-    const nodes = await Promise.all([1, 2, 3, 4, 5].map((at) => world.makeNode({ name: `Guardian ${String(at)}` })));
-    await Promise.all(nodes.map((node) => node.start()));
-    const [first, ...others] = nodes as [GuardianNode, ...GuardianNode[]];
-    cards = await Promise.all(others.map(async (node) => (await node.get('/admin/v1/card')).card as string));
+    const newcomers = await startNewcomers(federation.world, ['Guardian 4', 'Guardian 5']);
+    const [first, last] = newcomers.nodes as [GuardianNode, GuardianNode];
+    // Nothing is proposed in the end, so the cards of another federation's guardians will do.
+    cards = await collectCards([...federation.nodes, last]);
     await addOperator(first);
     page = await signIn(person, first, '/founding');
   });
-  afterAll(() => world.close(), 30_000);
 
   it('keeps what is typed when another card comes, and adapts only thresholds that nobody changed', async () => {
     await addCard();
@@ -109,7 +108,7 @@ describe('when a guardian proposes a federation', () => {
     expect(await recover().inputValue()).toBe('2');
     await addCard();
     await addCard();
-    await page.getByRole('button', { name: 'Propose to all 5 guardians' }).waitFor();
+    await expect(page.getByRole('button', { name: 'Propose to all 5 guardians' })).toBeVisible();
     expect(await name().inputValue()).toBe('Valley mint');
     expect([await recover().inputValue(), await approvals().inputValue()]).toEqual(['3', '5']);
   });
@@ -120,7 +119,7 @@ describe('when a guardian proposes a federation', () => {
     expect(await name().inputValue()).toBe('Valley mint');
     await page.getByRole('link', { name: 'Operators' }).click();
     await answer('Leave');
-    await page.getByRole('heading', { name: 'Operators', exact: true }).waitFor();
+    await expect(page.getByRole('heading', { name: 'Operators', exact: true })).toBeVisible();
   });
 });
 

@@ -10,8 +10,8 @@ let person: Person;
 let page: Page;
 const reviewer = new Reviewer();
 const look = (name: string): Promise<void> => reviewer.look(page, name);
-const says = (text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
-const heading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);

@@ -26,7 +26,7 @@ describe('when the clock of a phone is a day behind', () => {
     await time.pass(DAY);
     const page = await owner.open(`${federation.at(1).url}/#/backups`);
     const notice = page.getByRole('alert', { name: 'The clock of this device is wrong' });
-    await notice.waitFor();
+    await expect(notice).toBeVisible();
     expect(await notice.innerText()).toMatch(/nobody can tell whether somebody claims your backup/);
     expect(await page.getByText('have proven that they hold their part').count()).toBe(0);
     await reviewer.look(page, 'wrong-clock');
@@ -38,16 +38,16 @@ describe('when the clock of a phone is a day behind', () => {
     time.follow(claimant);
     const page = await claimant.open(federation.at(1).url);
     await openClaim(page, federation.at(1).url, newIdentity());
-    await page.getByText('0 of 2 approvals').waitFor();
+    await expect(page.getByText('0 of 2 approvals')).toBeVisible();
     await time.pass(DAY);
     const notice = page.getByRole('alert', { name: 'The clock of this device is wrong' });
-    await notice.waitFor();
+    await expect(notice).toBeVisible();
     expect(await page.getByText('cannot be reached').count()).toBe(0);
     await page.goto(`${federation.at(1).url}/#/recover`);
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await typeIdentity(page, newIdentity());
     await page.getByRole('button', { name: 'Ask the guardians' }).click();
-    await notice.waitFor();
+    await expect(notice).toBeVisible();
     expect([...claimant.complaints, ...claimant.strangers]).toEqual([]);
   });
 });

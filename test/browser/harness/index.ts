@@ -1,11 +1,12 @@
 export * from './admin-steps.js';
-export { BrowserTime } from './browser-time.js';
-export { launchChromium } from './chromium.js';
+export { BrowserTime, skipPollingWaits } from './browser-time.js';
+export { launchChromium, launchFullChromium } from './chromium.js';
 export * from './heirs-steps.js';
 export * from './keyboard.js';
 export { EXECUTOR_PHRASE, ownerWithHeirs } from './owner-with-heirs.js';
 export * from './portal-steps.js';
+export { useRealArgon2 } from './real-argon2.js';
 export { seriousFaults } from './screens.js';
-export { englishOn } from './spanish.js';
+export { dismissNotifications, englishOn } from './spanish.js';
 export { Reviewer } from './states.js';
 export * from './tab.js';

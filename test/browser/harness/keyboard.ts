@@ -1,9 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
+import { HELD_MS } from './tab.js';
 
 const MOST_PRESSES = 80;
-/** Longer than any button must be held, milliseconds. */
-const HELD_MS = 1700;
 
 /**
  * Presses the tab key until what is called so has the focus.
@@ -12,6 +10,8 @@ const HELD_MS = 1700;
  * @throws Error when the tab key does not lead there
  */
 export async function pressTabTo(page: Page, name: string): Promise<void> {
+  // The page may still be loading it.
+  await page.getByText(name).or(page.getByLabel(name)).first().waitFor({ state: 'attached' });
   for (let presses = 0; presses < MOST_PRESSES; presses++) {
     await page.keyboard.press('Tab');
     const label = await page.evaluate(() => {
@@ -39,7 +39,5 @@ export async function pressOn(page: Page, name: string, key: 'Enter' | 'Space' =
 /** Goes to a button by the tab key and holds the space bar until it acts. */
 export async function holdSpaceOn(page: Page, name: string): Promise<void> {
   await pressTabTo(page, name);
-  await page.keyboard.down('Space');
-  await sleep(HELD_MS);
-  await page.keyboard.up('Space');
+  await page.keyboard.press('Space', { delay: HELD_MS });
 }

@@ -53,7 +53,7 @@ export async function enrolNote(page: Page, invite: string, { identity, memorabl
   await goOn(page);
   await typeMemorable(page, memorable);
   await page.getByRole('button', { name: 'Protect it now' }).click();
-  await page.getByRole('heading', { name: 'It is protected' }).waitFor({ timeout: 60_000 });
+  await page.getByRole('heading', { name: 'It is protected' }).waitFor();
 }
 
 /** From the start page to the six words; returns the id of the claim. */
@@ -62,7 +62,7 @@ export async function openClaim(page: Page, invite: string, identity: IdentityIn
   await takeInvite(page, invite);
   await typeIdentity(page, identity);
   await page.getByRole('button', { name: 'Ask the guardians' }).click();
-  await page.getByRole('heading', { name: 'Read six words to your guardians' }).waitFor({ timeout: 60_000 });
+  await page.getByRole('heading', { name: 'Read six words to your guardians' }).waitFor();
   return page.url().split('/').at(-1) ?? '';
 }
 

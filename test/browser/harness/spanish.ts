@@ -30,6 +30,16 @@ const englishOf = (app: string): readonly string[] =>
     );
   });
 
+/** Closes the notifications of earlier actions, which stay for some seconds and keep their language. */
+export async function dismissNotifications(page: Page): Promise<void> {
+  const notifications = page.locator('.mantine-Notification-root');
+  // Not `click()`, which would wait for a notification that has just closed by itself.
+  await notifications
+    .locator('button')
+    .evaluateAll((buttons: HTMLElement[]) => buttons.forEach((each) => each.click()));
+  await notifications.first().waitFor({ state: 'detached' });
+}
+
 /**
  * Lists lines of a page that a message in English gave.
  *
@@ -40,8 +50,7 @@ export async function englishOn(page: Page, app: 'apps/admin' | 'apps/portal' = 
   const english = englishOf(app);
   // Its messages are fetched when somebody chooses it.
   await page.waitForFunction(() => document.documentElement.lang === 'es');
-  // What was said before stays for some seconds, in the language of then.
-  await page.locator('.mantine-Notification-root').first().waitFor({ state: 'detached' });
+  await dismissNotifications(page);
   // Words to be compared are English ones everywhere, and one of them can be a whole message.
   const same = (await page.locator('[translate="no"]').allInnerTexts()).flatMap(linesOf);
   const lines = linesOf(await page.locator('body').innerText()).filter((line) => !same.includes(line));

@@ -3,6 +3,12 @@ import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page, Req
 /** What a browser says when a node refuses or is gone; the page shows it to the person, and it is no fault of the page. */
 const NETWORK = 'Failed to load resource: ';
 
+/** Only ends a wait that would never end, so it allows for a busy machine. */
+const TIMEOUT_MS = 60_000;
+
+/** Longer than any button must be held. A button compares the times of press and release, so a busy page makes no difference. */
+export const HELD_MS = 1600;
+
 /** A phone and a desktop, as screens are reviewed at. */
 export const SIZES = Object.freeze({
   phone: Object.freeze({ width: 375, height: 812 }),
@@ -25,8 +31,10 @@ export class Person {
    * @param options - size, colours, language
    */
   static async with(browser: Browser, options: BrowserContextOptions = {}): Promise<Person> {
-    const context = await browser.newContext({ viewport: SIZES.desktop, locale: 'en-GB', ...options });
-    context.setDefaultTimeout(30_000);
+    // Without a graphics card, every frame of a transition is painted by the processor.
+    const defaults = { viewport: SIZES.desktop, locale: 'en-GB', reducedMotion: 'reduce' } as const;
+    const context = await browser.newContext({ ...defaults, ...options });
+    context.setDefaultTimeout(TIMEOUT_MS);
     const person = new Person(context);
     context.on('console', (message) => {
       if (message.type() === 'error' && !message.text().startsWith(NETWORK)) {
@@ -70,15 +78,27 @@ export class Person {
  * @param name - its text
  */
 export async function hold(part: Page | Locator, name: string | RegExp): Promise<void> {
-  const button = part.getByRole('button', { name });
-  const { mouse } = button.page();
+  await part.getByRole('button', { name }).click({ delay: HELD_MS });
+}
+
+/**
+ * Holds a button for less time than it needs. Press and release are sent together with their timestamps, so that a stall of the
+ * test cannot lengthen the hold.
+ *
+ * @param name - its text
+ */
+export async function pressBriefly(page: Page, name: string, heldMs: number): Promise<void> {
+  const button = page.getByRole('button', { name });
   await button.hover();
-  await mouse.down();
-  // However long that takes: a busy page runs its timers late.
-  const held = button.page().locator('[data-holding=true]');
-  await held.waitFor();
-  await held.waitFor({ state: 'detached' });
-  await mouse.up();
+  const box = await button.boundingBox();
+  if (box === null) throw new Error(`${name} is not shown`);
+  const devTools = await page.context().newCDPSession(page);
+  const click = { x: box.x + box.width / 2, y: box.y + box.height / 2, button: 'left', clickCount: 1 } as const;
+  const now = Date.now();
+  await Promise.all([
+    devTools.send('Input.dispatchMouseEvent', { ...click, type: 'mousePressed', timestamp: (now - heldMs) / 1000 }),
+    devTools.send('Input.dispatchMouseEvent', { ...click, type: 'mouseReleased', timestamp: now / 1000 }),
+  ]);
 }
 
 /**
