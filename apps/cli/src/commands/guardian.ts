@@ -2,6 +2,7 @@ import {
   cardAnswer,
   claimInstanceAnswer,
   federationStatus,
+  mailAnswer,
   nodeRequest,
   parseNodeAddress,
   type FederationStatus,
@@ -15,11 +16,14 @@ import { writeNewFile } from '../input/out-file.js';
 import { runNodeProgram, startNodeProgram } from '../node-process/guardian-program.js';
 import { qrLines } from '../terminal/qr.js';
 import { windingDownLines } from '../terminal/show-config.js';
+import { mailProblemLines, mailStatusLines } from '../terminal/show-mail.js';
 import { table } from '../terminal/table.js';
 import { consoleOf, DIR_OPTION, dirField, nodeFolder } from './folder-option.js';
 import { addKeySourceCommands } from './key-source.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './node-options.js';
 import { addSealCommands } from './seal.js';
+
+const MAIL_STATUS = { method: 'GET', path: '/admin/v1/mail', answer: mailAnswer } as const;
 
 /** Another process of a guardian that exists has no setup code. */
 const initAnswer = z.object({ setupCode: z.string().optional() });
@@ -132,7 +136,19 @@ export function addGuardianCommands(program: Command, session: Session): void {
     async run({ options: { dir } }) {
       const node = consoleOf(dir);
       const federation = await node.send({ method: 'GET', path: '/admin/v1/federation', answer: federationStatus });
-      return { json: { ...federation }, text: statusLines(federation) };
+      const mail = await node.send(MAIL_STATUS);
+      return { json: { ...federation }, text: [...statusLines(federation), ...mailProblemLines(mail)] };
+    },
+  });
+
+  defineCommand(group, session, {
+    usage: 'mail',
+    summary: 'show the mail queues of this node and their failures',
+    options: { ...DIR_OPTION },
+    schema: z.strictObject({ dir: dirField }),
+    async run({ options: { dir } }) {
+      const mail = await consoleOf(dir).send(MAIL_STATUS);
+      return { json: { ...mail }, text: mailStatusLines(mail) };
     },
   });
 

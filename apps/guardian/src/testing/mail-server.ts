@@ -4,6 +4,9 @@ import { SMTPServer } from 'smtp-server';
 /** What a mail server of a test has taken. */
 export type MailServer = Awaited<ReturnType<typeof startMailServer>>;
 
+/** The SMTP steps at which a test can make the server fail. */
+export type SmtpStep = 'MAIL FROM' | 'RCPT TO' | 'DATA';
+
 /**
  * @param password - What it wants from whoever logs in.
  * @param refused - An address that it never takes mail for.
@@ -11,6 +14,12 @@ export type MailServer = Awaited<ReturnType<typeof startMailServer>>;
 export async function startMailServer(port: number, password: string, refused?: string) {
   const mails: string[] = [];
   const logins: string[] = [];
+  /** Replies such as `530 5.7.0 authentication required`, given instead of success until they are deleted. */
+  const failures = new Map<SmtpStep, string>();
+  const failureAt = (step: SmtpStep): Error | undefined => {
+    const reply = failures.get(step);
+    return reply === undefined ? undefined : errorOf(reply);
+  };
   const server = new SMTPServer({
     disabledCommands: ['STARTTLS'],
     allowInsecureAuth: true,
@@ -20,20 +29,22 @@ export async function startMailServer(port: number, password: string, refused?: 
       if (login.password === password) done(null, { user: login.username });
       else done(new Error('wrong password'));
     },
-    onRcptTo: ({ address }, _, done) => {
-      if (address === refused) done(Object.assign(new Error('nobody has this address'), { responseCode: 550 }));
-      else done();
-    },
+    onMailFrom: (_address, _session, done) => done(failureAt('MAIL FROM')),
+    onRcptTo: ({ address }, _, done) =>
+      done(address === refused ? errorOf(`550 5.1.1 <${address}>: nobody has this address`) : failureAt('RCPT TO')),
     onData: (stream, _, done) => {
       let text = '';
       stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
       stream.on('end', () => {
-        mails.push(text);
-        done();
+        if (!failures.has('DATA')) mails.push(text);
+        done(failureAt('DATA'));
       });
     },
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const stop = () => new Promise<void>((resolve) => server.close(() => resolve()));
-  return { mails, logins, stop };
+  return { mails, logins, failures, stop };
 }
+
+const errorOf = (reply: string): Error =>
+  Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });

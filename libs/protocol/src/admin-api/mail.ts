@@ -32,13 +32,34 @@ export const mailRequest = z.strictObject({
 });
 export type MailRequest = z.infer<typeof mailRequest>;
 
-/** GET /admin/v1/mail, and the answer to PUT. The password is never shown. */
+/** A node's outgoing mail: notices to owners and the people in their plans, mail to operators, and confirmation codes. */
+export const MAIL_QUEUES = ['notices', 'operators', 'codes'] as const;
+export type MailQueueName = (typeof MAIL_QUEUES)[number];
+
+const backlog = {
+  /** Messages that wait to be sent. */
+  waiting: z.int(),
+  /** The last failure that is not final, in the words of the server or the network. */
+  lastError: z.string().nullable(),
+};
+
+const mailQueue = z.object({
+  name: z.enum(MAIL_QUEUES),
+  ...backlog,
+  /** Messages given up because the recipient's mailbox does not exist. */
+  rejected: z.int(),
+  lastRejection: z.object({ at: timestampField, error: z.string() }).nullable(),
+});
+export type MailQueue = Shown<z.infer<typeof mailQueue>>;
+
+/** GET /admin/v1/mail, and the answer to PUT. The password is never shown. `waiting` and `lastError` cover all of `queues`. */
 export const mailAnswer = z.object({
   settings: z.object({ ...shape, hasPassword: z.boolean() }).nullable(),
-  /** Mail that waits to be sent. */
-  waiting: z.int(),
-  /** What the mail server said last when it did not take one. */
-  lastError: z.string().nullable(),
+  ...backlog,
+  /** Older nodes report no queues. */
+  queues: z.array(mailQueue).default([]),
+  /** Web push to owners' browsers, which needs no mail server. */
+  push: z.object(backlog).default({ waiting: 0, lastError: null }),
 });
 export type MailAnswer = Shown<z.infer<typeof mailAnswer>>;
 

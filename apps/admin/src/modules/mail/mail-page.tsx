@@ -1,21 +1,12 @@
-import {
-  Alert,
-  Button,
-  Group,
-  Loader,
-  NativeSelect,
-  NumberInput,
-  PasswordInput,
-  Stack,
-  TextInput,
-} from '@mantine/core';
+import { Button, Group, Loader, NativeSelect, NumberInput, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { MAIL_SECURITY, mailAnswer, type MailAnswer, mailRequest } from '@wardkeep/protocol';
-import { AS_TYPED, ErrorNotice, Icon, Page, SectionCard } from '@wardkeep/ui';
+import { AS_TYPED, ErrorNotice, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAnswer } from '../../api/queries.js';
 import { useAct } from '../../api/use-act.js';
 import { byNodeSchema } from '../../api/validate.js';
+import { MailQueues } from './mail-queues.js';
 import { MailTest } from './mail-test.js';
 import { WebhookForm } from './webhook-form.js';
 
@@ -126,23 +117,19 @@ function MailForm({ mail }: { readonly mail: MailAnswer }): React.JSX.Element {
   );
 }
 
-/** The mail server by which operators learn that a case needs them. */
+/** The node's mail server, and whether mail is getting out. */
 export default function MailPage(): React.JSX.Element {
   const { t } = useTranslation();
-  const mail = useAnswer('mail', { everyMs: 30_000 });
+  const mail = useAnswer('mail', { everyMs: 5000 });
   const found = mail.data;
   return (
     <Page title={t('mail.title')} text={t('mail.text')}>
       <ErrorNotice error={mail.error} />
       {mail.isPending ? <Loader role="status" aria-label={t('common.loading')} /> : null}
-      {found?.lastError === undefined || found.lastError === null ? null : (
-        <Alert color="red" icon={<Icon name="warning" />} title={t('mail.lastError')}>
-          <span className="ward-mono">{found.lastError}</span>
-        </Alert>
-      )}
       {found === undefined ? null : (
         <>
-          <SectionCard title={t('mail.server')} text={t('mail.waiting', { count: found.waiting })}>
+          <MailQueues mail={found} />
+          <SectionCard title={t('mail.server')}>
             <MailForm key={JSON.stringify(found.settings)} mail={found} />
           </SectionCard>
           {found.settings === null ? null : <MailTest />}

@@ -12,8 +12,7 @@ import { LogService } from '../log/log.service.js';
 import { OperatorsRepository } from '../operators/operators.repository.js';
 import { ClaimRepository } from '../recovery/standing/claim.repository.js';
 import { StatementRepository } from '../statements/statement.repository.js';
-import { MailSettingsRepository } from './mail-settings.repository.js';
-import { Mailer } from './mailer.js';
+import { MailQueues } from './mail-queues.js';
 
 /** Strangers can open claims without end; operators get at most one message in this time, milliseconds. */
 const QUIET_MS = 15 * 60_000;
@@ -46,12 +45,11 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
     private readonly federation: FederationService,
     private readonly logService: LogService,
     private readonly outbox: Outbox,
-    private readonly settings: MailSettingsRepository,
     private readonly values: SettingsRepository,
     private readonly statements: StatementRepository,
     private readonly claims: ClaimRepository,
     private readonly operators: OperatorsRepository,
-    private readonly mailer: Mailer,
+    private readonly queues: MailQueues,
     @Inject(LOG) private readonly log: Log,
   ) {
     this.outbox.register('mail', (delivery) => this.#send(delivery));
@@ -74,6 +72,8 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
   /** Begins to tell of what comes from now on, unless it has begun. */
   async begin(tx: Tx): Promise<void> {
     await this.values.insert(tx, CURSOR, String(await this.statements.lastSeq(tx)));
+    // Cases may have arrived while mail was off.
+    tx.afterCommit(() => this.#task.poke());
   }
 
   /** Has every operator who votes told of something, as soon as there is a mail server. */
@@ -95,7 +95,7 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
   }
 
   async #collect(): Promise<void> {
-    if ((await this.settings.find()) === null) return;
+    if (!(await this.queues.hasServer())) return;
     await this.database.write(async (tx) => {
       const after = Number((await this.values.find(CURSOR, tx)) ?? 0);
       const rows = await this.statements.listNews(tx, after, ['claim', 'veto']);
@@ -106,9 +106,8 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
   }
 
   async #send({ destination, payload }: Delivery): Promise<void> {
-    const settings = await this.settings.find();
     const config = await this.federation.find();
-    if (settings === null || config === null) return;
+    if (config === null) return;
     const reason = Buffer.from(payload).toString('utf8');
     if (!isReason(reason)) return;
     const federation = config.name;
@@ -116,7 +115,8 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
     if (what === null) return;
     const { name } = this.federation.self(config);
     const text = `${what}\n\n${this.#whereWords(name, reason)}\n`;
-    await this.mailer.send(settings, { to: destination, subject: `Wardkeep: ${federation}`, text });
+    // A rejection starts the quiet time too, or every new claim would cause another attempt.
+    await this.queues.send('operators', { to: destination, subject: `Wardkeep: ${federation}`, text });
     const sentAt = String(this.clock.now());
     await this.database.write((tx) => this.values.save(tx, `mail-sent-at/${reason}/${destination}`, sentAt));
   }

@@ -87,11 +87,25 @@ describe('mail to operators', () => {
 
   it('says that no share file could be made, and where to look', async () => {
     const server = await start();
+    const database = node.get(Database);
+    const queue = async () => (await node.admin('GET', '/mail')).queues[1];
+    // It waits for a server, and then for that server to accept the sender.
+    await database.write((tx) => node.get(MailNotices).tell(tx, 'share-file'));
+    await eventually(async () => (await database.find('outbox', { kind: 'mail' }))?.attempts !== 0);
+    expect(await queue()).toMatchObject({ name: 'operators', waiting: 1, lastError: null });
+    server.failures.set('MAIL FROM', `550 5.7.1 Account with ${PASSWORD} is suspended`);
     await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
-    await node.get(Database).write((tx) => node.get(MailNotices).tell(tx, 'share-file'));
+    await eventually(async () => (await queue()).lastError !== null);
+    const lastError = 'MAIL FROM: 550 5.7.1 Account with [password] is suspended';
+    expect(await queue()).toMatchObject({ waiting: 1, lastError });
+    server.failures.clear();
     await eventually(() => server.mails.length === 1);
     expect(server.mails[0]).toContain('This guardian of Test could not make its share file.');
     expect(server.mails[0]).toContain('look under Back up and restore.');
+    await eventually(async () => (await queue()).waiting === 0);
+    server.failures.set('RCPT TO', '550 5.1.1 User unknown');
+    await practise(federation.nodes[1]!);
+    await eventually(async () => (await queue()).rejected === 1 && (await queue()).waiting === 0);
   });
 
   it('is sent as a test, with what the server says', async () => {

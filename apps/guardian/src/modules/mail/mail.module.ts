@@ -10,12 +10,14 @@ import {
 import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../platform/http/index.js';
 import { OperatorsModule } from '../operators/operators.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
+import { MailFailureRepository } from './mail-failure.repository.js';
 import { MailNotices } from './mail-notices.js';
+import { MailQueues } from './mail-queues.js';
 import { MailSettingsRepository } from './mail-settings.repository.js';
 import { MailService } from './mail.service.js';
 import { Mailer } from './mailer.js';
 
-/** Mail to operators, by a server of their choice. */
+/** The node's mail server and the status of its queues. */
 @Controller('admin/v1/mail')
 @Access({ listener: 'admin', role: 'admin' })
 class MailController {
@@ -42,11 +44,11 @@ class MailController {
   }
 }
 
-/** Mail to operators. */
+/** Outgoing mail, and the messages to operators. */
 @Module({
   imports: [OperatorsModule, RecoveryModule],
   controllers: [MailController],
-  providers: [Mailer, MailNotices, MailService, MailSettingsRepository],
-  exports: [Mailer, MailNotices, MailSettingsRepository],
+  providers: [Mailer, MailFailureRepository, MailNotices, MailQueues, MailService, MailSettingsRepository],
+  exports: [MailNotices, MailQueues],
 })
 export class MailModule {}

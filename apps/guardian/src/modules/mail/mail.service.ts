@@ -8,8 +8,9 @@ import type { OperatorCaller } from '../../platform/http/index.js';
 import { Outbox } from '../../platform/outbox/outbox.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { MailNotices } from './mail-notices.js';
+import { MailQueues } from './mail-queues.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
-import { Mailer } from './mailer.js';
+import { MailError, Mailer } from './mailer.js';
 
 const refuse = defineProblems<'MAIL_INSECURE' | 'MAIL_NOT_SET' | 'MAIL_REFUSED'>({
   MAIL_INSECURE: 422,
@@ -25,6 +26,7 @@ export class MailService {
     private readonly settings: MailSettingsRepository,
     private readonly mailer: Mailer,
     private readonly notices: MailNotices,
+    private readonly queues: MailQueues,
     private readonly outbox: Outbox,
     private readonly audit: AuditTrail,
     private readonly clock: Clock,
@@ -33,11 +35,18 @@ export class MailService {
   /** @returns The settings without the password, and how mail gets on. */
   async describe(): Promise<MailAnswer> {
     const settings = await this.settings.find();
-    return { settings: settings === null ? null : shown(settings), ...(await this.outbox.describe('mail')) };
+    const queues = await this.queues.describe();
+    return {
+      settings: settings === null ? null : shown(settings),
+      waiting: queues.reduce((sum, { waiting }) => sum + waiting, 0),
+      lastError: queues.find(({ lastError }) => lastError !== null)?.lastError ?? null,
+      queues,
+      push: await this.outbox.describe('push'),
+    };
   }
 
   /**
-   * Chooses a mail server, or none.
+   * Chooses a mail server, or none, and retries the mail that has failed.
    *
    * @param request - Server; the password that is kept stays where none is given for the same server and user.
    * @throws ProblemError MAIL_INSECURE.
@@ -55,13 +64,14 @@ export class MailService {
         await this.settings.save(tx, { ...server, password: sealed });
         await this.notices.begin(tx);
       }
+      await this.queues.retry(tx);
       await this.audit.record(tx, operator, 'mail.settings', settings?.host ?? '');
     });
     return this.describe();
   }
 
   /**
-   * Sends a message at once.
+   * Sends a message at once. If the server accepts it, the mail that has failed is retried.
    *
    * @param to - Address.
    * @returns When the server took it, milliseconds since the Unix epoch.
@@ -74,10 +84,13 @@ export class MailService {
       const text = 'This is what mail from your guardian looks like. It never says who claims to be whom.\n';
       await this.mailer.send(settings, { to, subject: 'Test from your Wardkeep guardian', text });
     } catch (error) {
-      const words = error instanceof Error ? error.message : 'no answer';
-      throw refuse('MAIL_REFUSED', `mail server: ${words.slice(0, 200)}`);
+      if (!(error instanceof MailError)) throw error;
+      throw refuse('MAIL_REFUSED', `mail server: ${error.message}`);
     }
-    await this.database.write((tx) => this.audit.record(tx, operator, 'mail.test', to));
+    await this.database.write(async (tx) => {
+      await this.queues.retry(tx);
+      await this.audit.record(tx, operator, 'mail.test', to);
+    });
     return this.clock.now();
   }
 

@@ -5,6 +5,7 @@ import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { OWN } from '../../testing/node-under-test.js';
 import { CheckUpService } from '../enrolment/check-up.service.js';
+import { MailService } from '../mail/mail.service.js';
 import { keyOf } from '../recovery/claimants.fixture.js';
 import { DAY } from '../recovery/heirs.fixture.js';
 import { headerOf, type Notified, startNotified } from './notified.fixture.js';
@@ -53,6 +54,16 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     const take = () => nonces.takePlace('mail-code/all', 499);
     while (await take());
     expect([await ask(), await ask()]).toEqual(['sent', 'too-many']);
+  });
+
+  it('shows operators why a code was not accepted, without the code or the address', async () => {
+    const { failures } = await notified.start();
+    const lastError = async () => (await notified.node.get(MailService).describe()).lastError;
+    failures.set('DATA', '554 5.7.1 Subject "012345 is your code" to ada@example.org looks like spam');
+    expect(await ask()).toBe('refused');
+    expect(await lastError()).toBe('DATA: 554 5.7.1 Subject "[code] is your code" to [recipient] looks like spam');
+    failures.clear();
+    expect([await ask(), await lastError()]).toEqual(['sent', null]);
   });
 
   it('says that the mail server did not take it, or that there is none', async () => {

@@ -8,8 +8,8 @@ import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import type { BackupRow } from '../enrolment/backup.repository.js';
 import { type MailCode, OwnerMail } from '../enrolment/owner-mail.js';
 import { FederationService } from '../federation-core/federation.service.js';
-import { Mailer } from '../mail/mailer.js';
-import { MailSettingsRepository } from '../mail/mail-settings.repository.js';
+import { MailQueues } from '../mail/mail-queues.js';
+import { MailError } from '../mail/mailer.js';
 import { Plans } from '../recovery/standing/plans.js';
 import { writeCode } from './notice-words.js';
 
@@ -26,8 +26,7 @@ export class MailCodes implements OnModuleInit {
     private readonly nonces: NonceRepository,
     private readonly federation: FederationService,
     private readonly plans: Plans,
-    private readonly settings: MailSettingsRepository,
-    private readonly mailer: Mailer,
+    private readonly queues: MailQueues,
     private readonly owners: OwnerMail,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -37,20 +36,22 @@ export class MailCodes implements OnModuleInit {
   }
 
   private async send(code: MailCode['code'], backup: BackupRow): Promise<MailCodeResult> {
-    const settings = await this.settings.find();
     const { mail: to = null, language = 'en' } = (await this.plans.find(backup.policy_id))?.owner ?? {};
-    if (settings === null || to === null) return 'off';
+    if (to === null || !(await this.queues.hasServer())) return 'off';
     if (!(await this.takePlaces(backup.owner_key, to))) return 'too-many';
     const { name: federation } = await this.federation.current();
+    const mail = {
+      to,
+      ...writeCode(language, { code, federation }),
+      hidden: { [to]: '[recipient]', [code]: '[code]' },
+    };
     try {
-      await this.mailer.send(settings, { to, ...writeCode(language, { code, federation }) });
+      return (await this.queues.send('codes', mail)) === null ? 'sent' : 'refused';
     } catch (error) {
-      // Its words may hold the address.
-      const reason = error instanceof Error && 'code' in error ? error.code : null;
-      this.log.warn({ reason }, 'a code for an owner could not be mailed');
+      if (!(error instanceof MailError)) throw error;
+      this.log.warn({ reason: error.message }, 'a code for an owner could not be mailed');
       return 'refused';
     }
-    return 'sent';
   }
 
   private async takePlaces(ownerKey: string, mail: string): Promise<boolean> {

@@ -4,8 +4,7 @@ import { encodeBase64url, sha256 } from '@wardkeep/crypto';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { type Delivery, Outbox } from '../../platform/outbox/outbox.js';
 import { AnnouncementRepository } from '../federation-core/announcement.repository.js';
-import { isRefusedForGood, Mailer } from '../mail/mailer.js';
-import { MailSettingsRepository } from '../mail/mail-settings.repository.js';
+import { MailQueues } from '../mail/mail-queues.js';
 import { PeopleConcerned } from '../recovery/standing/people-concerned.js';
 import { NewsTopics, type Topic } from './news-topics.js';
 import { NoticeResults } from './notice-results.js';
@@ -19,8 +18,7 @@ export class NoticeMail {
     private readonly config: NodeConfig,
     private readonly outbox: Outbox,
     private readonly announcements: AnnouncementRepository,
-    private readonly settings: MailSettingsRepository,
-    private readonly mailer: Mailer,
+    private readonly queues: MailQueues,
     private readonly topics: NewsTopics,
     private readonly people: PeopleConcerned,
     private readonly results: NoticeResults,
@@ -34,18 +32,13 @@ export class NoticeMail {
     if (topic === null) return;
     const address = await this.people.findAddress(message.place);
     if (address === null) return;
-    const settings = await this.settings.find();
-    // Operators may still choose one while the notice is true.
-    if (settings === null) throw new Error('no mail server is set');
     const { language, mail: to } = address;
     const written = writeNotice({ ...(await this.describe(message, topic)), language });
     // A server that took it just before this node was killed gets it again, and can tell by this.
     const messageId = `<${encodeBase64url(sha256(payload))}@wardkeep.invalid>`;
-    try {
-      await this.mailer.send(settings, { to, messageId, ...written });
-    } catch (error) {
-      if (!isRefusedForGood(error)) throw error;
-      await this.results.noteRefused(message, error.message);
+    const rejection = await this.queues.send('notices', { to, messageId, ...written, hidden: { [to]: '[recipient]' } });
+    if (rejection !== null) {
+      await this.results.noteRefused(message, rejection);
       return;
     }
     await this.results.noteSent(message, topic, message.place.role === 'owner' ? 'owner' : 'others');

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { EnrolmentModule } from '../enrolment/enrolment.module.js';
 import { MailModule } from '../mail/mail.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
+import { DroppedNotices } from './dropped-notices.js';
 import { MailCodes } from './mail-codes.js';
 import { NewsTopics } from './news-topics.js';
 import { NoticeMail } from './notice-mail.js';
@@ -19,6 +20,7 @@ import { WebhookService } from './webhook.service.js';
   imports: [EnrolmentModule, MailModule, RecoveryModule],
   controllers: [PushController, WebhookController],
   providers: [
+    DroppedNotices,
     MailCodes,
     NewsTopics,
     NoticeMail,

@@ -29,6 +29,8 @@ export interface Notified {
   readonly sealed: SealedBackup;
   /** Starts the mail server. */
   start(refused?: string): Promise<MailServer>;
+  /** Makes everything in the outbox due now. */
+  retry(): Promise<void>;
   /** Until nothing waits: whatever is to be tried again is tried at once. */
   settle(): Promise<void>;
   /** Receiver and subject of what came since it was asked last, in the order of the alphabet. */
@@ -47,10 +49,13 @@ export async function startNotified(db: Database, heirs: InheritancePolicy = ASK
   const settings = { host: '127.0.0.1', port, user: '', from: 'g@example.org', password: null };
   await node.db.write((tx) => node.get(MailSettingsRepository).save(tx, { ...settings, security: 'none' }));
   let server: MailServer | undefined;
+  const retry = async () => {
+    await node.db.write((tx) => tx.execute('UPDATE outbox SET due_at = 0 WHERE leased_by IS NULL'));
+    node.get(Outbox).wake();
+  };
   const settle = () =>
     eventually(async () => {
-      await node.db.write((tx) => tx.execute('UPDATE outbox SET due_at = 0 WHERE leased_by IS NULL'));
-      node.get(Outbox).wake();
+      await retry();
       return (await node.count('outbox')) === 0;
     });
   const read = async () => {
@@ -61,6 +66,7 @@ export async function startNotified(db: Database, heirs: InheritancePolicy = ASK
   return {
     node,
     sealed,
+    retry,
     settle,
     read,
     start: async (refused) => (server = await startMailServer(port, '', refused)),

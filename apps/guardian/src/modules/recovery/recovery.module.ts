@@ -179,6 +179,7 @@ import { WithdrawHandler } from './standing/withdraw.handler.js';
     WithdrawHandler,
   ],
   exports: [
+    ClaimNews,
     ClaimRepository,
     ClaimSettling,
     DeathQuestions,

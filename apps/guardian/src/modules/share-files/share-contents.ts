@@ -75,6 +75,8 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'last-write-check': 'not needed: the machine writes its own',
   mail: 'in the file',
   'mail-cursor': 'in the file',
+  'mail-error': 'not needed: the next attempt records it again',
+  'mail-rejections': 'not needed: they are statistics for operators',
   'mail-sent-at': 'in the file',
   'membership-mark': 'in the file',
   'newest-evidence': 'in the file',

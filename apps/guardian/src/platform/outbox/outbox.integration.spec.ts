@@ -69,6 +69,25 @@ describeOnBothEngines('Outbox', (databases) => {
     await outbox.beforeApplicationShutdown();
   });
 
+  it('retries at once if asked to while a failing attempt is under way, and leaves scheduled messages alone', async () => {
+    const database = await databases.open();
+    const attempts: number[] = [];
+    const outbox: Outbox = outboxOn(database, async (delivery) => {
+      attempts.push(delivery.attempts);
+      if (attempts.length > 1) return;
+      await database.write((tx) => outbox.retryFailed(tx, ['note']));
+      throw new Error('old settings');
+    });
+    await database.write(async (tx) => {
+      await outbox.enqueue(tx, note('failed often'));
+      await tx.update('outbox', { attempts: 20 }, { kind: 'note' });
+      await outbox.enqueue(tx, note('scheduled', { notBefore: clock.now() + 3_600_000 }));
+    });
+    await until(async () => attempts.length === 2 && (await count(database)) === 1);
+    expect(attempts).toEqual([20, 1]);
+    await outbox.beforeApplicationShutdown();
+  });
+
   it('survives a restart', async () => {
     const database = await databases.open();
     const down = outboxOn(database, () => Promise.reject(new Error('down')));

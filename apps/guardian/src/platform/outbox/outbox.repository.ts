@@ -88,15 +88,28 @@ export class OutboxRepository {
     return (await this.database.write((tx) => tx.delete('outbox', { id, leased_by: owner }))) === 1;
   }
 
-  /** Gives a message back, to be sent later. */
-  async postpone(owner: string, id: number, dueAt: number, error: string): Promise<void> {
+  /** Gives a message back, to be sent later. One that {@link resetFailed} reached during the attempt stays due. */
+  async postpone(
+    owner: string,
+    { id, attempts }: Pick<LeasedMessage, 'id' | 'attempts'>,
+    dueAt: number,
+    error: string,
+  ): Promise<void> {
     await this.database.write((tx) =>
       tx.execute(
-        `UPDATE outbox SET leased_by = NULL, leased_until = 0, attempts = attempts + 1, due_at = ?, last_error = ?
+        `UPDATE outbox SET leased_by = NULL, leased_until = 0, attempts = attempts + 1,
+           due_at = CASE WHEN attempts < ? THEN due_at ELSE ? END, last_error = ?
          WHERE id = ? AND leased_by = ?`,
-        [dueAt, error, id, owner],
+        [attempts, dueAt, error, id, owner],
       ),
     );
+  }
+
+  /** Makes failed messages due now, as if they had never been tried. */
+  async resetFailed(tx: Tx, kinds: readonly string[], now: number): Promise<void> {
+    const marks = kinds.map(() => '?').join();
+    const sql = `UPDATE outbox SET due_at = ?, attempts = 0, last_error = NULL WHERE attempts > 0 AND kind IN (${marks})`;
+    await tx.execute(sql, [now, ...kinds]);
   }
 
   /** Gives back what was leased but not tried. */

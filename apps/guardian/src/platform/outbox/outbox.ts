@@ -84,6 +84,12 @@ export class Outbox implements OnApplicationBootstrap, BeforeApplicationShutdown
     this.wake();
   }
 
+  /** Retries the failed messages of some kinds as soon as the unit is durable, and restarts their backoff. */
+  async retryFailed(tx: Tx, kinds: readonly string[]): Promise<void> {
+    await this.messages.resetFailed(tx, kinds, this.clock.now());
+    tx.afterCommit(() => this.wake());
+  }
+
   /**
    * @param kind - Kind of message.
    * @returns How many wait, and what kept the last of them from being delivered.
@@ -145,7 +151,7 @@ export class Outbox implements OnApplicationBootstrap, BeforeApplicationShutdown
       const [random = 0] = this.rng.bytes(1);
       const pause = backoff(attempts + 1, random / 256);
       this.log.debug({ kind, destination, attempts: attempts + 1, reason }, 'outbox delivery failed');
-      await this.messages.postpone(this.#owner, id, this.clock.now() + pause, reason.slice(0, 200));
+      await this.messages.postpone(this.#owner, { id, attempts }, this.clock.now() + pause, reason.slice(0, 400));
       return;
     }
     await this.messages.remove(this.#owner, id);

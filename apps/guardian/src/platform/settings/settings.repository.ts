@@ -25,6 +25,10 @@ export type SettingName =
   | 'mail'
   /** The last statement that was looked at for mail. */
   | 'mail-cursor'
+  /** The last failure of a mail queue, by its name. */
+  | `mail-error/${string}`
+  /** The final rejections of a mail queue, by its name. */
+  | `mail-rejections/${string}`
   /** When mail was sent last, by reason and address. */
   | `mail-sent-at/${string}`
   /** The reshare of which this guardian has not made its parts yet. */

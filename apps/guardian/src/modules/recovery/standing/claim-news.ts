@@ -75,8 +75,12 @@ export class ClaimNews {
 
   /** Has people told of something, unless it was noted before. */
   async tell(tx: Tx, news: News): Promise<void> {
+    if (await this.notices.insert(tx, news, '', this.clock.now())) await this.enqueue(tx, news);
+  }
+
+  /** Queues news for every recipient who has not had it. */
+  async enqueue(tx: Tx, news: News): Promise<void> {
     const now = this.clock.now();
-    if (!(await this.notices.insert(tx, news, '', now))) return;
     const key = [news.subjectId, news.event, ...news.backupIds].join('/');
     const payload = utf8(JSON.stringify(news));
     const message = { kind: 'news', destination: news.subjectId, dedupeKey: `news/${key}`, payload };

@@ -12,6 +12,9 @@ export type NewsEvent = (typeof NEWS_EVENTS)[number];
 
 const EVENT = { event: NEWS_EVENTS, backup_id: 'text', created_at: 'integer' } as const;
 const RECIPIENT = { recipient: 'text' } as const;
+const SUBJECT = { subject_id: 'text', event: NEWS_EVENTS } as const;
+/** Mail that an earlier release gave up. A rejection that is really final is stored with the SMTP command in front. */
+const DROPPED = `refusal IS NOT NULL AND refusal NOT LIKE 'RCPT TO: %' AND recipient NOT LIKE 'push/%'`;
 
 /** Something to tell. */
 export interface News {
@@ -66,6 +69,16 @@ export class NoticeRepository {
     result: { readonly sent_at: number } | { readonly refusal: string },
   ): Promise<void> {
     await tx.update('notices', result, { subject_id: subjectId, event, backup_id: [...backupIds], recipient });
+  }
+
+  /** Events of which an earlier release dropped a mail. */
+  listDropped(reader: Reads): Promise<RowOf<typeof SUBJECT>[]> {
+    return reader.query(`SELECT DISTINCT subject_id, event FROM notices WHERE ${DROPPED}`, [], SUBJECT);
+  }
+
+  /** Forgets the dropped mail of an event, so that its recipients count as not yet notified. */
+  async forgetDropped(tx: Tx, subjectId: string, event: NewsEvent): Promise<void> {
+    await tx.execute(`DELETE FROM notices WHERE subject_id = ? AND event = ? AND ${DROPPED}`, [subjectId, event]);
   }
 
   /** Forgets whom a subject was told, and what came of it. */
