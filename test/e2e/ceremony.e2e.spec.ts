@@ -16,10 +16,6 @@ describe('when five guardians hold the ceremony', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found();
-    const { init, start, ceremony } = federation.times;
-    process.stderr.write(
-      `five nodes: init ${init.toFixed(0)} ms, start ${start.toFixed(0)} ms, ceremony ${ceremony.toFixed(0)} ms\n`,
-    );
   }, 120_000);
   afterAll(() => federation?.close());
 

@@ -2,11 +2,14 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
 import type { GuardianNode } from './harness/index.js';
 
 /** The command as it is installed. */
 export const WARDKEEP = join(ROOT, 'apps/cli/dist/bundle/wardkeep.js');
+/** The compiled module behind it. Calling that saves starting Node.js for every command. */
+const PROGRAM = pathToFileURL(join(ROOT, 'apps/cli/dist/program.js')).href;
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- every command prints an object of its own, and tests say what they expect
 export type Json = any;
@@ -21,7 +24,7 @@ export interface CommandResult {
 }
 
 /**
- * Runs `wardkeep … --json` in a process of its own.
+ * Runs `wardkeep … --json`.
  *
  * @param input - what lies on standard input
  * @param interruptAfterMs - presses Ctrl-C then
@@ -34,12 +37,41 @@ export async function wardkeep(args: readonly string[], input = '', interruptAft
 }
 
 /**
- * Runs `wardkeep` as it is typed.
+ * Runs `wardkeep` as it is typed, in this process. A command that is to be interrupted gets a process of its own.
  *
  * @param input - what lies on standard input
  * @param interruptAfterMs - presses Ctrl-C then
  */
 export async function wardkeepForPeople(
+  args: readonly string[],
+  input = '',
+  interruptAfterMs?: number,
+): Promise<CommandResult> {
+  if (interruptAfterMs !== undefined) return wardkeepProcess(args, input, interruptAfterMs);
+  const { runCli } = await import(PROGRAM);
+  const said = { stdout: '', stderr: '' };
+  const unattended = () => Promise.reject(new Error('nobody can be asked'));
+  const terminal = {
+    out: (text: string) => void (said.stdout += text),
+    err: (text: string) => void (said.stderr += text),
+    isInteractive: false,
+    showsProgress: false,
+    readStandardInput: readOnce(input),
+    ask: unattended,
+    askHidden: unattended,
+  };
+  const code: number = await runCli(args, terminal, new AbortController().signal);
+  return { code, ...said, json: null };
+}
+
+/** Like a pipe, it is empty after the first read. */
+function readOnce(input: string): () => Promise<Buffer> {
+  const unread = [input];
+  return async () => Buffer.from(unread.pop() ?? '');
+}
+
+/** Runs the bundled `wardkeep` in a process of its own; the parameters are those of {@link wardkeepForPeople}. */
+export async function wardkeepProcess(
   args: readonly string[],
   input = '',
   interruptAfterMs?: number,

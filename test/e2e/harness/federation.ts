@@ -31,13 +31,6 @@ interface InviteChoices {
   readonly by?: number;
 }
 
-/** How long each part of making a federation took, milliseconds. */
-interface FoundingTimes {
-  readonly init: number;
-  readonly start: number;
-  readonly ceremony: number;
-}
-
 /** How patient test devices are: nodes are on this machine, and dead ones are dead. */
 const PATIENCE: Partial<Patience> = { timeoutMs: 10_000, retries: 1, backoffMs: 100, hedgeAfterMs: 700 };
 
@@ -48,7 +41,6 @@ export class RunningFederation {
     /** In the order of their indexes. */
     readonly nodes: readonly GuardianNode[],
     readonly proposal: ShownProposal,
-    readonly times: FoundingTimes,
   ) {}
 
   /**
@@ -79,19 +71,15 @@ export class RunningFederation {
     };
     try {
       const indexes = Array.from({ length: guardians }, (_, at) => at + 1);
-      const begun = performance.now();
       const nodes = await Promise.all(
         indexes.map((index) =>
           world.makeNode({ ...common, name: `Guardian ${String(index)}`, proxied: proxied.includes(index) }),
         ),
       );
-      const made = performance.now();
       await Promise.all(nodes.map((node) => node.start()));
-      const started = performance.now();
       const policies = { openEnrolment: true, ...founding.policies };
       const proposal = await holdCeremony(nodes, { ...founding, policies });
-      const times = { init: made - begun, start: started - made, ceremony: performance.now() - started };
-      return new RunningFederation(world, nodes, proposal, times);
+      return new RunningFederation(world, nodes, proposal);
     } catch (error) {
       const logs = world.readLogs().split('\n').slice(-40).join('\n');
       await world.close();

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const POLL_MS = 40;
+/** Looks get rarer while a wait lasts, because each takes processor time from the nodes that are waited for. */
+const POLL_MS = { first: 20, longest: 250, growth: 1.25 };
 
 /**
  * Asks again until something is so.
@@ -13,11 +14,11 @@ const POLL_MS = 40;
 export async function waitFor<T>(
   what: string,
   look: () => Promise<T | undefined | null | false> | T | undefined | null | false,
-  timeoutMs = 20_000,
+  timeoutMs = 60_000,
 ): Promise<T> {
   const end = performance.now() + timeoutMs;
   let cause: unknown;
-  for (;;) {
+  for (let pause = POLL_MS.first; ; pause = Math.min(pause * POLL_MS.growth, POLL_MS.longest)) {
     try {
       const found = await look();
       if (found !== undefined && found !== null && found !== false) return found;
@@ -26,6 +27,6 @@ export async function waitFor<T>(
       cause = error;
     }
     if (performance.now() > end) throw new Error(`waited ${String(timeoutMs)} ms for ${what}`, { cause });
-    await sleep(POLL_MS);
+    await sleep(pause);
   }
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { LyingProxy } from '../../faults/lying-proxy.js';
 import { isAlive } from '#scripts/processes.mjs';
 import { GuardianNode, type NodePlan } from './guardian-node.js';
+import { NodeTemplates } from './node-templates.js';
 
 /** Socket paths may have 107 bytes, so the folder's name is short. */
 const PREFIX = 'wk-';
@@ -26,6 +27,7 @@ export class World {
   readonly logs: string;
   readonly nodes: GuardianNode[] = [];
   readonly proxies = new Map<GuardianNode, LyingProxy>();
+  readonly #templates = new NodeTemplates();
   #postgres: Promise<PostgresServer> | null = null;
   #made = 0;
 
@@ -58,7 +60,10 @@ export class World {
     });
     this.nodes.push(node);
     if (proxy !== null) this.proxies.set(node, proxy);
-    await node.init();
+    if (!this.#templates.copyTo(node.plan)) {
+      await node.init();
+      this.#templates.keep(node.plan);
+    }
     return node;
   }
 
@@ -115,6 +120,7 @@ export class World {
       await Promise.all([...this.proxies.values()].map((proxy) => proxy.close()));
       if (this.#postgres !== null) await (await this.#postgres).stop();
     } finally {
+      this.#templates.release();
       rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
     }
   }
