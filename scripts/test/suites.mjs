@@ -57,7 +57,7 @@ export const SUITES = Object.freeze({
   postgresql: {
     project: 'integration',
     workers: 3,
-    containing: /describeOnBothEngines|isPostgresTested/,
+    containing: /describeOnBothEngines|describeOnPostgres/,
     titles: 'postgresql',
     needs: postgres,
   },
@@ -104,5 +104,6 @@ export function argumentsOf({ workers, files, except, containing, titles }, give
   );
   if (paths.length === 0) return null;
   const byTitle = titles === undefined ? [] : ['--testNamePattern', titles];
-  return ['--maxWorkers', String(workers), ...byTitle, ...options, '--runTestsByPath', ...paths];
+  const byCount = options.some((option) => option.startsWith('--maxWorkers')) ? [] : ['--maxWorkers', String(workers)];
+  return [...byCount, ...byTitle, ...options, '--runTestsByPath', ...paths];
 }

@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
-import { isPostgresTested, type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
+import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import { loadConfig } from '../platform/config/node-config.js';
 import {
   eventually,
@@ -13,8 +13,7 @@ import {
 } from '../testing/test-federation.js';
 import { backUpNode } from './back-up-node.js';
 import { restoreNode } from './restore-node.js';
-
-const describeOnPostgres = isPostgresTested() ? describe : describe.skip;
+import { describeOnPostgres } from '../testing/databases.js';
 
 describeOnPostgres('when a guardian is restored to another engine', () => {
   let server: PostgresServer;

@@ -55,53 +55,54 @@ async function postgresSource(): Promise<Source> {
 }
 
 /**
- * The epochs to run on: the last on PostgreSQL and the others on SQLite, since the engines differ in nothing that an epoch changes.
- * SQLite has them all where it is alone.
+ * The epochs to run on: all on SQLite and only the last on PostgreSQL, since the engines differ in nothing that an epoch changes.
  *
  * @param databases - Of the engine.
  * @param epochs - First to last.
  */
 export function epochsOn<T>({ provider }: Databases, epochs: readonly T[]): readonly T[] {
-  if (!isPostgresTested()) return epochs;
-  return provider === 'sqlite' ? epochs.slice(0, -1) : epochs.slice(-1);
+  return provider === 'sqlite' ? epochs : epochs.slice(-1);
+}
+
+/** Declares tests that only `npm run test:postgresql` runs, which selects them by the outer title. */
+export function describeOnPostgres(title: string, tests: () => void): void {
+  if (isPostgresTested()) describe('on postgresql', () => describe(title, tests));
 }
 
 /**
- * Runs the same tests on SQLite and on PostgreSQL.
+ * Declares tests that `npm run test:integration` runs on SQLite and `npm run test:postgresql` on PostgreSQL.
  *
  * @param title - Subject, without the engine.
  * @param tests - Declares the tests; databases are there once a test runs.
  */
 export function describeOnBothEngines(title: string, tests: (databases: Databases) => void): void {
-  const describeOn = (provider: DatabaseProvider) =>
-    provider === 'sqlite' || isPostgresTested() ? describe : describe.skip;
-  for (const provider of ['sqlite', 'postgresql'] as const)
-    describeOn(provider)(`${title} on ${provider}`, () => {
-      let source: Source | undefined;
-      const open = new Set<Database>();
-      const ready = (): Source => {
-        if (source === undefined) throw new Error('databases are there only while a test runs');
-        return source;
-      };
-      beforeAll(async () => {
-        source = await (provider === 'sqlite' ? sqliteSource() : postgresSource());
-      });
-      afterEach(async () => {
-        for (const database of open) await database.close();
-        open.clear();
-      });
-      afterAll(async () => {
-        await source?.stop();
-      });
-      tests({
-        provider,
-        create: () => ready().create(),
-        createEmpty: () => ready().createEmpty(),
-        open: async (location) => {
-          const database = await openDatabase(location ?? (await ready().create()));
-          open.add(database);
-          return database;
-        },
-      });
+  const provider = isPostgresTested() ? 'postgresql' : 'sqlite';
+  describe(`${title} on ${provider}`, () => {
+    let source: Source | undefined;
+    const open = new Set<Database>();
+    const ready = (): Source => {
+      if (source === undefined) throw new Error('databases are there only while a test runs');
+      return source;
+    };
+    beforeAll(async () => {
+      source = await (provider === 'sqlite' ? sqliteSource() : postgresSource());
     });
+    afterEach(async () => {
+      for (const database of open) await database.close();
+      open.clear();
+    });
+    afterAll(async () => {
+      await source?.stop();
+    });
+    tests({
+      provider,
+      create: () => ready().create(),
+      createEmpty: () => ready().createEmpty(),
+      open: async (location) => {
+        const database = await openDatabase(location ?? (await ready().create()));
+        open.add(database);
+        return database;
+      },
+    });
+  });
 }

@@ -1,8 +1,8 @@
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
-import { isPostgresTested, type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
+import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import {
   eventually,
   FederationNode,
@@ -14,40 +14,40 @@ import { Keystore } from '../../platform/keystore/keystore.js';
 import { agreeOnNext, announceAgreed, commitTo, moveNode } from '../../testing/move-nodes.js';
 import { EpochMove } from '../federation-core/epoch-move.js';
 import { SyncLease } from './sync-lease.js';
+import { describeOnPostgres } from '../../testing/databases.js';
 
-const describeOnPostgres = isPostgresTested() ? describe : describe.skip;
 let server: PostgresServer;
 let federation: NodeFederation;
 let twin: FederationNode;
-
-beforeAll(async () => {
-  server = await sharePostgres();
-  const urls: string[] = [];
-  for (const name of ['one', 'two', 'three']) urls.push(await server.createDatabase(name));
-  federation = await startTestFederation(3, (at) => ({ databaseUrl: urls[at]! }));
-
-  // A second process of the first guardian: the same root key and database, a folder and ports of its own.
-  const first = federation.nodes[0]!;
-  const folder = `${first.folder}-twin`;
-  await mkdir(folder);
-  await copyFile(join(first.folder, 'root.key'), join(folder, 'root.key'));
-  const file = JSON.parse(await readFile(join(first.folder, 'node.json'), 'utf8')) as { public: object };
-  const port = await findFreePort();
-  await writeFile(join(folder, 'node.json'), JSON.stringify({ ...file, public: { ...file.public, port } }));
-  twin = new FederationNode(folder, port, { databaseUrl: urls[0]! });
-  await twin.start();
-});
-
-afterAll(async () => {
-  await twin.stop();
-  await federation.stop();
-  await server.stop();
-});
 
 const knows = async (node: FederationNode, inviteId: string): Promise<boolean> =>
   (await node.admin('GET', '/invites')).invites.some((each: { inviteId: string }) => each.inviteId === inviteId);
 
 describeOnPostgres('when a guardian runs several processes on PostgreSQL', () => {
+  beforeAll(async () => {
+    server = await sharePostgres();
+    const urls: string[] = [];
+    for (const name of ['one', 'two', 'three']) urls.push(await server.createDatabase(name));
+    federation = await startTestFederation(3, (at) => ({ databaseUrl: urls[at]! }));
+
+    // A second process of the first guardian: the same root key and database, a folder and ports of its own.
+    const first = federation.nodes[0]!;
+    const folder = `${first.folder}-twin`;
+    await mkdir(folder);
+    await copyFile(join(first.folder, 'root.key'), join(folder, 'root.key'));
+    const file = JSON.parse(await readFile(join(first.folder, 'node.json'), 'utf8')) as { public: object };
+    const port = await findFreePort();
+    await writeFile(join(folder, 'node.json'), JSON.stringify({ ...file, public: { ...file.public, port } }));
+    twin = new FederationNode(folder, port, { databaseUrl: urls[0]! });
+    await twin.start();
+  });
+
+  afterAll(async () => {
+    await twin.stop();
+    await federation.stop();
+    await server.stop();
+  });
+
   it('catches up in each of them, and lets one speak with the peers', async () => {
     await eventually(() => isActing(twin));
     const [first] = federation.nodes;
