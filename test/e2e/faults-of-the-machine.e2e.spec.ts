@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SecretFiles } from '../../apps/cli/dist/input/secret-files.js';
 import { SmallDisk } from '../faults/small-disk.js';
+import { describeWithSmallDisk } from '../support/prerequisites.js';
 import { waitFor } from './harness/index.js';
 import { GUARDIAN, kill, runGuardian, startGuardian } from './interrupted/guardian-command.js';
 import { WARDKEEP, wardkeep } from './wardkeep.js';
@@ -16,11 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-const whyNot = SmallDisk.whyNot();
-const describeIfMountable =
-  whyNot === null || (process.env.CI === 'true' && SmallDisk.isPermitted()) ? describe : describe.skip;
-
-describeIfMountable('when the disk of a person is full', () => {
+describeWithSmallDisk('when the disk of a person is full', () => {
   let disk: SmallDisk;
   beforeEach(() => {
     disk = SmallDisk.mount(2);

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { queryNode } from '../faults/corrupt-guardian.js';
 import { SmallDisk } from '../faults/small-disk.js';
+import { describeWithSmallDisk } from '../support/prerequisites.js';
 import {
   approve,
   claimAs,
@@ -33,14 +34,8 @@ import { mustDo, wardkeep } from './wardkeep.js';
 
 const FULL = 2;
 const MEGABYTE = 1024 * 1024;
-const whyNot = SmallDisk.whyNot();
-// Where CI has the right to mount, they must run.
-const mustRun = process.env.CI === 'true' && SmallDisk.isPermitted();
-const describeIfMountable = whyNot === null || mustRun ? describe : describe.skip;
-const why = whyNot === null ? '' : ` (no small disk can be mounted here: ${whyNot})`;
-if (why !== '') process.stderr.write(`full disk of a guardian: ${mustRun ? 'must run' : 'skipped'}${why}\n`);
 
-describeIfMountable(`when the disk of a guardian gets full${why}`, () => {
+describeWithSmallDisk('when the disk of a guardian gets full', () => {
   let disk: SmallDisk;
   let federation: RunningFederation;
   let node: GuardianNode;
@@ -191,7 +186,7 @@ describeIfMountable(`when the disk of a guardian gets full${why}`, () => {
   });
 });
 
-describeIfMountable(`when a guardian is saved to a full disk, or restored on one${why}`, () => {
+describeWithSmallDisk('when a guardian is saved to a full disk, or restored on one', () => {
   let disk: SmallDisk;
   let world: World;
   const guardian = (...args: string[]) => wardkeep(['guardian', ...args, '--unencrypted']);

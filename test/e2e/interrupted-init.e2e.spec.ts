@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SmallDisk } from '../faults/small-disk.js';
+import { describeWithSmallDisk } from '../support/prerequisites.js';
 import { kill, runGuardian, spawnGuardian, startGuardian, type Started } from './interrupted/guardian-command.js';
 
 const PASSWORD = 'topsecret';
@@ -116,11 +117,7 @@ describe('when an init is killed', () => {
   }, 60_000);
 });
 
-const whyNot = SmallDisk.whyNot();
-const describeIfMountable =
-  whyNot === null || (process.env.CI === 'true' && SmallDisk.isPermitted()) ? describe : describe.skip;
-
-describeIfMountable('when an init meets a full disk', () => {
+describeWithSmallDisk('when an init meets a full disk', () => {
   it('throws DISK_FULL, and is repeated once there is room', async () => {
     const disk = SmallDisk.mount(8);
     try {

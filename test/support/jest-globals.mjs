@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ModernFakeTimers } from '@jest/fake-timers';
 import { getState } from 'jest-circus';
 
@@ -27,6 +28,20 @@ function currentFile() {
   return files.get(rootDescribeBlock);
 }
 
+/** As under Jest's own runner, a rejection is an error only if it is still unhandled when a test or hook ends. */
+const unhandled = new Map();
+process.on('unhandledRejection', (reason, promise) => unhandled.set(promise, reason));
+process.on('rejectionHandled', (promise) => unhandled.delete(promise));
+
+async function throwUnhandled() {
+  // Node.js reports both events after the pending microtasks.
+  await nextTurn();
+  if (unhandled.size === 0) return;
+  const [cause] = unhandled.values();
+  unhandled.clear();
+  throw new Error('a rejection was not handled', { cause });
+}
+
 async function withinTime(work, timeoutMs) {
   let timer;
   const timeout = new Promise((_, reject) => {
@@ -34,6 +49,7 @@ async function withinTime(work, timeoutMs) {
   });
   try {
     await Promise.race([work(), timeout]);
+    await throwUnhandled();
   } catch (error) {
     // The runner prints only the stack, and cannot report a value that has none.
     const reported = error instanceof Error ? error : new Error(`threw ${String(error)}`);

@@ -1,5 +1,6 @@
 import { describe, it } from '@jest/globals';
 import { arePrerequisitesRequired, findProgram } from '#scripts/test/prerequisites.mjs';
+import { SmallDisk } from '../faults/small-disk.js';
 
 /**
  * Declares tests that need programs on the `PATH`. Without one of them the tests are skipped by name, or fail under `.ci/run`.
@@ -14,4 +15,11 @@ export function describeWith(programs: readonly string[], title: string, tests: 
     it(`${title} has its prerequisites`, () => {
       throw new Error(`not on the PATH: ${missing}`);
     });
+}
+
+/** Declares tests that mount a {@link SmallDisk}. No script can install that right, so they must run only where it is granted. */
+export function describeWithSmallDisk(title: string, tests: () => void): void {
+  const whyNot = SmallDisk.whyNot();
+  if (whyNot === null || (arePrerequisitesRequired() && SmallDisk.isPermitted())) describe(title, tests);
+  else describe.skip(`${title} (needs the right to mount: ${whyNot})`, tests);
 }
