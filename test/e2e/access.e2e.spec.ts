@@ -74,8 +74,8 @@ beforeAll(async () => {
       caller: about['x-caller'],
     })),
   );
-}, 120_000);
-afterAll(() => federation?.close(), 30_000);
+});
+afterAll(() => federation?.close());
 
 const guarded = (): Route[] => routes.filter(({ listener, caller }) => listener === 'admin' && caller !== 'anyone');
 
@@ -101,7 +101,7 @@ describe('when somebody asks every route of a node', () => {
         expect(answer.headers.get('www-authenticate')).toBe('Bearer');
       }
     }
-  }, 60_000);
+  });
 
   it('throws UNAUTHENTICATED with a login that was revoked, idle for an hour, or made half a day ago', async () => {
     const { token } = await logIn('admin');
@@ -133,7 +133,7 @@ describe('when somebody asks every route of a node', () => {
       node.shiftClock(0);
       await new Promise((resolve) => setTimeout(resolve, 60));
     }
-  }, 60_000);
+  });
 
   it('throws FORBIDDEN where the role does not reach, and nowhere else', async () => {
     const rank = ['viewer', 'case-officer', 'admin'];
@@ -151,7 +151,7 @@ describe('when somebody asks every route of a node', () => {
         expect(status).not.toBe(401);
       }
     }
-  }, 120_000);
+  });
 
   it('throws NOT_FOUND at a door that a route does not belong to', async () => {
     const { token } = await logIn('admin');
@@ -169,7 +169,7 @@ describe('when somebody asks every route of a node', () => {
     for (const { method, path } of routes.filter(({ listener }) => listener === 'public')) {
       await expect(callConsole(socket, method, filled(path), {})).rejects.toMatchObject({ code: 'NOT_FOUND' });
     }
-  }, 60_000);
+  });
 
   it('throws LOGIN_LOCKED after five wrong passwords, even for the right one', async () => {
     await node.post('/admin/v1/operators', { name: 'locked', role: 'viewer', password });
@@ -181,7 +181,7 @@ describe('when somebody asks every route of a node', () => {
     expect((await logIn('nobody')).code).toBe('LOGIN_REFUSED');
     await node.post('/admin/v1/operators/locked/reset', { password: `${password} anew` });
     expect((await logIn('locked', `${password} anew`)).token).toMatch(/^[\w-]{43}$/);
-  }, 60_000);
+  });
 });
 
 describe('when somebody who is no peer asks the routes of peers', () => {
@@ -206,7 +206,7 @@ describe('when somebody who is no peer asks the routes of peers', () => {
     await node.untilReady();
     expect(codeOf(await send(telling))).toBe('401 PEER_NONCE_USED');
     expect(codeOf(await send(signPeerRequest(honest)))).toBe('200 ok');
-  }, 30_000);
+  });
 
   it('throws PEER_CLOCK_SKEW for a request from another minute', async () => {
     for (const shift of [-62_000, 62_000]) {

@@ -23,8 +23,8 @@ describe('when an impostor with an approved claim guesses', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found();
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const approvedClaim = async ({ identity }: Person, approvedBy = [1, 2, 3]): Promise<TestClaim> => {
     const claim = await claimAs(federation, identity, { approvedBy });
@@ -82,7 +82,7 @@ describe('when an impostor with an approved claim guesses', () => {
     // The number is spent, whether or not anybody can use it: the next one is free.
     const { secrets } = await recover(claim.device, { ...person, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
-  }, 60_000);
+  });
 
   it('evaluates at most G guesses, spread over subsets of nodes, numbers and claims', async () => {
     const person = await enrolPerson(federation);
@@ -125,7 +125,7 @@ describe('when an impostor with an approved claim guesses', () => {
       const { backups } = await caseOn(federation, index, claims[0]!.claimId);
       expect(backups[0].guesses.left).toBe(0);
     }
-  }, 60_000);
+  });
 
   it('goes on with the same α on the next number when the tickets were split', async () => {
     const person = await enrolPerson(federation);
@@ -159,7 +159,7 @@ describe('when an impostor with an approved claim guesses', () => {
     expect(new Set(own.map(({ alphaDigest }) => alphaDigest))).toEqual(
       new Set([alphaDigestOf(Buffer.from(stored?.alpha ?? '', 'base64url'))]),
     );
-  }, 60_000);
+  });
 
   it('does not count a correct guess as a failure', async () => {
     const person = await enrolPerson(federation);
@@ -171,7 +171,7 @@ describe('when an impostor with an approved claim guesses', () => {
     });
     const again = await approvedClaim(person);
     await expect(recover(again.device, { memorable: 'second guess' })).rejects.toEqual(new WrongMemorableError(8));
-  }, 30_000);
+  });
 
   it('recovers a second backup under the same identity in the same claim, each with guesses of its own', async () => {
     const first = await enrolPerson(federation, { memorable: 'first boat' });
@@ -196,5 +196,5 @@ describe('when an impostor with an approved claim guesses', () => {
       'BACKUP_NOT_FOUND',
     );
     expect(await failureOf(recover(await joinedDevice(federation), first))).toBe('InputError NOT_CLAIMED');
-  }, 60_000);
+  });
 });

@@ -80,8 +80,8 @@ describe('when nodes are fed rubbish', () => {
     expect(textOf(secrets)).toBe(person.seed);
     spoilt = await transport.spoilt();
     await untilQuiet();
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   /** What is wrong with a refusal; empty when it is one as it should be. */
   const faultOf = ({ status, contentType, code }: RawAnswer): string => {
@@ -166,21 +166,17 @@ describe('when nodes are fed rubbish', () => {
     expect(faults).toEqual([]);
   });
 
-  it.each(POSTS)(
-    'stores nothing and fails at nothing when they come to %s after it',
-    async (path) => {
-      const before = await Promise.all(NODES.map(countsOf));
-      for (const { how, body } of spoil(spoilt.get(path)?.request.body)) {
-        const { status } = await send(path, contentOf(body));
-        // Of a statement that is known already the signature is not looked at.
-        expect(status < 500 || status === 503 ? '' : `${how}: ${String(status)}`).toBe('');
-      }
-      // The outbox empties by itself; nothing else changes.
-      const after = await Promise.all(NODES.map(countsOf));
-      expect(after.map((each) => ({ ...each, outbox: 0 }))).toEqual(before.map((each) => ({ ...each, outbox: 0 })));
-    },
-    60_000,
-  );
+  it.each(POSTS)('stores nothing and fails at nothing when they come to %s after it', async (path) => {
+    const before = await Promise.all(NODES.map(countsOf));
+    for (const { how, body } of spoil(spoilt.get(path)?.request.body)) {
+      const { status } = await send(path, contentOf(body));
+      // Of a statement that is known already the signature is not looked at.
+      expect(status < 500 || status === 503 ? '' : `${how}: ${String(status)}`).toBe('');
+    }
+    // The outbox empties by itself; nothing else changes.
+    const after = await Promise.all(NODES.map(countsOf));
+    expect(after.map((each) => ({ ...each, outbox: 0 }))).toEqual(before.map((each) => ({ ...each, outbox: 0 })));
+  });
 
   it('stores nothing and fails at nothing when a peer signs what is spoilt', async () => {
     const [one, two] = [await CorruptGuardian.of(federation.at(1), 1), await CorruptGuardian.of(federation.at(2), 2)];
@@ -214,7 +210,7 @@ describe('when nodes are fed rubbish', () => {
     }
     const after = await Promise.all(NODES.map(countsOf));
     expect(after.map((each) => ({ ...each, outbox: 0 }))).toEqual(before.map((each) => ({ ...each, outbox: 0 })));
-  }, 60_000);
+  });
 
   // A node answers GET / with the portal.
   it.each([
@@ -241,5 +237,5 @@ describe('when nodes are fed rubbish', () => {
     await untilReleasable(claim);
     const { secrets } = await recover(claim.device, { ...person, backup: person.backupId });
     expect(textOf(secrets)).toBe(person.seed);
-  }, 60_000);
+  });
 });

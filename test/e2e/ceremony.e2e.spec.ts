@@ -16,7 +16,7 @@ describe('when five guardians hold the ceremony', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found();
-  }, 120_000);
+  });
   afterAll(() => federation?.close());
 
   it('shows the same twelve words on every node', async () => {
@@ -42,7 +42,7 @@ describe('when five guardians hold the ceremony', () => {
     await expect(join(federation.device(), federation.plainInvite([4, 5]))).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     await federation.startAll([1, 2, 3]);
     await expect(join(federation.device(), federation.plainInvite())).resolves.toBeDefined();
-  }, 60_000);
+  });
 });
 
 describe('when a node is killed in the middle of the ceremony', () => {
@@ -69,5 +69,5 @@ describe('when a node is killed in the middle of the ceremony', () => {
     await second.start();
     await untilSealed(nodes, proposal.configId);
     await Promise.all(nodes.map((node) => node.untilReady()));
-  }, 120_000);
+  });
 });

@@ -1,11 +1,9 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { background, WARDKEEP, wardkeep, wardkeepForPeople, type Background } from './wardkeep.js';
-
-jest.setTimeout(60_000);
 
 const NAMES = ['Ada', 'Bruno', 'Chen'];
 let folder = '';

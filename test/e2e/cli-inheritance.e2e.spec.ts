@@ -1,10 +1,8 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { caseOn } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
-
-jest.setTimeout(120_000);
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
 const LARS = { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '1946-02-03' };

@@ -1,12 +1,10 @@
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SMTPServer } from 'smtp-server';
 import { callConsole, RunningFederation, waitFor } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
-
-jest.setTimeout(120_000);
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
 const mails: string[] = [];

@@ -8,8 +8,8 @@ const dir = (index: number): string[] => ['--dir', federation.at(index).folder];
 
 beforeAll(async () => {
   federation = await RunningFederation.found({ guardians: 3 });
-}, 120_000);
-afterAll(() => federation?.close(), 30_000);
+});
+afterAll(() => federation?.close());
 
 describe('when guardians practise at the console', () => {
   it('opens a claim that says PRACTICE everywhere, and is voted on like any other', async () => {

@@ -1,8 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type GuardianNode, RunningFederation, waitFor } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople, type Json } from './wardkeep.js';
-
-jest.setTimeout(120_000);
 
 let federation: RunningFederation;
 const dir = (index: number): string[] => ['--dir', federation.at(index).folder];

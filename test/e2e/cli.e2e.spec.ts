@@ -1,9 +1,7 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { RunningFederation, waitFor } from './harness/index.js';
 import { wardkeep, wardkeepForPeople, type CommandResult } from './wardkeep.js';
-
-jest.setTimeout(120_000);
 
 const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
 let federation: RunningFederation;

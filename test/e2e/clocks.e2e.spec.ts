@@ -38,8 +38,8 @@ describe('when the clock of a node is 10 minutes off', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found();
     person = await enrolPerson(federation);
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
   afterEach(() => federation.at(5).shiftClock(0));
 
   it.each([TEN_MINUTES, -TEN_MINUTES])(
@@ -68,7 +68,6 @@ describe('when the clock of a node is 10 minutes off', () => {
       federation.at(5).shiftClock(0);
       await waitFor('it to catch up', async () => (await caseOn(federation, 5, claimId)).approvals === 3);
     },
-    60_000,
   );
 
   it('refuses the claims of a device whose own clock is off, with CLOCK_SKEW', async () => {
@@ -96,7 +95,7 @@ describe('when a clock is 10 minutes off in the ceremony', () => {
     await waitFor('the clock to be right again', async () => compareAndSign(second, proposal).then(() => true));
     await compareAndSign(third, proposal);
     await untilSealed(nodes, proposal.configId);
-  }, 60_000);
+  });
 });
 
 describe('when a claim gets old', () => {
@@ -107,8 +106,8 @@ describe('when a claim gets old', () => {
     federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 3600 } });
     time = new SharedTime(federation);
     person = await enrolPerson(federation, { device: await time.device() });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const open = async (approvedBy: readonly number[]) => {
     const claim = await claimAs(federation, person.identity, { device: await time.device(), approvedBy });
@@ -128,7 +127,7 @@ describe('when a claim gets old', () => {
     const raw = await RawClaimant.of(claim.device);
     const fields = raw.attempt(person.manifestId, 1, RawClaimant.guess().alpha);
     for (const index of ALL) expect(await failureOf(raw.ticket(index, fields))).toBe('RefusedError CLAIM_EXPIRED');
-  }, 60_000);
+  });
 
   it('expires 30 days after the end of its delay once it is approved', async () => {
     const claim = await open([1, 2, 3]);
@@ -138,5 +137,5 @@ describe('when a claim gets old', () => {
     const late = await open([3, 4, 5]);
     await time.pass(30 * DAY + 3_600_000 + 60_000);
     await expect(recover(late.device, person)).rejects.toMatchObject({ code: 'CLAIM_CLOSED', status: 'expired' });
-  }, 60_000);
+  });
 });

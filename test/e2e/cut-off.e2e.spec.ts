@@ -31,7 +31,7 @@ describe('when a device dies at each single step of an enrolment', () => {
     federation = await RunningFederation.found({ guardians: 3 });
     claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
   }, 300_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   const secretOf = (text: string) => ({ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(text)) });
   const contextOf = ({ store, transport }: DyingDevice): ClientContext =>

@@ -37,8 +37,8 @@ describe('when an owner keeps backups with five guardians', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found();
     device = federation.device({ onProgress: (event) => events.push(event) });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   it('joins and enrols in one call, and tells what each guardian did', async () => {
     first = await joinAndEnrol(device, federation.plainInvite(), secretOf('seed of version 1'), identity, memorable);
@@ -50,7 +50,7 @@ describe('when an owner keeps backups with five guardians', () => {
     );
     const staged = events.filter(({ step, state }) => step === 'stage' && state === 'answered');
     expect(staged).toHaveLength(ALL.length);
-  }, 30_000);
+  });
 
   it('has every guardian prove that it holds its parts', async () => {
     const { backups, claims } = await checkUp(device);
@@ -62,7 +62,7 @@ describe('when an owner keeps backups with five guardians', () => {
     // Nodes are asked by owner key: a stranger's shows nothing.
     const stranger = await joinedDevice(federation);
     await expect(checkUp(stranger)).rejects.toThrowCode('NOT_ENROLLED');
-  }, 30_000);
+  });
 
   it('keeps a second backup of several secrets under the same owner key', async () => {
     const secrets = [
@@ -79,7 +79,7 @@ describe('when an owner keeps backups with five guardians', () => {
     const state = await readState(device);
     expect(state.owners).toHaveLength(1);
     expect(state.enrolments).toEqual([]);
-  }, 30_000);
+  });
 
   it('replaces a version by another with new secrets and memorable information', async () => {
     const next = { identity, memorable: 'the red barn at Zug', secrets: [secretOf('seed of version 2')] };
@@ -87,7 +87,7 @@ describe('when an owner keeps backups with five guardians', () => {
     expect(rotated).toMatchObject({ backupId: first.backupId, backupVersion: 2, holders: ALL });
     const { backups } = await checkUp(device);
     expect(backups.find(({ backupId }) => backupId === first.backupId)).toMatchObject({ backupVersion: 2, healthy: 5 });
-  }, 30_000);
+  });
 
   it('moves to another device with its state, and only with the passphrase', async () => {
     const exported = await exportState(device, 'correct horse battery');
@@ -112,7 +112,7 @@ describe('when an owner keeps backups with five guardians', () => {
     expect(rotated).toMatchObject({ backupVersion: 3, holders: ALL });
     expect((await checkUp(tablet)).backups).toMatchObject([{ healthy: 5 }, { healthy: 5 }]);
     device = tablet;
-  }, 30_000);
+  });
 
   it('deletes a backup after 7 days, and what was replaced, but nothing that a claim is open on', async () => {
     const claimed = newIdentity();
@@ -139,7 +139,7 @@ describe('when an owner keeps backups with five guardians', () => {
     const claimant = federation.device({ store: claim.device.store, clockShiftMs });
     const { secrets } = await recover(claimant, { memorable, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe('under a claim');
-  }, 60_000);
+  });
 
   it('shows a claimant the newest version only, once the older ones are dropped', async () => {
     const claimant = await joinedDevice(federation, { clockShiftMs: 7 * DAY_MS + 600_000 });
@@ -153,5 +153,5 @@ describe('when an owner keeps backups with five guardians', () => {
     const recovered = await recover(claimant, { memorable, afterwards: 'nothing' });
     expect(recovered).toMatchObject({ backupId: first.backupId, backupVersion: 3 });
     expect(textOf(recovered.secrets)).toBe('seed of version 3');
-  }, 60_000);
+  });
 });

@@ -24,8 +24,8 @@ describe('when strangers open claims', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: 3 });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   /** A guardian asks for documents, and all have heard of it. */
   const admit = async (index: number, claimId: string): Promise<void> => {
@@ -55,7 +55,7 @@ describe('when strangers open claims', () => {
       [1, 2, 3],
       [1, 2, 3],
     ]);
-  }, 30_000);
+  });
 
   it('shows every guardian the evidence, as it was, and nobody else', async () => {
     const documents = [PDF, PNG, JPEG];
@@ -77,7 +77,7 @@ describe('when strangers open claims', () => {
       const stored = await readFile(join(federation.at(index).folder, 'guardian.db'));
       expect(stored.includes(Buffer.from(JPEG.bytes.subarray(0, 64)))).toBe(false);
     }
-  }, 30_000);
+  });
 
   it('refuses evidence over size, of another kind, or too much of it', async () => {
     const device = await joinedDevice(federation);
@@ -106,7 +106,7 @@ describe('when strangers open claims', () => {
     }
     await waitFor('the claim to close', async () => (await caseOn(federation, 1, claimId)).status === 'rejected');
     expect(await send(named?.digest ?? '', other.ciphertext)).toBe('RefusedError CLAIM_CLOSED');
-  }, 30_000);
+  });
 
   it('throws CLAIMS_FULL to a flood, and lets one pass with a one-time admission code', async () => {
     const claim = await claimAs(federation, newIdentity());
@@ -138,7 +138,7 @@ describe('when strangers open claims', () => {
     // Nobody else is stopped: the claim reaches guardians that were not flooded, and this one through them.
     const { claimId } = await openClaim(await joinedDevice(federation), { identity: newIdentity() });
     await waitFor('guardian 2 to hear of it', () => caseOn(federation, 2, claimId));
-  }, 60_000);
+  });
 
   it('throws RATE_LIMITED to one address that opens claim after claim, and says how long to wait', async () => {
     const node = federation.at(3);
@@ -157,7 +157,7 @@ describe('when strangers open claims', () => {
     expect(last?.status).toBe(429);
     expect(Number(last?.headers.get('retry-after'))).toBeGreaterThan(0);
     expect(await last?.json()).toMatchObject({ code: 'RATE_LIMITED', status: 429 });
-  }, 30_000);
+  });
 });
 
 /** Announces a body of some size, and reads the answer without sending it. */

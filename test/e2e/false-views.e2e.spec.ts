@@ -31,8 +31,8 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
     await untilApproved(federation, theirs, [3]);
     [plantedView] = await (await RawClaimant.of(theirs.device)).backupsOn(3);
     expect(plantedView).toBeDefined();
-  }, 120_000);
-  afterAll(() => scene?.federation.close(), 30_000);
+  });
+  afterAll(() => scene?.federation.close());
   afterEach(() => scene.reset());
 
   const planted = () => ({ ...plantedView, committedAt: Date.now() + 1000 });
@@ -108,7 +108,7 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
     const begun = performance.now();
     expect(textOf((await scene.recover()).secrets)).toBe(scene.person.seed);
     expect(performance.now() - begun).toBeLessThan(SLOW_MS / 2);
-  }, 30_000);
+  });
 });
 
 function withView(answer: ClaimQueryAnswer, change: object, status: string = answer.status): object {

@@ -89,7 +89,7 @@ describe('when whoever reads the output has seen enough', () => {
     } finally {
       await kill(node.child);
     }
-  }, 30_000);
+  });
 
   it('says nothing of it at the end of a command', async () => {
     const command = `"${process.execPath}" "${WARDKEEP}" --help | :`;

@@ -21,8 +21,8 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
 
   beforeAll(async () => {
     federation = await RunningFederation.found();
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const holdingsOf = async (device: ClientContext): Promise<Record<number, string>> => {
     const { backups } = await checkUp(device);
@@ -38,7 +38,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
     const { backups, enrolments } = await readState(device);
     expect([backups, enrolments[0]?.receipts.map(({ index }) => index)]).toEqual([[], [1, 2, 3]]);
     await federation.startAll([4]);
-  }, 60_000);
+  });
 
   describe('with one guardian absent', () => {
     let person: Person;
@@ -60,7 +60,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       const [sent] = commits.bodies as { absentParcels: { index: number; parcel: string }[] }[];
       expect(sent?.absentParcels.map(({ index }) => index)).toEqual([5]);
       true5 = sent?.absentParcels[0]?.parcel ?? '';
-    }, 60_000);
+    });
 
     it('keeps no rubbish for the absent guardian, whoever brings it with the commit', async () => {
       const device = await joinedDevice(federation);
@@ -84,7 +84,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
           status: 'committed',
         });
       }
-    }, 30_000);
+    });
 
     it('recovers while a holder and the absent guardian stay down', async () => {
       await federation.killAll([1]);
@@ -92,7 +92,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       await untilReleasable(claim);
       const { secrets, culprits } = await recover(claim.device, { ...person, afterwards: 'nothing' });
       expect([textOf(secrets), culprits]).toEqual([person.seed, []]);
-    }, 60_000);
+    });
 
     it('gives the absent guardian its parcel from those that are left, and recovers with it', async () => {
       // The two holders that deliver first are down for ever; the third waits for its turn, which comes after 40 seconds.
@@ -107,7 +107,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       await untilReleasable(claim);
       const { secrets } = await recover(device, { ...person, afterwards: 'nothing' });
       expect(textOf(secrets)).toBe(person.seed);
-    }, 120_000);
+    });
 
     it('heals to healthy everywhere once the others are back', async () => {
       for (const index of [1, 2]) federation.at(index).shiftClock(120_000);
@@ -115,6 +115,6 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       const later = federation.device({ store: person.device.store, clockShiftMs: 120_000 });
       const { backups } = await checkUp(later);
       expect(backups).toMatchObject([{ healthy: 5, isUnderHeld: false }]);
-    }, 60_000);
+    });
   });
 });

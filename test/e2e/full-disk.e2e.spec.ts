@@ -79,11 +79,11 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     other = await claimAs(federation, otherIdentity);
     await untilKnown(federation, claim.claimId, [1, FULL, 3, 4, 5]);
     await untilKnown(federation, other.claimId, [1, FULL, 3, 4, 5]);
-  }, 120_000);
+  });
   afterAll(async () => {
     await federation?.close();
     disk?.unmount();
-  }, 30_000);
+  });
 
   describe('and only the reserve is left', () => {
     beforeAll(async () => {
@@ -98,14 +98,14 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       const { holders, missing, staged } = await enrolAnybody(during, 4);
       expect({ holders, missing }).toEqual({ holders: [1, 3, 4, 5], missing: [FULL] });
       expect(staged.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
-    }, 30_000);
+    });
 
     it('throws DISK_FULL for a new claim, which the others take', async () => {
       const device = await joinedDevice(federation);
       const { claimId, guardians } = await openClaim(device, { identity: newIdentity() });
       expect(guardians.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
       waiting = claimId;
-    }, 30_000);
+    });
 
     it('finishes the work that it has begun', async () => {
       await federation.killAll([1, 5]);
@@ -114,7 +114,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       const { secrets } = await recover(claim.device, { ...before, afterwards: 'nothing' });
       expect(textOf(secrets)).toBe(before.seed);
       await federation.startAll([1, 5]);
-    }, 60_000);
+    });
   });
 
   describe('and nothing is left', () => {
@@ -143,7 +143,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       }
       expect(refusal).toBeInstanceOf(ConsoleRefusal);
       expect(refusal).toMatchObject({ status: 507, code: 'DISK_FULL' });
-    }, 60_000);
+    });
 
     it('still answers what it can answer without writing', async () => {
       const { outcomes } = await checkUp(before.device);
@@ -153,7 +153,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       expect(guardians.find(({ index }) => index === FULL)).toEqual({ index: FULL, outcome: 'ok' });
       await node.get('/health/live');
       expect(await idsInLog()).toEqual(expect.arrayContaining(acknowledged));
-    }, 30_000);
+    });
 
     it('starts when it is killed, has everything, and says that it does not act', async () => {
       await node.kill9();
@@ -163,26 +163,26 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       expect(await queryNode(node, 'SELECT COUNT(*) AS made FROM admission_codes')).toEqual([{ made: codes }]);
       expect(disk.freeBytes).toBeLessThan(MEGABYTE);
       expect(node.readLog()).not.toContain('"msg":"request failed"');
-    }, 60_000);
+    });
   });
 
   describe('and there is room again', () => {
     beforeAll(async () => {
       disk.clear();
       await node.untilReady();
-    }, 30_000);
+    });
 
     it('takes work again, without being started again', async () => {
       expect(await holdingOf(before.device)).toBe('healthy');
       const { holders } = await enrolAnybody(await joinedDevice(federation));
       expect(holders).toEqual([1, FULL, 3, 4, 5]);
       expect(await approve(federation, FULL, other.claimId, otherIdentity)).toMatchObject({ approvals: 1 });
-    }, 30_000);
+    });
 
     it('is given what it refused', async () => {
       await untilKnown(federation, waiting, [FULL]);
       await waitFor('the parcel to be delivered', async () => (await holdingOf(during)) === 'healthy', 60_000);
-    }, 90_000);
+    });
   });
 });
 
@@ -199,7 +199,7 @@ describeWithSmallDisk('when a guardian is saved to a full disk, or restored on o
   afterAll(async () => {
     await world.close();
     disk.unmount();
-  }, 30_000);
+  });
 
   it('throws DISK_FULL, leaves no part of a file, and keeps the guardian that was there', async () => {
     const [ada, bruno, share] = [world.path('ada'), join(disk.folder, 'bruno'), world.path('share')];
@@ -217,5 +217,5 @@ describeWithSmallDisk('when a guardian is saved to a full disk, or restored on o
     const kept = await guardian('backup', '--dir', bruno, '--out', world.path('kept'));
     expect(kept.json).toMatchObject({ header: { guardian: 'Bruno' } });
     expect((await guardian(...restore)).json).toMatchObject({ ok: true, header: { guardian: 'Ada' } });
-  }, 60_000);
+  });
 });

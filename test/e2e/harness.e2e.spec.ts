@@ -18,7 +18,7 @@ describe('when faults are made from outside', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: 3, proxied: [3] });
     ({ membership } = await join(federation.device(), federation.plainInvite()));
-  }, 120_000);
+  });
   afterAll(() => federation?.close());
 
   const currencyOf = async (index: number, nonce: string): Promise<string> => {
@@ -86,7 +86,7 @@ describe('when faults are made from outside', () => {
     expect(await has()).toBe(false);
     await node.start();
     await node.untilReady();
-  }, 30_000);
+  });
 
   it('makes invites whose token a device keeps', async () => {
     const device = federation.device();
@@ -121,5 +121,5 @@ describeOnPostgres('when the guardians keep PostgreSQL databases', () => {
     await federation.killAll([1, 2, 3]);
     await federation.startAll([1, 2, 3]);
     await expect(join(federation.device(), federation.plainInvite())).resolves.toBeDefined();
-  }, 60_000);
+  });
 });

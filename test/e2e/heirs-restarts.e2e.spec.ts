@@ -36,8 +36,8 @@ let time: SharedTime;
 beforeAll(async () => {
   federation = await RunningFederation.found({ guardians: ALL.length });
   time = new SharedTime(federation);
-}, 120_000);
-afterAll(() => federation?.close(), 30_000);
+});
+afterAll(() => federation?.close());
 
 // Those that die with an answer are in `restarts`: it is the same for heirs.
 describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is killed with each request, %s', (moment) => {
@@ -58,7 +58,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
       plan: { ...EMPTY_PLAN, executors: told },
     }));
     transport = new KillingTransport(federation, moment);
-  }, 60_000);
+  });
 
   /** A decision of a guardian whose node dies right after it, and which is then asked for once more. */
   const decideTwice = async (index: number, key: 'votes' | 'matches', decide: () => Promise<void>): Promise<void> => {
@@ -95,7 +95,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     const { documents } = await sendEvidence(laptop);
     expect(documents.map(({ heldBy }) => heldBy)).toEqual([ALL]);
     await untilOnAll('who has joined', ({ heirs }) => heirs.joins.length === 1);
-  }, 120_000);
+  });
 
   it('counts what guardians said just before they were killed, once', async () => {
     for (const index of QUORUM) {
@@ -109,7 +109,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
       expect(equivocations).toEqual([]);
       return approvals === QUORUM.length && heirs.matches.length === QUORUM.length;
     });
-  }, 120_000);
+  });
 
   it('waits as long as if nothing had happened, and gives them the will', async () => {
     const standing = async () => (await claimStatus(laptop)).heirs?.find(({ backupId }) => backupId === will);
@@ -126,7 +126,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     expect([textOf(secrets), culprits]).toEqual([WILL, []]);
     await transport.settled();
     await waitFor('the release', async () => (await claimStatus(laptop)).status === 'released');
-  }, 120_000);
+  });
 
   it('killed nodes at every stage, and none has forgotten what it said', () => {
     expect(transport.stages).toEqual(expect.arrayContaining(STAGES));

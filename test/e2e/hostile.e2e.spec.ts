@@ -18,8 +18,8 @@ describe('when a federation is attacked', () => {
   };
   beforeAll(async () => {
     besieged = await Besieged.found();
-  }, 120_000);
-  afterAll(() => besieged?.federation.close(), 30_000);
+  });
+  afterAll(() => besieged?.federation.close());
 
   describe('by strangers', () => attacksByStrangers(siege));
   describe('by who asks', () => attacksByAsking(siege));
@@ -28,5 +28,5 @@ describe('when a federation is attacked', () => {
 
   describe('by who claims', () => floodOfClaims(siege));
 
-  it('is used as before afterwards', () => siege().use(), 60_000);
+  it('is used as before afterwards', () => siege().use());
 });

@@ -36,8 +36,8 @@ describe('when people write names in their own ways', () => {
 
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: 3 });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   /** A claim whose identity the guardians read from papers that spell it otherwise. */
   const claimWithPapers = async (claimed: IdentityInput, onPapers: IdentityInput): Promise<TestClaim> => {
@@ -47,23 +47,19 @@ describe('when people write names in their own ways', () => {
     return claim;
   };
 
-  it.each(LANGUAGES)(
-    'gives %s names back to who claims with the machine-readable zone',
-    async (language) => {
-      const pair = pairs.find(({ note }) => note === language);
-      if (pair === undefined) throw new Error(`no pair for ${language}`);
-      const { mrz, surname: shown, givenNames: shownGiven, cyrillicLanguage } = pair;
-      const visual = { surname: shown, givenNames: shownGiven, dateOfBirth: BORN, cyrillicLanguage };
-      const { surname, givenNames } = parseMrzName(mrz);
-      const machine = { surname, givenNames, dateOfBirth: BORN };
-      expect([surname, givenNames]).not.toEqual([shown, shownGiven]);
-      const person = await enrolPerson(federation, { identity: visual });
-      const claim = await claimWithPapers(machine, visual);
-      await untilReleasable(claim);
-      expect((await claimStatus(claim.device)).backups).toMatchObject([{ backupId: person.backupId }]);
-    },
-    30_000,
-  );
+  it.each(LANGUAGES)('gives %s names back to who claims with the machine-readable zone', async (language) => {
+    const pair = pairs.find(({ note }) => note === language);
+    if (pair === undefined) throw new Error(`no pair for ${language}`);
+    const { mrz, surname: shown, givenNames: shownGiven, cyrillicLanguage } = pair;
+    const visual = { surname: shown, givenNames: shownGiven, dateOfBirth: BORN, cyrillicLanguage };
+    const { surname, givenNames } = parseMrzName(mrz);
+    const machine = { surname, givenNames, dateOfBirth: BORN };
+    expect([surname, givenNames]).not.toEqual([shown, shownGiven]);
+    const person = await enrolPerson(federation, { identity: visual });
+    const claim = await claimWithPapers(machine, visual);
+    await untilReleasable(claim);
+    expect((await claimStatus(claim.device)).backups).toMatchObject([{ backupId: person.backupId }]);
+  });
 
   it('takes other case, order, spelling, titles and a whole line for the same person, and gives the seed back', async () => {
     const identity = { surname: 'Groß-Ångström', givenNames: 'Zoë Marie', dateOfBirth: BORN };
@@ -81,7 +77,7 @@ describe('when people write names in their own ways', () => {
       const { secrets } = await recover(claim.device, { ...person, afterwards: 'nothing' });
       expect(textOf(secrets)).toBe(person.seed);
     }
-  }, 90_000);
+  });
 
   it('never takes one person for another', async () => {
     const mine = { surname: 'Keller', givenNames: 'Ada Maria', dateOfBirth: BORN };
@@ -109,7 +105,7 @@ describe('when people write names in their own ways', () => {
       expect([approvals, backups]).toEqual([[1, 2], []]);
     }
     expect(await caseOn(federation, 1, impostor.claimId)).toMatchObject({ approvals: 0, votes: [] });
-  }, 60_000);
+  });
 
   it('refuses a script without a table with advice, wherever it is typed', async () => {
     const identity = { surname: '山田', givenNames: '太郎', dateOfBirth: BORN };
@@ -134,7 +130,7 @@ describe('when people write names in their own ways', () => {
       problem: { detail: expect.stringMatching(advice) },
     });
     await approve(federation, 1, claim.claimId, latin);
-  }, 30_000);
+  });
 
   it('keeps two people of one name and birth date apart by what each of them remembers', async () => {
     const identity = { surname: 'Müller', givenNames: 'Hans', dateOfBirth: BORN };
@@ -158,7 +154,7 @@ describe('when people write names in their own ways', () => {
       const { secrets } = await recover(claim.device, { memorable, backup, afterwards: 'nothing' });
       expect(textOf(secrets)).toBe(person.seed);
     }
-  }, 60_000);
+  });
 });
 
 describe("when others plant backups under a victim's name", () => {
@@ -169,8 +165,8 @@ describe("when others plant backups under a victim's name", () => {
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: 3 });
     victim = await enrolPerson(federation, { identity });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   it('lets one key plant only so many, told by nothing of the victim’s, and the victim still rotates', async () => {
     const thief = await joinedDevice(federation);
@@ -186,7 +182,7 @@ describe("when others plant backups under a victim's name", () => {
       backupVersion: 2,
       isUnderHeld: false,
     });
-  }, 90_000);
+  });
 
   it('gives the victim their own backup, whose guesses nobody has touched', async () => {
     const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
@@ -202,5 +198,5 @@ describe("when others plant backups under a victim's name", () => {
     const recovered = await recover(claim.device, { memorable, backup: mine[0]?.manifestId ?? '' });
     expect(textOf(recovered.secrets)).toBe('the second seed');
     expect(recovered).toMatchObject({ backupVersion: 2, ownership: { status: 'rotated' } });
-  }, 60_000);
+  });
 });

@@ -55,8 +55,8 @@ describe('when heirs claim a will and a wallet', () => {
       inheritance: { phrase: PHRASE, policy },
       plan,
     }));
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const standing = async (device: ClientContext, backupId: string): Promise<HeirsBackupStatus | undefined> =>
     (await claimStatus(device)).heirs?.find((each) => each.backupId === backupId);
@@ -83,7 +83,7 @@ describe('when heirs claim a will and a wallet', () => {
     await expect(recover(thief, { backup: wallet, memorable: PHRASE })).rejects.toMatchObject({
       code: expect.stringMatching(/^(NOT_APPROVED|CLAIM_CLOSED)$/),
     });
-  }, 120_000);
+  });
 
   it('gives two who come together what was left to them, byte for byte, and never the owner key', async () => {
     const received: Place[] = [];
@@ -124,5 +124,5 @@ describe('when heirs claim a will and a wallet', () => {
     expect(received.length).toBeGreaterThan(20);
     expect(hunt([await keptBy('phone', phone)], keys)).not.toEqual([]);
     expect(hunt([await keptBy('laptop', laptop), ...received], keys)).toEqual([]);
-  }, 120_000);
+  });
 });

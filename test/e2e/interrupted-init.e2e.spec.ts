@@ -17,8 +17,8 @@ const running: Started[] = [];
 
 beforeAll(async () => {
   if (isPostgresTested()) server = await startPostgres();
-}, 60_000);
-afterAll(() => server?.stop(), 60_000);
+});
+afterAll(() => server?.stop());
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-interrupted-'));
 });
@@ -114,7 +114,7 @@ describe('when an init is killed', () => {
     expect(isMade ? json.code : code).toBe(isMade ? 'ALREADY_INITIALISED' : 0);
     await start();
     expect((await readdir(dir())).filter((name) => name.startsWith('.'))).toEqual([]);
-  }, 60_000);
+  });
 });
 
 describeWithSmallDisk('when an init meets a full disk', () => {
@@ -136,7 +136,7 @@ describeWithSmallDisk('when an init meets a full disk', () => {
       for (const { child } of running.splice(0)) await kill(child);
       disk.unmount();
     }
-  }, 60_000);
+  });
 });
 
 describe('when a migration is killed', () => {
@@ -163,7 +163,6 @@ describe('when a migration is killed', () => {
         expect(code).toBe(0);
       }
     },
-    60_000,
   );
 });
 
@@ -180,7 +179,6 @@ describe('when a start names another database than init', () => {
       await runGuardian(initArgs());
       expect(await startFailure({ DATABASE_URL })).toBe('DATABASE_DIFFERS');
     },
-    60_000,
   );
 
   it('throws KEYS_MISSING with an empty one, and leaves it empty', async () => {

@@ -19,8 +19,8 @@ describe('when a federation enrols only by invite', () => {
       guardians: 3,
       policies: { openEnrolment: false, payloadBytes: 16_384 },
     });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const joined = async (code: string): Promise<ClientContext> => {
     const device = federation.device({ clockShiftMs });
@@ -116,7 +116,7 @@ describe('when a federation enrols only by invite', () => {
     const again = { backupId, identity: owner, memorable, secrets: secretsOf('seed of the owner') };
     expect(await rotate(first, again)).toMatchObject({ backupVersion: 2, isUnderHeld: false });
     await recoversWith(code);
-  }, 60_000);
+  });
 
   it('enrols nobody once any guardian revoked it, and still opens claims', async () => {
     const { inviteId, code } = await inviteOf({ uses: 5, by: 1 });
@@ -127,7 +127,7 @@ describe('when a federation enrols only by invite', () => {
     expect(await failureOf(enrolOn(await joined(code)))).toBe('RefusedError INVITE_REVOKED');
     expect((await checkUp(before)).backups).toMatchObject([{ healthy: 3 }]);
     await recoversWith(code);
-  }, 60_000);
+  });
 
   it('stores no more bytes than its quota, and keeps what is stored', async () => {
     const { code } = await inviteOf({ quotaBytes: 20_000 });
@@ -138,7 +138,7 @@ describe('when a federation enrols only by invite', () => {
     await enrolOn(device, newIdentity(), 'a small one');
     // Another owner has a quota of their own, by another invite.
     await enrolOn(await joined((await inviteOf({ quotaBytes: 65_536 })).code), newIdentity(), 'x'.repeat(9000));
-  }, 30_000);
+  });
 
   it('enrols nobody once it has expired, and still opens claims', async () => {
     const { inviteId, code } = await inviteOf({ expiresInSeconds: 600, uses: 5 });
@@ -148,7 +148,7 @@ describe('when a federation enrols only by invite', () => {
     await knownEverywhere(inviteId, 'expired');
     expect(await failureOf(enrolOn(await joined(code)))).toBe('RefusedError INVITE_EXPIRED');
     await recoversWith(code);
-  }, 60_000);
+  });
 
   it('shows what every invite led to on every node alike', async () => {
     const listed = await Promise.all(ALL.map((index) => federation.at(index).get('/admin/v1/invites')));

@@ -32,8 +32,8 @@ describe('when the claimant’s program is killed again and again', () => {
     state = federation.world.path('claimant');
     writeFileSync(federation.world.path('memorable'), person.memorable);
     writeFileSync(federation.world.path('identity.json'), JSON.stringify(person.identity));
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const inState = async <T>(work: (device: ReturnType<RunningFederation['device']>) => Promise<T>): Promise<T> => {
     const store = await fileStore(state);
@@ -76,7 +76,7 @@ describe('when the claimant’s program is killed again and again', () => {
     });
     for (const index of [1, 3]) await approve(federation, index, claimId, person.identity);
     await untilApproved(federation, { claimId }, [1, 2, 3], 2);
-  }, 30_000);
+  });
 
   it.each(STEPS.flatMap((route) => [[route, 'before'] as const, [route, 'after'] as const]))(
     'dies at %s, %s guardian 1 has worked on it',
@@ -88,7 +88,6 @@ describe('when the claimant’s program is killed again and again', () => {
       expect(existsSync(out)).toBe(STEPS.indexOf(route) > STEPS.indexOf('/v1/releases'));
       if (existsSync(out)) expect(readFileSync(out, 'utf8')).toBe(person.seed);
     },
-    30_000,
   );
 
   it('goes on to the end: the same seed, new shards, and not one guess lost', async () => {
@@ -109,5 +108,5 @@ describe('when the claimant’s program is killed again and again', () => {
       expect(state.claims[0]?.attempts.every(({ attempt, status }) => attempt === 1 && status === 'right')).toBe(true);
       await waitFor('the claim to be released', async () => (await claimStatus(device)).status === 'released');
     });
-  }, 60_000);
+  });
 });

@@ -37,8 +37,8 @@ describe('when guardians are killed in a reshare', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: ALL.length, policies: { recoveryDelaySeconds: 0 } });
     people = [await enrolPerson(federation), await enrolPerson(federation)];
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   /** Starts whoever is down, until all that was asked for is so. */
   async function reviving<T>(work: Promise<T>): Promise<{ result: T; deaths: number }> {
@@ -113,5 +113,5 @@ describe('when guardians are killed in a reshare', () => {
 
   it('gives every backup back afterwards', async () => {
     for (const person of people) await giveBack(federation, person, [2, 3]);
-  }, 120_000);
+  });
 });

@@ -24,7 +24,7 @@ describe('when a restore is killed at any moment', () => {
     for (const name of ['Ada', 'Bruno'])
       await runGuardian(['init', '--dir', at(name), '--name', name, '--url', 'http://127.0.0.1:1']);
     share = String((await backUp(at('Ada'), at('share'))).file);
-  }, 60_000);
+  });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
   it('leaves the guardian that was there or the new one, with its keys, and is done by the next call', async () => {
@@ -55,7 +55,7 @@ describe('when a restore is killed at any moment', () => {
     await rename(join(dir, 'root.key'), join(dir, 'root.key.next'));
     await cp(join(at('Bruno'), 'root.key'), join(dir, 'root.key'));
     expect(await backUp(dir, at('of-between'))).toMatchObject({ header: { guardian: 'Ada' } });
-  }, 60_000);
+  });
 
   it('is done once where several are at it, and throws ALREADY_RUNNING for the others', async () => {
     const all = Array.from({ length: 4 }, () => runGuardian([...restore, '--dir', at('both'), '--file', share]));
@@ -64,7 +64,7 @@ describe('when a restore is killed at any moment', () => {
     expect(answers).toContain('Ada');
     expect(answers.every((answer) => ['Ada', 'ALREADY_RUNNING'].includes(answer))).toBe(true);
     expect((await backUp(at('both'), at('of-both'))).header.guardian).toBe('Ada');
-  }, 60_000);
+  });
 
   it('leaves no torn file where a share file is written', async () => {
     // The last run is killed as soon as the file appears, so that at least one file is checked.

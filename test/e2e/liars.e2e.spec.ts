@@ -34,8 +34,8 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
       ofAnother.set(index, await stealParts(folder, other.manifestId));
       ofBefore.set(index, await stealParts(folder, formerManifestId));
     }
-  }, 120_000);
-  afterAll(() => scene?.federation.close(), 30_000);
+  });
+  afterAll(() => scene?.federation.close());
   afterEach(() => scene.reset());
 
   const evaluateBodyOf = ({ body }: ProxiedRequest): EvaluateBody => JSON.parse(body.toString()) as EvaluateBody;
@@ -187,7 +187,7 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
     for (const proxy of scene.proxies) proxy.delay(RELEASE, 60_000);
     expect(textOf((await scene.recover()).secrets)).toBe(scene.person.seed);
     expect(performance.now() - begun).toBeLessThan(20_000);
-  }, 30_000);
+  });
 
   it('asks another for the payload when the first sends something else, or nothing', async () => {
     for (const payload of [new Uint8Array(64), undefined]) {

@@ -35,8 +35,8 @@ describe('when all guesses are used up', () => {
     claim = await claimAs(federation, person.identity, { device, approvedBy: [1, 2] });
     await untilApproved(federation, claim, ALL, 2);
     await store.release();
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const recoverByCommand = (memorable: string, out: string) => {
     const file = federation.world.path('memorable');
@@ -59,7 +59,7 @@ describe('when all guesses are used up', () => {
       code: 5,
       json: { code: 'PATH_LOCKED' },
     });
-  }, 60_000);
+  });
 
   it('stays locked for another claim, and for whoever asks the nodes directly', async () => {
     const other = await claimAs(federation, person.identity, { approvedBy: [2, 3] });
@@ -78,7 +78,7 @@ describe('when all guesses are used up', () => {
         'RefusedError ATTEMPT_TAKEN',
       );
     }
-  }, 30_000);
+  });
 
   it('is not unlocked by q − 1 guardians, nor by one of them twice, nor beyond 30', async () => {
     await expect(unlock(1, 31)).rejects.toMatchObject({ status: 400 });
@@ -106,5 +106,5 @@ describe('when all guesses are used up', () => {
     expect(done).toMatchObject({ code: 0, json: { ownership: 'rotated' } });
     expect(await readFile(federation.world.path('seed'), 'utf8')).toBe(person.seed);
     expect((await claimStatus(claim.device)).status).toBe('released');
-  }, 60_000);
+  });
 });

@@ -43,7 +43,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     const { secrets } = await recover(claim.device, { memorable: person.memorable });
     expect(textOf(secrets)).toBe(person.seed);
   }, 180_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   /** Recomputes the root from what the node exports; false when it is not the one that the node signed. */
   const isWhole = async (index: number): Promise<boolean> => {
@@ -109,28 +109,24 @@ describe('when somebody checks the log of every node after a recovery', () => {
     ['altered', "UPDATE statements SET text = replace(text, 'passport', 'passporT') WHERE type = 'vote'"],
     ['moved', 'UPDATE statements SET log_index = -1 - log_index WHERE log_index IN (3, 4)'],
     ['given another number', 'UPDATE statements SET log_index = log_index + 1000 WHERE log_index = 5'],
-  ])(
-    'notices when a row was %s',
-    async (name, sql) => {
-      const node = federation.at(2);
-      await node.kill9();
-      const untouched = federation.world.path(`before-${name.replaceAll(' ', '-')}`);
-      await node.copyData(untouched);
-      const { database } = await openNode(node.folder);
-      await database.write(async (unit) => {
-        expect(await unit.execute(sql)).toBeGreaterThan(0);
-        if (name === 'moved') await unit.execute('UPDATE statements SET log_index = 8 + log_index WHERE log_index < 0');
-      });
-      await database.close();
-      await node.start();
-      expect(await isWhole(2)).toBe(false);
-      await node.kill9();
-      await node.restoreData(untouched);
-      await federation.startAll([2]);
-      expect(await isWhole(2)).toBe(true);
-    },
-    60_000,
-  );
+  ])('notices when a row was %s', async (name, sql) => {
+    const node = federation.at(2);
+    await node.kill9();
+    const untouched = federation.world.path(`before-${name.replaceAll(' ', '-')}`);
+    await node.copyData(untouched);
+    const { database } = await openNode(node.folder);
+    await database.write(async (unit) => {
+      expect(await unit.execute(sql)).toBeGreaterThan(0);
+      if (name === 'moved') await unit.execute('UPDATE statements SET log_index = 8 + log_index WHERE log_index < 0');
+    });
+    await database.close();
+    await node.start();
+    expect(await isWhole(2)).toBe(false);
+    await node.kill9();
+    await node.restoreData(untouched);
+    await federation.startAll([2]);
+    expect(await isWhole(2)).toBe(true);
+  });
 
   it('finishes an enrolment that is under way when a node is told to stop, and keeps what it says', async () => {
     let staged: TransportRequest | undefined;
@@ -156,7 +152,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     expect(await resumeEnrolment(device)).toMatchObject({ holders: [1, 2, 3] });
     const [backup] = (await readState(device)).backups;
     expect(backup?.receipts.find(({ index }) => index === 1)?.receipt).toBe(receipt);
-  }, 60_000);
+  });
 });
 
 /** Sends a request of which the node has the head only when it is told to stop; the body follows then. */
@@ -208,5 +204,5 @@ describe('when a node belongs to no federation yet', () => {
       expect(ready.status).toBe(200);
       expect(await ready.json()).toEqual({ status: 'ready', checks: { database: true, acting: true } });
     }
-  }, 60_000);
+  });
 });

@@ -8,8 +8,8 @@ describe('when two of three nodes get other addresses while devices are away', (
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } });
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   it('lets an owner check up and veto, and a claimant recover, all with what they knew', async () => {
     const [careful, robbed] = [await enrolPerson(federation), await enrolPerson(federation)];
@@ -32,5 +32,5 @@ describe('when two of three nodes get other addresses while devices are away', (
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(2);
     const { secrets, ownership } = await recover(claim.device, careful);
     expect([textOf(secrets), ownership.status]).toEqual([careful.seed, 'rotated']);
-  }, 120_000);
+  });
 });

@@ -81,7 +81,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     await twin.untilReady();
     served = balance(federation.proxyAt(1), [first, twin]);
   }, 240_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('enrols with each of them in turn', async () => {
     const { code } = await federation.createInvite({ uses: 1 });
@@ -94,7 +94,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       [first, twin, first, twin].map(({ directUrl }) => sendRaw(`${directUrl}/v1/enrolments/stage`, again)),
     );
     expect(new Set(answers.map(({ body }) => (body as { receipt: string }).receipt)).size).toBe(1);
-  }, 60_000);
+  });
 
   it('spends an invite of one use once, when two owners bring it to one process each', async () => {
     const { code, inviteId } = await federation.createInvite({ uses: 1, by: 2 });
@@ -105,7 +105,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       const found = invites.find((invite: { inviteId: string }) => invite.inviteId === inviteId);
       expect(found).toMatchObject({ uses: 1, used: 1 });
     }
-  }, 60_000);
+  });
 
   it('gives one ticket for 50 different guesses at once', async () => {
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2] });
@@ -124,7 +124,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     const granted = answers.find(({ status }) => status === 200)?.body.ticket;
     expect(new Set(answers.map(({ body }) => body.ticket))).toEqual(new Set([granted]));
     expect(await countOwn('ticket', claim.claimId)).toBe(1);
-  }, 60_000);
+  });
 
   it('gives one ticket again and again for one guess sent many times at once', async () => {
     const { alpha } = RawClaimant.guess('the same');
@@ -177,7 +177,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     });
     await first.start();
     await first.untilReady();
-  }, 60_000);
+  });
 
   describe('and one of them is killed', () => {
     let next: TestClaim;
@@ -194,7 +194,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       });
       await first.kill9();
       await Promise.all(busy);
-    }, 60_000);
+    });
 
     it('has counted one guess at most meanwhile', async () => {
       const count = await countOwn('ticket', claim.claimId);
@@ -212,7 +212,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       );
       await approve(federation, 2, next.claimId, identity);
       await untilReleasable(next);
-    }, 90_000);
+    });
 
     it('recovers with the other', async () => {
       const { secrets } = await recover(next.device, { memorable: person.memorable, afterwards: 'nothing' });
@@ -220,7 +220,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       await first.start();
       await first.untilReady();
       expect((await caseOn(federation, 1, next.claimId)).ownDecision).toBe('approve');
-    }, 60_000);
+    });
   });
 
   it('migrates an empty database once, when several processes start on it at once', async () => {
@@ -237,5 +237,5 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     expect(applied.every(({ finished_at: at }) => at !== null)).toBe(true);
     expect(await database.query('SELECT * FROM statements', [], {})).toEqual([]);
     await database.close();
-  }, 60_000);
+  });
 });

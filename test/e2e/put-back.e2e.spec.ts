@@ -57,7 +57,7 @@ describe('when a guardian comes back from an earlier day', () => {
     passphrase = federation.world.path('passphrase');
     await writeFile(passphrase, `${PASSPHRASE}\n`);
   }, 240_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('throws NOT_PUT_BACK for one that only started again', async () => {
     const refused = await wardkeep(['guardian', 'claim', ...dir()]);
@@ -90,7 +90,7 @@ describe('when a guardian comes back from an earlier day', () => {
     await federation.at(1).restart();
     await federation.at(1).untilReady();
     expect(await failureOf(claimant.ticket(1, attempt()))).toBe('ok');
-  }, 90_000);
+  });
 
   it('writes a share file that the standard tool opens, and says what is in it', async () => {
     const out = federation.world.path('shares');
@@ -103,7 +103,7 @@ describe('when a guardian comes back from an earlier day', () => {
     const second = ['--dir', federation.at(2).folder, '--out', out, '--unencrypted'];
     const { warnings } = await mustDo('guardian', 'backup', ...second);
     expect(warnings.join()).toContain('Share files of');
-  }, 90_000);
+  });
 
   describeWith(['age', 'script'], 'and a share file is given to the age command', () => {
     it('decrypts to the same header', async () => {
@@ -148,7 +148,7 @@ describe('when a guardian comes back from an earlier day', () => {
       files = { identity: federation.world.path('identity'), memorable: federation.world.path('memorable') };
       await writeFile(files.identity, JSON.stringify(person.identity));
       await writeFile(files.memorable, person.memorable);
-    }, 120_000);
+    });
 
     it('gives the secrets of both backups from the files of t guardians, each in a file of its own', async () => {
       const { json } = await recoverFrom(shares);
@@ -156,7 +156,7 @@ describe('when a guardian comes back from an earlier day', () => {
       const backups = json.backups as { secrets: { file: string }[] }[];
       const written = backups.flatMap(({ secrets }) => secrets.map(({ file }) => readFile(file, 'utf8')));
       expect(await Promise.all(written)).toEqual([later.seed, person.seed]);
-    }, 30_000);
+    });
 
     it('throws MEMORABLE_MISSING when nothing was typed', async () => {
       const given = open.map((name) => {
@@ -165,7 +165,7 @@ describe('when a guardian comes back from an earlier day', () => {
       const { identity } = person;
       const nothing = recoverFromShares({ shares: given, identity, memorable: null, isOfHeirs: false }, Date.now());
       await expect(nothing).rejects.toMatchObject({ code: 'MEMORABLE_MISSING' });
-    }, 60_000);
+    });
 
     it('throws SHARES_TOO_FEW, SHARES_ALIKE, WRONG_MEMORABLE, BACKUP_NOT_FOUND, and SHARE_FILE_ALTERED', async () => {
       const [first = '', second = ''] = open;
@@ -186,6 +186,6 @@ describe('when a guardian comes back from an earlier day', () => {
         code: expect.stringMatching(/^SHARE_FILE_(ALTERED|TRUNCATED)$/),
         message: expect.stringMatching(/^other: /),
       });
-    }, 60_000);
+    });
   });
 });

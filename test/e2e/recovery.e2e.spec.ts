@@ -43,8 +43,8 @@ describe('when somebody loses their phone while two guardians are down', () => {
     person = await enrolPerson(federation, { identity });
     phone = person.device;
     await federation.killAll([1, 4]);
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   it('opens a claim that every guardian sees with the same words', async () => {
     laptop = await joinedDevice(federation);
@@ -84,7 +84,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
     const [after] = (await readState(laptop)).backups;
     expect(after?.ownerKey).toBe(recovered.ownership.installed?.ownerKey);
     expect(after?.ownerKey).not.toBe(before?.ownerKey);
-  }, 30_000);
+  });
 
   it('leaves the phone without any rights over the backup', async () => {
     const { backupId } = person;
@@ -97,7 +97,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
     expect(await failureOf(veto(phone, { claimId: next.claimId, backupId }))).toBe('RefusedError WRONG_SIGNER');
     expect((await checkUp(phone)).backups).toMatchObject([{ healthy: 0, isRecoverable: false }]);
     expect((await checkUp(laptop)).backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
-  }, 30_000);
+  });
 
   it('rotates to new keys and shards everywhere as soon as one more guardian is up', async () => {
     await federation.startAll([4]);
@@ -120,7 +120,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
       expect(fresh?.[field]).toBeDefined();
       expect(fresh?.[field]).not.toBe(old?.[field]);
     }
-  }, 60_000);
+  });
 
   it('recovers the new version with the guardians that were down, and rotates it with one missing', async () => {
     await federation.killAll([2, 3]);
@@ -137,7 +137,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
       rotation: { backupVersion: 4, holders: [1, 2, 4, 5], missing: [3] },
     });
     await federation.startAll([3]);
-  }, 60_000);
+  });
 
   it('throws TOO_FEW_GUARDIANS with fewer than t up, and goes on when one is back', async () => {
     const other = await enrolPerson(federation, { identity: newIdentity() });
@@ -154,5 +154,5 @@ describe('when somebody loses their phone while two guardians are down', () => {
     await federation.startAll([5]);
     const { secrets } = await recover(waiting.device, other);
     expect(textOf(secrets)).toBe(other.seed);
-  }, 60_000);
+  });
 });

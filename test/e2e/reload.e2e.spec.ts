@@ -21,7 +21,7 @@ beforeEach(async () => {
   const tls = ['--tls-cert', file('cert'), '--tls-key', file('key')];
   await runGuardian(['init', '--dir', file('node'), '--name', 'A', '--url', 'https://127.0.0.1:1', ...tls]);
   node = await startGuardian(file('node'));
-}, 30_000);
+});
 afterEach(async () => {
   await kill(node.child);
   await rm(folder, { recursive: true });
@@ -52,7 +52,7 @@ describe('when a node is told to reload (SIGHUP)', () => {
     await logged('reloaded');
     expect((await shown()).trim()).toBe((await fromFile(after)).trim());
     expect(node.child.exitCode).toBeNull();
-  }, 30_000);
+  });
 
   it('goes on with what it has where the new files are wrong, says the code, and takes the next ones', async () => {
     await writeFile(file('cert'), 'half a certifica');
@@ -63,7 +63,7 @@ describe('when a node is told to reload (SIGHUP)', () => {
     node.child.kill('SIGHUP');
     await logged('reloaded');
     expect((await shown()).trim()).toBe((await fromFile(after)).trim());
-  }, 30_000);
+  });
 
   it('takes over what it can of node.json and names what takes a new start', async () => {
     const config = JSON.parse(await readFile(file('node/node.json'), 'utf8')) as Record<string, unknown>;
@@ -77,12 +77,12 @@ describe('when a node is told to reload (SIGHUP)', () => {
       statuses.push((await fetch(`http://127.0.0.1:${String(node.ports.admin)}/health/live`)).status);
     }
     expect(statuses).toContain(429);
-  }, 30_000);
+  });
 
   it('goes on where node.json is damaged', async () => {
     await writeFile(file('node/node.json'), '{');
     node.child.kill('SIGHUP');
     expect(await logged('cannot be reloaded')).toMatchObject({ err: { code: 'CONFIG_INVALID' } });
     expect((await fetch(`http://127.0.0.1:${String(node.ports.admin)}/health/live`)).status).toBe(200);
-  }, 30_000);
+  });
 });

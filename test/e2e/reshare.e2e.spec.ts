@@ -14,8 +14,8 @@ describe('when one of five guardians is dead and leaves', () => {
     federation = await RunningFederation.found({ guardians: 5, policies: { recoveryDelaySeconds: 0 } });
     person = await enrolPerson(federation);
     await federation.killAll([5]);
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   it('leads the others into the next epoch with every backup', async () => {
     const request = { reason: 'loss', leaving: [5] };
@@ -31,7 +31,7 @@ describe('when one of five guardians is dead and leaves', () => {
         60_000,
       );
     expect(await shownBy(federation, 2)).toMatchObject({ backups: 1, dealt: 1, leaving: [5], active: [1, 2, 3, 4] });
-  }, 120_000);
+  });
 
   it('lets the owner check up, and somebody recover from the new parts', async () => {
     const claim = await claimAs(federation, person.identity, { approvedBy: [2, 3, 4] });
@@ -39,7 +39,7 @@ describe('when one of five guardians is dead and leaves', () => {
     const { secrets } = await recover(claim.device, person);
     expect(textOf(secrets)).toBe(person.seed);
     expect((await checkUp(claim.device)).backups).toMatchObject([{ healthy: 4, isRecoverable: true }]);
-  }, 120_000);
+  });
 });
 
 describe('when two guardians come and one goes', () => {
@@ -51,8 +51,8 @@ describe('when two guardians come and one goes', () => {
     person = await enrolPerson(federation);
     newcomers = await Promise.all(['Dora', 'Emil'].map((name) => federation.world.makeNode({ name })));
     await Promise.all(newcomers.map((node) => node.start()));
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   it('has them join once their operators have accepted, with every backup', async () => {
     const joining = await Promise.all(newcomers.map(async (node) => (await node.get('/admin/v1/card')).card));
@@ -75,7 +75,7 @@ describe('when two guardians come and one goes', () => {
         60_000,
       );
     for (const node of newcomers) await node.untilReady();
-  }, 120_000);
+  });
 
   it('lets the newcomers alone give the backup back', async () => {
     await federation.killAll([1, 3]);
@@ -84,5 +84,5 @@ describe('when two guardians come and one goes', () => {
     await untilReleasable(claim);
     const { secrets } = await recover(claim.device, person);
     expect(textOf(secrets)).toBe(person.seed);
-  }, 120_000);
+  });
 });

@@ -33,8 +33,8 @@ const STAGES = [
 let federation: RunningFederation;
 beforeAll(async () => {
   federation = await RunningFederation.found({ guardians: ALL.length });
-}, 120_000);
-afterAll(() => federation?.close(), 30_000);
+});
+afterAll(() => federation?.close());
 
 const ownVote = async (index: number, claimId: string): Promise<string> => {
   const { votes } = await caseOn(federation, index, claimId);
@@ -63,7 +63,7 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
       return backups[0]?.healthy === ALL.length;
     });
     await transport.settled();
-  }, 120_000);
+  });
 
   it('opens a claim, and counts votes that a guardian gave just before it was killed', async () => {
     laptop = await joinedDevice(federation, { transport, patience });
@@ -86,14 +86,14 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
       const { equivocations } = await caseOn(federation, index, claimId);
       expect(equivocations).toEqual([]);
     }
-  }, 120_000);
+  });
 
   it('counts a wrong guess once', async () => {
     await untilReleasable({ device: laptop, claimId, words: [] });
     await expect(recover(laptop, { memorable: 'the red boat' })).rejects.toEqual(new WrongMemorableError(9));
     await transport.settled();
     expect((await claimStatus(laptop)).backups).toMatchObject([{ guessesLeft: 9 }]);
-  }, 120_000);
+  });
 
   it('gives the seed back byte for byte, makes a new owner and new shards', async () => {
     const { secrets, ownership, culprits } = await recover(laptop, { memorable: person.memorable });
@@ -106,7 +106,7 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
       expect(backups.length).toBeGreaterThan(0);
       for (const { guesses } of backups) expect(guesses.spent).toBeLessThanOrEqual(2);
     }
-  }, 120_000);
+  });
 
   it('killed nodes at every stage, and none has forgotten what it said', () => {
     expect(transport.stages).toEqual(expect.arrayContaining(STAGES));

@@ -43,7 +43,7 @@ describe('when nodes that log everything see a whole life', () => {
       await Promise.all(federation.nodes.map((node, at) => readProcess(`guardian ${String(at + 1)}`, node.pid)))
     ).flat();
   }, 240_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('has seen enough to be worth looking at', () => {
     const codes = new Set(problems.map(({ bytes }) => /"code":"(\w+)"/.exec(bytes.toString())?.[1]));
@@ -73,7 +73,7 @@ describe('when nodes that log everything see a whole life', () => {
     const places = [...(await readFiles()), ...life.traffic, ...problems, ...shown];
     expect(places.some(({ name }) => name.endsWith('guardian.db-wal'))).toBe(true);
     expect(hunt(places, life.secrets, mayBe)).toEqual([]);
-  }, 60_000);
+  });
 
   it('keeps the root key of each guardian in its own folder', async () => {
     const rootKeys = life.secrets.filter(({ name }) => name.startsWith('root key'));
@@ -88,7 +88,7 @@ describe('when nodes that log everything see a whole life', () => {
     await Promise.all(federation.nodes.map((node) => node.stop()));
     expect(hunt(await readFiles(), life.secrets, mayBe)).toEqual([]);
     await federation.startAll([1, 2, 3]);
-  }, 120_000);
+  });
 
   it('finds each secret where it belongs, so it would find it elsewhere', async () => {
     const found = hunt(await readFiles(), life.secrets);
@@ -99,7 +99,7 @@ describe('when nodes that log everything see a whole life', () => {
     expect(found.every(({ secret, place }) => mayBe({ name: secret }, { name: place, bytes: Buffer.alloc(0) }))).toBe(
       true,
     );
-  }, 60_000);
+  });
 
   it('finds a secret that was planted in a log, a database or its journal, in whatever form', async () => {
     const copy = federation.world.path('planted');
@@ -131,7 +131,7 @@ describe('when nodes that log everything see a whole life', () => {
         expect(finds.length === 0 ? `${secret.name} is not found as ${form}` : '').toBe('');
       }
     }
-  }, 60_000);
+  });
 
   it('keeps files and sockets at 0600 and folders at 0700', async () => {
     const files = (await Promise.all(folders().map((folder) => listFiles(folder)))).flat();
@@ -172,7 +172,7 @@ describe('when nodes that log everything see a whole life', () => {
         life.secrets.filter(({ name }) => !name.startsWith('lookup')),
       ),
     ).toEqual([]);
-  }, 60_000);
+  });
 
   it('answers on the console only to its own user', async () => {
     const socket = `${federation.at(1).folder}/node.sock`;

@@ -62,8 +62,8 @@ describe('when rubbish is signed with the right keys', () => {
     good = transport.kept.find(({ url }) => url.startsWith(federation.at(1).url))?.body as StageRequest;
     const [owner] = (await readState(person.device)).owners;
     ownerKey = signingKeyPairFromSeed(owner!.seed.reveal());
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const post = async (path: string, body: unknown): Promise<string> => {
     const { status, code } = await sendRaw(`${federation.at(1).url}${path}`, contentOf(body));
@@ -143,7 +143,7 @@ describe('when rubbish is signed with the right keys', () => {
     expect(await stage({ payload: new Uint8Array(PAYLOAD_BYTES + 1) })).toBe('422 PAYLOAD_TOO_LARGE');
     expect(await stage({ payload: new Uint8Array(LIMITS.payloadBytes + 1) })).toBe('413 BODY_TOO_LARGE');
     expect(await stage({ payload: new Uint8Array(LIMITS.payloadBytes + 2 ** 20) })).toBe('413 BODY_TOO_LARGE');
-  }, 30_000);
+  });
 
   it('refuses statements over size, by the protocol and by the door', async () => {
     const { body } = parseEnvelopeOf(good.policy, 'policy');
@@ -177,5 +177,5 @@ describe('when rubbish is signed with the right keys', () => {
       expect((timeline as { type: string }[]).map(({ type }) => type)).not.toContain('evaluation');
       expect(federation.at(index).readLog()).not.toContain('"msg":"request failed"');
     }
-  }, 30_000);
+  });
 });

@@ -29,8 +29,8 @@ describe('when a thief has the phone', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 60 } });
     time = new SharedTime(federation);
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const enrolled = async (choices: Parameters<typeof enrolPerson>[1] = {}): Promise<Person> =>
     enrolPerson(federation, { device: await time.device(), ...choices });
@@ -112,7 +112,7 @@ describe('when a thief has the phone', () => {
     expect(textOf(secrets)).toBe(person.seed);
     if (ownership.status !== 'rotated') throw new Error('not rotated', { cause: ownership.error });
     expect(await raw.carry(2, key.veto(claimId), key.deletion(), key.policy({}, 2))).not.toContain('ok');
-  }, 90_000);
+  });
 
   it('may be overridden for a policy alone, which no veto shows', async () => {
     const person = await enrolled();
@@ -129,7 +129,7 @@ describe('when a thief has the phone', () => {
     await time.pass(WEEK);
     await untilReleasable(claim);
     expect(textOf((await recover(claim.device, { ...person, afterwards: 'install' })).secrets)).toBe(person.seed);
-  }, 60_000);
+  });
 
   it('loosens no policy under a claim, nor within 7 days before it', async () => {
     const person = await enrolled({ policy: { approvals: 4, delaySeconds: 7200 } });
@@ -156,5 +156,5 @@ describe('when a thief has the phone', () => {
     await time.pass(61_000);
     await untilReleasable(later);
     expect((await caseOn(federation, 1, later.claimId)).backups).toMatchObject([{ approvalsNeeded: 3 }]);
-  }, 60_000);
+  });
 });

@@ -25,7 +25,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
     await enrolPerson(federation, { identity: newIdentity(), seed: 'of somebody else' });
     stolen = await Promise.all(federation.nodes.map(({ folder }, at) => stealFiles(folder, path('loot', at + 1))));
   }, 180_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   /** The thief is after the first backup. */
   const loot = (...indexes: readonly number[]): StolenNode[] =>
@@ -45,7 +45,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
       const { nodes, secret, code } = await tryToOpen(loot(...pair), person.memorable);
       expect({ nodes, secret, hasCode: code !== null }).toEqual({ nodes: 2, secret: null, hasCode: true });
     }
-  }, 60_000);
+  });
 
   it('gets it from any three, who knows the memorable information: the theft was real', async () => {
     for (const three of [
@@ -57,7 +57,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
       expect(nodes).toBe(3);
       expect(fromUtf8(secret ?? new Uint8Array())).toBe(person.seed);
     }
-  }, 60_000);
+  });
 
   it('gets nothing from three, or all, without the memorable information', async () => {
     for (const indexes of [
@@ -67,7 +67,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
       const { nodes, secret, code } = await tryToOpen(loot(...indexes), 'the red boat at Arosa');
       expect({ nodes, secret, hasCode: code !== null }).toEqual({ nodes: indexes.length, secret: null, hasCode: true });
     }
-  }, 60_000);
+  });
 
   describe('but no root key', () => {
     let secrets: Secret[];
@@ -108,7 +108,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
         expect(places.some(({ name }) => name.endsWith('guardian.db'))).toBe(true);
         expect(hunt(places, secrets)).toEqual([]);
       }
-    }, 60_000);
+    });
 
     it('finds another tag for the same identity on every node, and cannot make either', async () => {
       const tags = new Map<string, string>();

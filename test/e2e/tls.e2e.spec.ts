@@ -26,8 +26,8 @@ describe('when guardians speak TLS with certificates of their own', () => {
     await writeFile(file('identity'), JSON.stringify({ surname: 'Tls', givenNames: 'Eva', dateOfBirth: '1990-01-31' }));
     await writeFile(file('seed'), 'legal winner thank year wave sausage');
     await writeFile(file('memorable'), 'the boat we called Margit');
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const wardkeep = async (
     trusted: boolean,
@@ -95,11 +95,11 @@ describe('when guardians speak TLS with certificates of their own', () => {
     const files = ['--identity-file', file('identity'), '--secret-file', file('seed')];
     const enrolled = await wardkeep(true, 'enrol', ...files, '--memorable-file', file('memorable'), ...state);
     expect(enrolled).toMatchObject({ code: 0, json: { ok: true } });
-  }, 60_000);
+  });
 
   it('throws TOO_FEW_GUARDIANS for a device that does not', async () => {
     const { code: invite } = await federation.createInvite();
     const joined = await wardkeep(false, 'join', invite, '--state', file('other'));
     expect(joined).toMatchObject({ code: 6, json: { ok: false, code: 'TOO_FEW_GUARDIANS' } });
-  }, 60_000);
+  });
 });

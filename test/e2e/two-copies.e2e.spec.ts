@@ -33,7 +33,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     for (const index of all) await federation.at(index).copyData(kept(index));
     await restoreElsewhere(node, kept(0));
   }, 240_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   /** What one side evaluates under the first number, if anything. */
   async function evaluatedBy(side: readonly number[], machine: string): Promise<boolean> {
@@ -68,7 +68,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     expect(await failureOf(claimant.ticket(1, other))).toBe('RefusedError ATTEMPT_TAKEN');
     expect(await failureOf(claimant.evaluate(1, attempt, guess.alpha, tickets))).toBe('ok');
     await federation.killAll(all);
-  }, 120_000);
+  });
 
   it.each(all.map((_, size) => [size, guardians - 1 - size]))(
     'evaluates one guess under one number: %d others with the former machine, %d with the restored one',
@@ -79,6 +79,5 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
       expect([former, restored]).toEqual([size + 1 >= needed, guardians - 1 - size >= needed]);
       expect(former && restored).toBe(false);
     },
-    120_000,
   );
 });

@@ -1,12 +1,10 @@
 /** A Vultisig vault share goes to guardians and comes back, by the command line and with real files. */
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeWithVultisigFiles, vultisigFile } from '../vectors/vultisig-files.js';
 import { RunningFederation } from './harness/index.js';
 import { wardkeep, wardkeepForPeople } from './wardkeep.js';
-
-jest.setTimeout(120_000);
 
 describeWithVultisigFiles('when an owner keeps a vault share with guardians', () => {
   const NAME = 'Test private key vault-6f1d-part1of2.vult';
@@ -32,7 +30,7 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
     ({ code: invite } = await federation.createInvite());
     await wardkeep(['join', invite, ...state('phone')]);
   });
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('says whose share it is', async () => {
     const { code, stdout } = await wardkeepForPeople(enrol('GG20_1of2.vult'));

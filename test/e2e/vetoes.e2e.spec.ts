@@ -30,8 +30,8 @@ describe('when an owner vetoes', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 3600 } });
     time = new SharedTime(federation);
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const enrolled = async (choices: Parameters<typeof enrolPerson>[1] = {}): Promise<Person> =>
     enrolPerson(federation, { device: await time.device(), ...choices });
@@ -65,7 +65,7 @@ describe('when an owner vetoes', () => {
     const { alpha } = RawClaimant.guess();
     const fields = raw.attempt(person.manifestId, 1, alpha);
     for (const index of ALL) expect(await failureOf(raw.ticket(index, fields))).toBe('RefusedError CLAIM_VETOED');
-  }, 60_000);
+  });
 
   it('stops even the evaluation of an attempt that has its tickets', async () => {
     const person = await enrolled();
@@ -81,7 +81,7 @@ describe('when an owner vetoes', () => {
     for (const index of [4, 5]) {
       expect(await failureOf(raw.evaluate(index, fields, alpha, tickets))).toBe('RefusedError CLAIM_VETOED');
     }
-  }, 60_000);
+  });
 
   it('does nothing after the release, and the claimant still becomes the owner', async () => {
     const person = await enrolled();
@@ -94,7 +94,7 @@ describe('when an owner vetoes', () => {
     const { ownership, secrets } = await recover(claim.device, { ...person, afterwards: 'install' });
     expect(textOf(secrets)).toBe(person.seed);
     expect(ownership.status).toBe('installed');
-  }, 60_000);
+  });
 
   it('is heard on one’s own backup only: who plants one under another’s name cannot stop the true one', async () => {
     const person = await enrolled();
@@ -116,7 +116,7 @@ describe('when an owner vetoes', () => {
     // Nobody has to name the backup: the one that is vetoed is passed over, although it is the newest.
     const { secrets, backupId } = await recover(claim.device, { memorable: person.memorable });
     expect([backupId, textOf(secrets)]).toEqual([person.backupId, person.seed]);
-  }, 60_000);
+  });
 
   it('is not heard from somebody who owns nothing there, nor for a claim on somebody else', async () => {
     const person = await enrolled();
@@ -133,7 +133,7 @@ describe('when an owner vetoes', () => {
         [],
       ]);
     }
-  }, 60_000);
+  });
 
   it('needs none where a guardian takes its approval back during the delay: that begins anew with another one', async () => {
     const person = await enrolled();
@@ -159,5 +159,5 @@ describe('when an owner vetoes', () => {
     await untilReleasable(claim);
     const { secrets } = await recover(device, { ...person, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
-  }, 60_000);
+  });
 });

@@ -30,8 +30,8 @@ describe('when guardians vote on a claim', () => {
     federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 0 } });
     person = await enrolPerson(federation);
     liar = await federation.corrupt(2);
-  }, 120_000);
-  afterAll(() => federation?.close(), 30_000);
+  });
+  afterAll(() => federation?.close());
 
   const open = (approvedBy: readonly number[] = []) => claimAs(federation, person.identity, { approvedBy });
   const voteTextOf = async (claimId: string, index: number, decision = 'approve'): Promise<string> => {
@@ -114,7 +114,7 @@ describe('when guardians vote on a claim', () => {
     const fields = raw.attempt(person.manifestId, 1, RawClaimant.guess().alpha);
     for (const index of [1, 3, 4, 5])
       expect(await failureOf(raw.ticket(index, fields))).toBe('RefusedError NOT_APPROVED');
-  }, 30_000);
+  });
 
   it('takes an approval back by a rejection, and never an approval after that', async () => {
     const claim = await open([1, 2, 3]);
@@ -138,7 +138,7 @@ describe('when guardians vote on a claim', () => {
     await untilReleasable(claim);
     const { secrets } = await recover(claim.device, { ...person, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
-  }, 30_000);
+  });
 
   it('closes a claim at n − q + 1 rejections, whoever approves', async () => {
     const claim = await open([1, 2]);
@@ -156,7 +156,7 @@ describe('when guardians vote on a claim', () => {
     }
     await expect(recover(claim.device, person)).rejects.toMatchObject({ code: 'CLAIM_CLOSED', status: 'rejected' });
     await expect(approve(federation, 3, claim.claimId, person.identity)).rejects.toThrowCode('CLAIM_CLOSED');
-  }, 30_000);
+  });
 
   it('refuses a guardian whose papers name somebody else, with IDENTITY_MISMATCH', async () => {
     const claim = await open();

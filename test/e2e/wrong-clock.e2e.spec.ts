@@ -1,10 +1,8 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { SharedTime } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
-
-jest.setTimeout(120_000);
 
 const DAY = 86_400_000;
 
@@ -31,7 +29,7 @@ describe('when the clock of an owner is a day behind', () => {
     expect(await wardkeep(['check-up', ...state()])).toMatchObject({ code: 0, json: { ok: true, claimsKnown: true } });
     await new SharedTime(federation).pass(DAY);
   });
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('ends with 1 and CLOCK_WRONG, and does not say that nobody claims', async () => {
     const { code, json } = await wardkeep(['check-up', ...state()]);

@@ -82,7 +82,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
     await federation.killAll([1, ...OTHERS]);
     await node.restoreData(federation.world.path('yesterday'));
   }, 240_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('has forgotten its votes and tickets', async () => {
     expect(await countRows(federation.at(1), ['vote', 'ticket', 'claim'])).toBe(0);
@@ -110,7 +110,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
     expect(answer.status).toBe(503);
     expect(answer.headers.get('retry-after')).toBe('3');
     expect(await answer.json()).toMatchObject({ code: 'NOT_ACTING' });
-  }, 60_000);
+  });
 
   it('throws NOT_ACTING with q - 2 peers, though it has all that they know', async () => {
     await federation.at(2).start();
@@ -123,7 +123,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
     expect(await codeOfVote(approve(federation, 1, claim.claimId, person.identity))).toBe('NOT_ACTING');
     const attempt = claimant.attempt(manifestId, 3, guesses[2].alpha);
     expect(await failureOf(claimant.ticket(1, attempt))).toBe('UnreachableError GUARDIAN_BUSY');
-  }, 60_000);
+  });
 
   it('acts with q - 1 peers, and throws ATTEMPT_TAKEN for every number it had spent', async () => {
     await federation.startAll([3]);
@@ -140,7 +140,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
       expect(shown).toMatchObject({ attempt: 2, signer: { index: 1 } });
     }
     expect((await caseOn(federation, 1, claim.claimId)).backups).toMatchObject([{ guesses: { spent: 2, left: 8 } }]);
-  }, 60_000);
+  });
 
   it('gives the very ticket again that it gave before it forgot', async () => {
     expect(await claimant.ticket(1, claimant.attempt(manifestId, 2, guesses[1].alpha))).toBe(tickets[0]);
@@ -165,7 +165,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
     const { secrets } = await recover(claim.device, { memorable: person.memorable, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
     expect(await queryNode(federation.at(1), 'SELECT last FROM attempts')).toEqual([{ last: 3 }]);
-  }, 60_000);
+  });
 });
 
 describe('when a guardian was down all the while', () => {
@@ -180,7 +180,7 @@ describe('when a guardian was down all the while', () => {
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2, 3] });
     await untilReleasable(claim);
   }, 180_000);
-  afterAll(() => federation?.close(), 30_000);
+  afterAll(() => federation?.close());
 
   it('gets its parts, the claim and the votes once it is back', async () => {
     expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 4 }]);
@@ -196,11 +196,11 @@ describe('when a guardian was down all the while', () => {
     });
     const { identity } = await caseOn(federation, 5, claim.claimId);
     expect(identity).toMatchObject({ surname: person.identity.surname });
-  }, 120_000);
+  });
 
   it('is needed, and good enough, for the recovery', async () => {
     await federation.killAll([1, 2]);
     const { secrets } = await recover(claim.device, { memorable: person.memorable, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
-  }, 60_000);
+  });
 });
