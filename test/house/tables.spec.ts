@@ -14,6 +14,8 @@ const READS = [`\\.(?:find|list|count|read)\\(\\s*'(${ANY})'`, `(?:FROM|JOIN) ($
 
 /** These only read, in one query over several tables, what no single repository could answer. */
 const JOINS = new Map([
+  // These are the early format's tables of the same names.
+  ['early-format/early-rows.repository.ts', ['backups', 'federation_configs', 'node_keys']],
   ['members/figures.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
   ['enrolment/backup.repository.ts', ['claim_names', 'claims', 'owner_key_overrides', 'owners', 'statements']],
   ['enrolment/epoch-part.repository.ts', ['backups']],

@@ -9,6 +9,7 @@ import {
   type ProtocolErrorCode,
   type UrlAnnouncement,
 } from '@wardkeep/protocol';
+import { EarlyNodeError } from '@wardkeep/protocol/early-format';
 import { confirmCurrent } from './core/confirm-current.js';
 import {
   changeState,
@@ -39,7 +40,7 @@ const FIRST_NODES = 3;
  *
  * @returns the federation, stored in the device's state
  * @throws ProtocolError INVITE_…; WRONG_FEDERATION, WRONG_CONFIG or EPOCH_STALE when every node that the invite names
- *   shows such a config
+ *   shows such a config; NODE_EARLY_FORMAT when the federation is of the early format
  * @throws TooFewGuardiansError when no node has the config, or fewer than q guardians call it current
  * @throws FederationSplitError when two configs are current
  */
@@ -124,7 +125,10 @@ async function findMembership(
     { step: 'find-federation', need: 1, firstWave: FIRST_NODES },
   );
   const [first, ...others] = ok.map(({ value }) => value.membership);
-  if (first === undefined) throw sharedReason(outcomes) ?? new TooFewGuardiansError('find-federation', 1, 0, outcomes);
+  if (first === undefined) {
+    const reason = earlyFormatOf(outcomes, federationId) ?? sharedReason(outcomes);
+    throw reason ?? new TooFewGuardiansError('find-federation', 1, 0, outcomes);
+  }
   const membership = others.reduce(joinMemberships, first);
   const known = new Map<string, UrlAnnouncement>();
   for (const { value } of ok) learnAnnouncements(known, value.announcements, membership);
@@ -142,6 +146,13 @@ function requireNewEnough(membership: Membership, invite: Invite, floor: number)
   if (membership.findEpoch(invite.epoch)?.id !== encodeBase64url(invite.configHash)) {
     throw new ProtocolError('WRONG_CONFIG', 'config is not the one that the invite names');
   }
+}
+
+/** One node is proof enough, even with the others down: the config that it shows hashes to the id in the invite. */
+function earlyFormatOf(outcomes: readonly Outcome<unknown>[], federationId: FederationId): EarlyNodeError | null {
+  const causes = outcomes.map((outcome) => (outcome.kind === 'invalid' ? outcome.error.cause : null));
+  const early = causes.filter((cause) => cause instanceof EarlyNodeError);
+  return early.find((error) => error.federationId === federationId) ?? null;
 }
 
 /** Trying again does not help when every node of the invite shows the same wrong thing: then the invite is at fault. */

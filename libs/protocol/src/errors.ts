@@ -108,6 +108,9 @@ export const PROTOCOL_ERROR_CODES = [
   'SHARE_FILE_NEWER',
   'SHARE_FILE_TRUNCATED',
   'SHARE_FILE_UNKNOWN',
+  // The early format.
+  'NODE_EARLY_FORMAT',
+  'SHARE_FILE_EARLY_FORMAT',
   // Portal.
   'PORTAL_INVALID',
 ] as const;

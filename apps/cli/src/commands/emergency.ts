@@ -11,12 +11,13 @@ import {
   type ShareToRead,
 } from '@wardkeep/client/emergency';
 import { isAgeFile } from '@wardkeep/crypto';
+import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { failureOf } from '../command/failure.js';
 import type { CommandOutcome } from '../command/outcome.js';
-import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { IDENTITY_HELP, readStoredIdentity } from '../input/identity.js';
 import { readMemorable, readPassphrase, requireOneStandardInput } from '../input/read-input.js';
 import { writeNewFile } from '../input/out-file.js';
 import { SecretFiles } from '../input/secret-files.js';
@@ -27,6 +28,8 @@ import type { Terminal } from '../terminal/terminal.js';
 
 /** Beside this package, in a checkout as in an installation. */
 const PAGE = fileURLToPath(new URL('../../../portal/emergency/dist/index.html', import.meta.url));
+
+const EARLY_HELP = `It also reads exports of early-format nodes. There, titles, birth names and punctuation count: see ${EARLY_FORMAT_GUIDE}.`;
 
 const OPTIONS = {
   '--share <file...>': 'share files of guardians, as many as recover',
@@ -108,7 +111,7 @@ export function addEmergencyCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'recover',
     summary: 'open the backups of a person from enough share files, offline',
-    help: `It sends nothing and changes nothing but the new file. Use a machine that you trust: whoever sees enough share files can try memorable information without limit.\n${IDENTITY_HELP}`,
+    help: `It sends nothing and changes nothing but the new file. Use a machine that you trust: whoever sees enough share files can try memorable information without limit.\n${IDENTITY_HELP}\n${EARLY_HELP}`,
     options: OPTIONS,
     schema: z.strictObject({
       share: z.array(z.string()).min(1),
@@ -124,7 +127,7 @@ export function addEmergencyCommands(program: Command, session: Session): void {
       const places = await SecretFiles.reserve(out, MOST_SECRETS);
       try {
         const passphrases = await passphrasesOf(share, passphraseFile, terminal);
-        const { input: identity } = await readIdentity(identityFile, terminal, heirs ? 'the owner' : undefined);
+        const identity = await readStoredIdentity(identityFile, terminal, heirs ? 'the owner' : undefined);
         const what = heirs ? 'phrase' : 'memorable';
         const isAsked = memorableFile !== undefined || terminal.isInteractive || !heirs;
         const memorable = isAsked ? await readMemorable(memorableFile, terminal, { isNew: false, what }) : null;

@@ -1,4 +1,5 @@
 import { parseNodeAddress, type ShareFileHeader } from '@wardkeep/protocol';
+import { EARLY_FORMAT_GUIDE, isEarlyExport } from '@wardkeep/protocol/early-format';
 import type { Command } from 'commander';
 import { resolve } from 'node:path';
 import { z } from 'zod';
@@ -39,6 +40,8 @@ const RULES = [
   'Keep it apart from this machine, and never where another guardian keeps its own; keep the passphrase elsewhere.',
   'Destroy older share files: enough of them open backups for ever.',
 ] as const;
+
+const EARLY_EXPORT = `This node uses the early format, so the file is an export: wardkeep emergency recover reads it, but it cannot be restored. Keep the node's folder and database. See ${EARLY_FORMAT_GUIDE}.`;
 
 type Header = ShareFileHeader;
 
@@ -88,7 +91,8 @@ export function addShareFileCommands(program: Command, session: Session): void {
       const passphrase = await passphraseOf(rest, terminal, true);
       const args = ['backup', '--dir', resolve(nodeFolder(dir)), '--out', resolve(out)];
       const made = JSON.parse(await runNodeProgram(args, passphrase)) as { file: string; header: Header };
-      const warnings = [...(rest.unencrypted ? [OPEN_WARNING] : []), ...(await noteShareSeen(made.header))];
+      const early = isEarlyExport(made.header) ? [EARLY_EXPORT] : [];
+      const warnings = [...early, ...(rest.unencrypted ? [OPEN_WARNING] : []), ...(await noteShareSeen(made.header))];
       return {
         json: { ...made, encrypted: !rest.unencrypted, warnings },
         text: [`Written: ${made.file}`, describe(made.header), ...RULES, ...warnings],

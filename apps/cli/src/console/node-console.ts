@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import type { z } from 'zod';
 import { CliError, NodeRefusal } from '../command/cli-error.js';
 import { codeOf, toFileError } from '../input/file-fault.js';
+import { refuseEarlyNode } from './early-node.js';
 
 /** Longest answer that is read. */
 const ANSWER_BYTES = 64 * 1024 * 1024;
@@ -43,6 +44,9 @@ export class NodeConsole {
    * @throws CliError NODE_NOT_RUNNING, ANSWER_INVALID
    */
   async send<T>(what: ConsoleRequest<T>): Promise<T> {
+    await refuseEarlyNode(this.folder, async () =>
+      parseJson((await this.#exchange('GET', '/admin/v1/card', undefined)).text),
+    );
     const { status, text } = await this.#exchange(what.method, what.path, what.body);
     const json = parseJson(text);
     if (status >= 400) throw refusalOf(status, json);

@@ -1,10 +1,12 @@
 import {
   CYRILLIC_LANGUAGES,
   IDENTITY_WARNINGS,
+  isProtocolError,
   normalizeIdentity,
   type IdentityInput,
   type NormalizedIdentity,
 } from '@wardkeep/protocol';
+import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
@@ -45,14 +47,37 @@ export async function readIdentity(
   terminal: Terminal,
   whose?: string,
 ): Promise<ReadIdentity> {
+  const input = await readTyped(file, terminal, whose);
+  return { input, normalized: normalizeAndShow(input, terminal) };
+}
+
+/** As {@link readIdentity}, for files of any format: a name that only the early format accepts is passed on without being shown. */
+export async function readStoredIdentity(
+  file: string | undefined,
+  terminal: Terminal,
+  whose?: string,
+): Promise<IdentityInput> {
+  const input = await readTyped(file, terminal, whose);
+  try {
+    normalizeAndShow(input, terminal);
+  } catch (error) {
+    if (!isProtocolError(error) || !isEarlyIdentity(input, Date.now())) throw error;
+  }
+  return input;
+}
+
+async function readTyped(file: string | undefined, terminal: Terminal, whose?: string): Promise<IdentityInput> {
   if (whose !== undefined && terminal.showsProgress) terminal.err(`About ${whose}:\n`);
-  const input = file === undefined ? await askIdentity(terminal) : await readIdentityFile(file, terminal);
+  return file === undefined ? askIdentity(terminal) : readIdentityFile(file, terminal);
+}
+
+function normalizeAndShow(input: IdentityInput, terminal: Terminal): NormalizedIdentity {
   const normalized = normalizeIdentity(input, Date.now());
   if (terminal.showsProgress) {
     terminal.err(`Identity, to compare with the passport: ${normalized.display}\n`);
     for (const warning of normalized.warnings) terminal.err(`  note: ${IDENTITY_WARNINGS[warning]}\n`);
   }
-  return { input, normalized };
+  return normalized;
 }
 
 async function readIdentityFile(file: string, terminal: Terminal): Promise<IdentityInput> {

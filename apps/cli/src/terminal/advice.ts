@@ -8,6 +8,12 @@ const CLOCK_ADVICE = 'Set date and time of this machine to automatic, and do the
 const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   DATABASE_DIFFERS:
     'Nothing is lost. Do not run init again: that would make another guardian, without the keys of this one.',
+  DATABASE_EARLY_FORMAT: 'Nothing was changed. Keep the old folder and database until every owner has their secrets.',
+  NODE_EARLY_FORMAT:
+    "Nothing was changed. Owners open their backups from the guardians' exports: wardkeep emergency recover",
+  STATE_EARLY_FORMAT:
+    'Nothing was changed. To open the backups: wardkeep emergency recover. For anything else, name a new folder with --state.',
+  SHARE_FILE_EARLY_FORMAT: 'Nothing was changed. To set up a new node: wardkeep guardian init',
   NODE_NOT_RUNNING: 'Start it with: wardkeep guardian start --dir DIR',
   SEALED: 'Open it, with its passphrase or the keys of enough operators: wardkeep guardian unseal --dir DIR',
   UNSEAL_REFUSED:

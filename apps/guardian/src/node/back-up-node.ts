@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { ShareFileHeader } from '@wardkeep/protocol';
+import { exportEarlyNode, isEarlyNode } from '../early-format/export-early-node.js';
 import { BackupRepository } from '../modules/enrolment/backup.repository.js';
 import { type NewShareFile, ShareFileWriter } from '../modules/share-files/share-file-writer.js';
 import { noteShareFile } from '../modules/share-files/share-file-note.js';
@@ -28,7 +29,8 @@ const writerOf = (config: NodeConfig, { database, keystore, settings, federation
   new ShareFileWriter(config, database, keystore, settings, federation, new BackupRepository(), clock);
 
 /**
- * Makes a share file of a node, whether it runs or not; one whose keys do not open by themselves must run, and be open.
+ * Makes a share file of a node, whether it runs or not; one whose keys do not open by themselves must run, and be open. An early-format node is
+ * exported instead.
  *
  * @param config - Of the node.
  * @param out - New file, or a folder in which it gets its conventional name.
@@ -36,7 +38,9 @@ const writerOf = (config: NodeConfig, { database, keystore, settings, federation
  * @throws StartError FILE_EXISTS, SEALED, and what opening and writing can throw.
  */
 export async function backUpNode(config: NodeConfig, out: string, passphrase: string | null): Promise<MadeShareFile> {
-  if (await isEmptyDatabase(config.database)) throw new StartError('KEYS_MISSING', 'database holds no node');
+  if (await isEarlyNode(config)) return exportEarlyNode(config, passphrase, (made) => save(made, out));
+  if (await isEmptyDatabase(config.database))
+    throw new StartError('KEYS_MISSING', 'database holds no node: DATABASE_URL must be set as for its start');
   const database = await openDatabase(config.database);
   try {
     const { file, header } = (await hasPendingMigrations(config.database))

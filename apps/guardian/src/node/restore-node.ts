@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { cryptoReady, systemRng } from '@wardkeep/crypto';
 import { type OpenShareFile, openShareFile, type ShareFileHeader } from '@wardkeep/protocol';
 import { z } from 'zod';
+import { protectEarlyFolder } from '../early-format/protect-early-folder.js';
 import { importShareFile } from '../modules/share-files/import-share-file.js';
 import { SystemClock } from '../platform/clock/clock.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
@@ -108,6 +109,7 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
   const isThere = existsSync(join(folder, CONFIG_FILE));
   const config = isThere ? await loadConfig(options) : newConfig(node, file.header, options);
   if (!isThere) loadCertificate(config);
+  await protectEarlyFolder(config, file.rootKey);
   await makeFolder(folder);
   const lock = FolderLock.tryAcquire(folder);
   if (lock === null)

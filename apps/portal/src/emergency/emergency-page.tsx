@@ -5,6 +5,7 @@ import {
   ShareFileError,
   type EmergencyFindings,
 } from '@wardkeep/client/emergency';
+import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { ErrorNotice, Icon, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -58,6 +59,7 @@ export function EmergencyPage(): React.JSX.Element {
         initial={person}
         next={t('open')}
         onTyped={setPerson}
+        alsoAccepts={isEarlyIdentity}
         onDone={({ identity }) => {
           if (!isWorking) void recover(identity);
         }}

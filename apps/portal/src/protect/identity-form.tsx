@@ -17,6 +17,8 @@ interface IdentityFormProps {
   readonly onTyped?: (person: Person) => void;
   readonly onBack?: () => void;
   readonly onDone: (person: Person) => void;
+  /** Lets a name through that today's rules reject. */
+  readonly alsoAccepts?: (identity: Person['identity'], now: number) => boolean;
   readonly next?: string | undefined;
   /** Further fields. */
   readonly children?: ReactNode;
@@ -63,7 +65,8 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
       onSubmit={(event) => {
         event.preventDefault();
         setSent(true);
-        if (normalized !== null) props.onDone({ identity, contact: contact.trim() });
+        if (normalized !== null || props.alsoAccepts?.(identity, now) === true)
+          props.onDone({ identity, contact: contact.trim() });
       }}
     >
       <Stack gap="lg">

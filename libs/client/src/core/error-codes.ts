@@ -32,6 +32,7 @@ export const CLIENT_ERROR_CODES = [
   // The device's own state.
   'STATE_MALFORMED',
   'STATE_UNSUPPORTED',
+  'STATE_EARLY_FORMAT',
   'STATE_BUSY',
   'STATE_NOT_EMPTY',
   'PASSPHRASE_WRONG',

@@ -1,5 +1,6 @@
 /** Typed calls to one guardian. */
 import * as protocol from '@wardkeep/protocol';
+import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
 import type * as z from 'zod';
 import { InvalidAnswerError, RefusedError, UnreachableError } from './errors.js';
 import type { Places } from './places.js';
@@ -40,7 +41,7 @@ const DEFAULT_TIMEOUT_MS = 15_000;
  * Typed calls to one guardian. Answers are parsed, never believed: callers verify the signed statements in them.
  *
  * Every call throws RefusedError (the guardian says no), UnreachableError (ask later, or another) or InvalidAnswerError
- * (the answer has not the form that the route promises).
+ * (the answer has not the form that the route promises). `federation` also throws ProtocolError NODE_EARLY_FORMAT.
  */
 export class GuardianApi {
   readonly index: number;
@@ -145,6 +146,7 @@ export class GuardianApi {
     if (answer.status >= 400) throw problemOf(this.index, answer);
     const parsed = ANSWERS[route].safeParse(answer.body);
     if (!parsed.success) {
+      if (route === 'federation') refuseEarlyFederation(answer.body);
       const where = parsed.error.issues[0]?.path.map(String).join('.') ?? '';
       throw new InvalidAnswerError(
         this.index,

@@ -14,10 +14,11 @@ import {
   isProtocolError,
   lookupId,
   nodeKeyAad,
+  normalizeIdentity,
   openShareFile,
   ProtocolError,
   verifyMembership,
-  type CanonicalIdentity,
+  type IdentityInput,
   type LookupId,
   type Membership,
   type MembershipRecord,
@@ -26,6 +27,7 @@ import {
   type ShareFileHeader,
   type ShareRow,
 } from '@wardkeep/protocol';
+import { earlyLookupIds, isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
 import { InputError } from '../core/index.js';
 
 /** A share file to be used. */
@@ -82,36 +84,50 @@ type Draft = { -readonly [K in keyof HeldVersion]: HeldVersion[K] } & {
 };
 
 /** Argon2id makes a lookup id: once for a federation, not for each file. */
-export type LookupIds = (federationId: string) => Promise<LookupId>;
+interface LookupIds {
+  readonly current: (federationId: string) => Promise<LookupId>;
+  readonly early: ReturnType<typeof earlyLookupIds>;
+}
 
-export function lookupIdsOf(identity: CanonicalIdentity): LookupIds {
+/** Each format has its own normaliser, which runs only when a file of that format is read. */
+export function lookupIdsOf(identity: IdentityInput, now: number): LookupIds {
   const known = new Map<string, Promise<LookupId>>();
-  return (federationId) => {
-    const found = known.get(federationId) ?? lookupId(identity, decodeBase64url(federationId));
+  const current = async (federationId: string): Promise<LookupId> => {
+    const found =
+      known.get(federationId) ?? lookupId(normalizeIdentity(identity, now).canonical, decodeBase64url(federationId));
     known.set(federationId, found);
     return found;
   };
+  return { current, early: earlyLookupIds(identity, now) };
 }
+
+/** The codes with which a normaliser rejects an identity; they are not about a file. */
+const IDENTITY_FAULT = /^(IDENTITY_|MRZ_|SCRIPT_)/;
 
 /**
  * Reads a share file to its end, and keeps what belongs to one person.
  *
  * @throws ShareFileError as `openShareFile` and `verifyMembership`; InputError SHARE_UNFIT for one of a node that is in no federation
  */
-export async function readShare(share: ShareToRead, lookups: LookupIds): Promise<ReadShare> {
+export async function readShare(share: ShareToRead, lookups: LookupIds): Promise<ReadShare | EarlyExport> {
   try {
     return await readNamed(share, lookups);
   } catch (error) {
-    throw ofFile(share.name, error);
+    throw isProtocolError(error) && IDENTITY_FAULT.test(error.code) ? error : ofFile(share.name, error);
   }
 }
 
-async function readNamed({ name, file, passphrase }: ShareToRead, lookups: LookupIds): Promise<ReadShare> {
-  const { header, rootKey, rows } = await openShareFile(file, passphrase);
+async function readNamed(
+  { name, file, passphrase }: ShareToRead,
+  lookups: LookupIds,
+): Promise<ReadShare | EarlyExport> {
+  const opened = await openShareFile(file, passphrase, { acceptsEarlyExport: true });
+  const { header, rootKey, rows } = opened;
   try {
     const { place } = header;
     if (place === null) throw new InputError('SHARE_UNFIT', `${name} is of a guardian that was in no federation yet`);
-    const tag = tagOf(rootKey, await lookups(place.federationId));
+    if (isEarlyExport(header)) return await readEarlyExport(opened, { name, place }, lookups.early);
+    const tag = tagOf(rootKey, await lookups.current(place.federationId));
     return { name, place, ...(await keepOwn(rows, { name, place, rootKey, tag })) };
   } finally {
     rootKey.wipe();
@@ -236,6 +252,6 @@ function membershipOf(configs: readonly ConfigRow[], instances: MembershipRecord
 }
 
 /** Frees what a share file's keys open. */
-export function wipeShare({ storageKey }: ReadShare): void {
+export function wipeShare({ storageKey }: Pick<ReadShare, 'storageKey'>): void {
   storageKey.fill(0);
 }

@@ -1,7 +1,9 @@
 /** Recovery without any server: share files of t guardians, the owner's identity and memorable information (protocol.md §8). */
 import { cryptoReady } from '@wardkeep/crypto';
 import { isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
+import { isEarlyIdentity, type EarlyExport } from '@wardkeep/protocol/early-format';
 import { ClientError, InputError } from '../core/index.js';
+import { openEarlyExports } from './early-exports.js';
 import {
   findVersions,
   incompleteAmong,
@@ -27,7 +29,7 @@ export interface EmergencyInput {
 
 /** What came of share files, an identity and words. */
 export interface EmergencyFindings {
-  /** Of each backup that these words open, the newest version that they do; at least one. */
+  /** Of each backup that these words open, the newest version that they do; at least one. Of the early format, every such version. */
   readonly backups: readonly EmergencySecrets[];
   /** How many other backups of this person are in the files: they open with other words. */
   readonly unopened: number;
@@ -66,25 +68,38 @@ export class NothingOpenedError extends ClientError<'WRONG_MEMORABLE' | 'BACKUP_
  */
 export async function recoverFromShares(input: EmergencyInput, now: number): Promise<EmergencyFindings> {
   await cryptoReady();
-  const { canonical } = normalizeIdentity(input.identity, now);
-  const lookups = lookupIdsOf(canonical);
-  const shares: ReadShare[] = [];
+  // An identity that no format accepts fails before any file is read.
+  if (!isEarlyIdentity(input.identity, now)) normalizeIdentity(input.identity, now);
+  const lookups = lookupIdsOf(input.identity, now);
+  const shares: (ReadShare | EarlyExport)[] = [];
   try {
     for (const share of input.shares) {
       input.onStep?.(share.name);
       shares.push(await readShare(share, lookups));
     }
+    const current = shares.filter((share) => 'membership' in share);
+    const early = shares.filter((share): share is EarlyExport => !('membership' in share));
+    if (current.length > 0 && early.length > 0) {
+      const why = `exports of the early format do not combine with ${namesOf(current)}`;
+      throw new InputError('SHARES_OF_FEDERATIONS', `${namesOf(early)}: ${why}`);
+    }
     requireFitting(shares);
-    return await openAll(findVersions(shares, input.isOfHeirs), input);
+    const found = await (early.length > 0
+      ? openEarlyExports(early, input)
+      : openAll(findVersions(current, input.isOfHeirs), input));
+    if (found.backups.length === 0) throw found.faults[0] ?? nothingOpened(found, early.length > 0);
+    return found;
   } finally {
     for (const share of shares) wipeShare(share);
   }
 }
 
-const namesOf = (shares: readonly ReadShare[]): string => shares.map(({ name }) => name).join(', ');
+type PlacedFile = Pick<ReadShare, 'name' | 'place'>;
+
+const namesOf = (shares: readonly PlacedFile[]): string => shares.map(({ name }) => name).join(', ');
 
 /** Whether the files can be of use together. */
-function requireFitting(shares: readonly ReadShare[]): void {
+function requireFitting(shares: readonly PlacedFile[]): void {
   const [first, ...others] = shares;
   if (first === undefined) throw new InputError('SHARES_TOO_FEW', 'no share file was given');
   const { federationId, epoch, recoverThreshold } = first.place;
@@ -124,7 +139,6 @@ async function openAll({ backups, faults }: FoundVersions, input: EmergencyInput
     if (opened === null && fault === null && complete.length > 0) found.unopened += 1;
     incomplete.push(...incompleteAmong(versions, opened?.backupVersion ?? null));
   }
-  if (found.backups.length === 0) throw found.faults[0] ?? nothingOpened(found.unopened > 0, incomplete);
   return { ...found, incomplete };
 }
 
@@ -147,10 +161,11 @@ async function openNewest(versions: readonly Candidate[], input: EmergencyInput)
   return { opened: null, fault };
 }
 
-function nothingOpened(wasTried: boolean, incomplete: readonly IncompleteVersion[]): NothingOpenedError {
-  if (wasTried) {
+function nothingOpened({ unopened, incomplete }: EmergencyFindings, isEarly: boolean): NothingOpenedError {
+  if (unopened > 0) {
     const todo = 'this opens no backup of this person: look for another spelling';
-    return new NothingOpenedError('WRONG_MEMORABLE', todo, incomplete);
+    const hint = isEarly ? '; in the early format the exact quotes, dashes and full stops count' : '';
+    return new NothingOpenedError('WRONG_MEMORABLE', todo + hint, incomplete);
   }
   const why = 'these files have backups of this person, but of each version too few of them have parts';
   return new NothingOpenedError('BACKUP_INCOMPLETE', why, incomplete);

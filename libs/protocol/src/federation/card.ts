@@ -1,5 +1,6 @@
 /** Guardians’ cards, the URLs where they answer, and both as one string for the ceremony. */
 import { decodeBase64url, requireSealingKey } from '@wardkeep/crypto';
+import { EarlyNodeError, isEarlyCard } from '../early-format/recognise.js';
 import { ProtocolError } from '../errors.js';
 import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
 import { verifyParsed } from '../statements/verify.js';
@@ -61,7 +62,7 @@ export function encodeCardBundle(bundle: CardBundle): string {
  * Reads a card bundle.
  *
  * @param text - the string that `encodeCardBundle` made; white space around it is ignored
- * @throws ProtocolError CARD_INVALID, or as `verifyParsed`
+ * @throws ProtocolError CARD_INVALID, NODE_EARLY_FORMAT, or as `verifyParsed`
  */
 export function parseCardBundle(text: string): CardBundle {
   const trimmed = text.trim();
@@ -75,6 +76,7 @@ export function parseCardBundle(text: string): CardBundle {
   if (!Array.isArray(pair) || pair.length !== 2 || typeof pair[0] !== 'string' || typeof pair[1] !== 'string') {
     throw new ProtocolError('CARD_INVALID', 'card must hold a card and its URL announcement');
   }
+  if (isEarlyCard(pair[0])) throw new EarlyNodeError('the node of this card');
   const card = verifyCard(pair[0]);
   return { card, announcement: verifyUrlAnnouncement(pair[1], card.body.signer.key) };
 }

@@ -13,6 +13,7 @@ import {
   type Chunks,
 } from '@wardkeep/crypto';
 import type { z } from 'zod';
+import { isEarlyExport, unrestorableExport } from '../early-format/export-format.js';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import { linesOf } from './lines.js';
 import {
@@ -61,10 +62,15 @@ const PLAIN_START = utf8('{"wardkeep":"share-file"');
  *
  * @param file - its bytes
  * @param passphrase - null to try without one
- * @throws ProtocolError PASSPHRASE_MISSING, PASSPHRASE_WRONG, SHARE_FILE_UNKNOWN when it is something else, SHARE_FILE_NEWER,
+ * @param options - `acceptsEarlyExport` for a caller that reads the rows of an early-format export too
+ * @throws ProtocolError SHARE_FILE_EARLY_FORMAT, PASSPHRASE_MISSING, PASSPHRASE_WRONG, SHARE_FILE_UNKNOWN when it is something else, SHARE_FILE_NEWER,
  *   SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED; whatever reading the file throws
  */
-export async function openShareFile(file: Chunks, passphrase: string | null): Promise<OpenShareFile> {
+export async function openShareFile(
+  file: Chunks,
+  passphrase: string | null,
+  options: { readonly acceptsEarlyExport?: boolean } = {},
+): Promise<OpenShareFile> {
   const { start, whole } = await peek(file);
   const isEncrypted = isAgeFile(start);
   if (isEncrypted && passphrase === null)
@@ -73,6 +79,7 @@ export async function openShareFile(file: Chunks, passphrase: string | null): Pr
   const lines = coded(linesOf(isEncrypted ? decryptAge(whole, passphrase ?? '') : whole));
   const first = await nextLine(lines);
   const header = headerOf(first);
+  if (isEarlyExport(header) && options.acceptsEarlyExport !== true) throw unrestorableExport();
   const key = await nextLine(lines);
   const rootKey = SecretBytes.from(decodeBase64url(readLine(key, shareFileKey).rootKey));
   return { header, rootKey, rows: rowsOf(lines, [first, key]) };
@@ -86,7 +93,7 @@ async function nextLine(lines: AsyncGenerator<Uint8Array>): Promise<Uint8Array> 
 
 function headerOf(bytes: Uint8Array): ShareFileHeader {
   const { format } = readLine(bytes, shareFileHeader.pick({ format: true }).loose());
-  if (format > SHARE_FILE_FORMAT) {
+  if (format > SHARE_FILE_FORMAT && !isEarlyExport({ format })) {
     const todo = 'update this software';
     throw new ProtocolError('SHARE_FILE_NEWER', `share file has format ${String(format)}, known here is 1: ${todo}`);
   }

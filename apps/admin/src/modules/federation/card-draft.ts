@@ -1,5 +1,6 @@
 import { useLocalStorage } from '@mantine/hooks';
 import { type CardBundle, parseCardBundle } from '@wardkeep/protocol';
+import { isEarlyCardBundle } from '@wardkeep/protocol/early-format';
 
 /** A card that was taken in, verified by this browser. */
 export interface TakenCard {
@@ -8,7 +9,8 @@ export interface TakenCard {
 }
 
 /** Why a text is not taken as another guardian's card. */
-export type CardFault = 'CARD_OWN' | 'CARD_MEMBER' | 'CARD_TWICE' | 'CARD_IS_INVITE' | 'CARD_INVALID';
+export type CardFault =
+  'CARD_OWN' | 'CARD_MEMBER' | 'CARD_TWICE' | 'CARD_IS_INVITE' | 'CARD_INVALID' | 'NODE_EARLY_FORMAT';
 
 function read(text: string): TakenCard | null {
   try {
@@ -48,7 +50,7 @@ export function useCardDraft(
   const add = (text: string): CardFault | null => {
     if (/^wk1/i.test(text)) return 'CARD_IS_INVITE';
     const card = read(text);
-    if (card === null) return 'CARD_INVALID';
+    if (card === null) return isEarlyCardBundle(text) ? 'NODE_EARLY_FORMAT' : 'CARD_INVALID';
     if (keyOf(card) === ownKey) return 'CARD_OWN';
     if (members.includes(keyOf(card))) return 'CARD_MEMBER';
     if (cards.some((one) => keyOf(one) === keyOf(card))) return 'CARD_TWICE';

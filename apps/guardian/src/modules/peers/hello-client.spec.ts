@@ -51,6 +51,11 @@ describe('when a node is greeted', () => {
     expect(await greet(200, hello)).toMatchObject({ clockDifferenceMs: 706, latencyMs: 12, softwareVersion: '0.2.0' });
   });
 
+  it('throws NODE_EARLY_FORMAT when a node of the early format answers', async () => {
+    const card = JSON.stringify({ body: { ...ada.card.body, instanceKey: eve.publicKey } });
+    await expect(greet(200, { ...hello, card })).rejects.toMatchObject({ code: 'NODE_EARLY_FORMAT' });
+  });
+
   it('throws CARD_DIFFERS when another guardian answers', async () => {
     await expect(greet(200, { ...hello, card: eve.card.text })).rejects.toMatchObject({ code: 'CARD_DIFFERS' });
     await expect(greet(200, { ...hello, card: '{}' })).rejects.toMatchObject({ code: 'CARD_DIFFERS' });

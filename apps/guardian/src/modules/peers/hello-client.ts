@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { helloAnswer, parseEnvelopeOf, PROTOCOL_VERSION, verifyUrlAnnouncement } from '@wardkeep/protocol';
+import { isEarlyCard } from '@wardkeep/protocol/early-format';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
 import { verifyCardOnce } from '../federation-core/verify-once.js';
@@ -19,7 +20,8 @@ interface Greeting {
 }
 
 /** Why a greeting failed, in words that may be shown to other operators. */
-type GreetingCode = UnreachableCode | 'ANSWER_INVALID' | 'CARD_DIFFERS' | 'SEALED' | 'VERSION_DIFFERS';
+type GreetingCode =
+  UnreachableCode | 'ANSWER_INVALID' | 'CARD_DIFFERS' | 'NODE_EARLY_FORMAT' | 'SEALED' | 'VERSION_DIFFERS';
 
 /** The node that answered is not the guardian that was meant, or cannot be spoken with. */
 export class GreetingError extends Error {
@@ -64,7 +66,7 @@ export class HelloClient {
     const hello = helloAnswer.safeParse(answer.body);
     if (!hello.success) throw new GreetingError('ANSWER_INVALID');
     const { card, softwareVersion, configId, time } = hello.data;
-    if (!isCardOf(card, keys)) throw new GreetingError('CARD_DIFFERS');
+    if (!isCardOf(card, keys)) throw new GreetingError(isEarlyCard(card) ? 'NODE_EARLY_FORMAT' : 'CARD_DIFFERS');
     if (hello.data.announcement !== announcement?.text) await this.#learn(hello.data.announcement, keys);
     // It runs, and does nothing that a guardian is asked for.
     if (hello.data.sealed === true) throw new GreetingError('SEALED');

@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import type { SqlMigrationAwareDriverAdapterFactory } from '@prisma/driver-adapter-utils';
+import { EARLY_FORMAT_GUIDE, isEarlyMigration } from '@wardkeep/protocol/early-format';
 import { type Clock, SystemClock } from '../clock/clock.js';
 import type { Log } from '../logging/logger.js';
 import { StartError } from '../start-error.js';
@@ -71,6 +72,10 @@ const checksumOf = (sql: string): string => createHash('sha256').update(sql).dig
 
 /** Returns what is still to be applied. */
 function comparePending(migrations: readonly Migration[], applied: Applied): Migration[] {
+  if ([...applied.values()].some(isEarlyMigration)) {
+    const todo = `export its backups with wardkeep guardian backup, and set up a new node in a new folder and database (${EARLY_FORMAT_GUIDE})`;
+    throw new StartError('DATABASE_EARLY_FORMAT', `database is in the early format, which cannot be migrated: ${todo}`);
+  }
   const known = new Set(migrations.map(({ name }) => name));
   const unknown = [...applied.keys()].find((name) => !known.has(name));
   if (unknown !== undefined) {

@@ -1,5 +1,6 @@
 /** Everything that a device remembers, and how it is written. */
 import { timestampField } from '@wardkeep/protocol';
+import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/early-format';
 import * as z from 'zod';
 import { InputError } from '../errors.js';
 import { claimState } from './claim-state.js';
@@ -48,7 +49,7 @@ export const EMPTY_STATE: DeviceState = Object.freeze({
  * Reads a stored state.
  *
  * @param text - what {@link encodeDeviceState} wrote
- * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED when a later version of the software wrote it
+ * @throws InputError STATE_MALFORMED, STATE_EARLY_FORMAT, STATE_UNSUPPORTED when a later version of the software wrote it
  */
 export function parseDeviceState(text: string): DeviceState {
   let raw: unknown;
@@ -61,6 +62,10 @@ export function parseDeviceState(text: string): DeviceState {
   const version = z.looseObject({ version: z.int() }).safeParse(raw);
   if (version.success && version.data.version > STATE_VERSION) {
     throw new InputError('STATE_UNSUPPORTED', `device state must be of version ${String(STATE_VERSION)} at most`);
+  }
+  if (isEarlyDeviceState(raw)) {
+    const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
+    throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
   const parsed = deviceState.safeParse(raw);
   if (!parsed.success) {
