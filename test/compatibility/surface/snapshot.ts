@@ -1,0 +1,104 @@
+/** The public surface of each release, recorded in `surfaces/NAME`. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { ROOT } from '#scripts/processes.mjs';
+import { listFiles } from '#scripts/stamp.mjs';
+import { readCommands } from './commands.js';
+import { compareExports, type BrokenExport } from './compare-exports.js';
+import { createProgram } from './compiler.js';
+import { bundleDeclarations, PACKAGES, readEntryPoints, unbundleDeclarations } from './declarations.js';
+
+const SURFACES = join(ROOT, 'test/compatibility/surfaces');
+
+/** The commit before the first release. What it had and is gone is listed in docs/reference/deprecated.md. */
+export const EARLY_RELEASE = 'e0ae1f16';
+
+/** The parts of the surface that are lists of facts. Each is one file with one fact per line. */
+export const LISTS = ['commands', 'json', 'routes', 'environment'] as const;
+export type Lists = Readonly<Record<(typeof LISTS)[number], readonly string[]>>;
+
+const sorted = (lines: readonly string[]): string[] => [...new Set(lines)].sort();
+
+/** Reads the lists from a built checkout. */
+export async function readLists(checkout: string): Promise<Lists> {
+  const { commands, json } = await readCommands(checkout);
+  // A test of the node holds this table equal to what the node serves.
+  const table = pathToFileURL(join(checkout, 'apps/guardian/dist/routes.table.js'));
+  const { ROUTES } = (await import(table.href)) as { ROUTES: readonly string[] };
+  const routes = ROUTES.map((route) => route.split(' | ').slice(0, 2).join(' | ').replaceAll(/:\w+/g, '*'));
+  return {
+    commands: sorted(commands),
+    json: sorted(json),
+    routes: sorted(routes),
+    environment: sorted(readEnvironment(checkout)),
+  };
+}
+
+function readEnvironment(checkout: string): string[] {
+  const programs = ['apps/cli', 'apps/guardian', ...PACKAGES.map((name) => `libs/${name}`)];
+  return programs.flatMap((program) =>
+    listFiles(checkout, [`${program}/src`], /\.ts$/)
+      .filter((path) => !/\.(spec|fixture)\.ts$|\/(testing|generated)\//.test(path))
+      .flatMap((path) => [...readFileSync(join(checkout, path), 'utf8').matchAll(/\benv\.([A-Z][A-Z0-9_]+)/g)])
+      .map(([, name = '']) => `${program} ${name}`),
+  );
+}
+
+/**
+ * Records the surface of a built checkout. Every release has a folder of its own, which is never written again.
+ *
+ * @returns the new folder
+ */
+export async function recordSurface(checkout: string, name: string): Promise<string> {
+  if (!/^\w[\w.-]*$/.test(name)) throw new Error(`"${name}" is not a release name: use a commit or a version`);
+  const folder = join(SURFACES, name);
+  if (existsSync(folder)) throw new Error(`the surface of ${name} is already recorded, and a record never changes`);
+  const lists = await readLists(checkout);
+  // A line that only begins longer ones says nothing more than they do.
+  const fields = lists.json.filter(
+    (line) => !lists.json.some((other) => ['.', ':', '['].some((next) => other.startsWith(line + next))),
+  );
+  const files = {
+    'entry-points.txt': Object.entries(readEntryPoints(checkout))
+      .map((entry) => `${entry.join(' ')}\n`)
+      .join(''),
+    ...Object.fromEntries(Object.entries(bundleDeclarations(checkout)).map(([each, text]) => [`${each}.d.txt`, text])),
+    ...Object.fromEntries(
+      Object.entries({ ...lists, json: fields }).map(([each, lines]) => [`${each}.txt`, `${lines.join('\n')}\n`]),
+    ),
+  };
+  const unfinished = join(SURFACES, `.${name}`);
+  rmSync(unfinished, { recursive: true, force: true });
+  mkdirSync(unfinished, { recursive: true });
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(unfinished, file), text);
+  renameSync(unfinished, folder);
+  return folder;
+}
+
+/** The names of all recorded releases. */
+export const listReleases = (): string[] => readdirSync(SURFACES).filter((name) => !name.startsWith('.'));
+
+const readRecord = (release: string, file: string): string => readFileSync(join(SURFACES, release, file), 'utf8');
+
+/** The lines of a recorded list. */
+export const readRecordedList = (release: string, list: string): string[] =>
+  readRecord(release, `${list}.txt`).trimEnd().split('\n');
+
+/** The exports of a release that this checkout lacks or has changed incompatibly, with the entry point of each. */
+export function findBrokenExports(release: string): (BrokenExport & { readonly entry: string })[] {
+  // Inside the checkout, so that `zod` resolves to the same files for both versions.
+  const folder = join(SURFACES, release);
+  const frozen = PACKAGES.flatMap((name) => [...unbundleDeclarations(readRecord(release, `${name}.d.txt`), folder)]);
+  const current = readEntryPoints(ROOT);
+  const program = createProgram(
+    Object.values(current).map((path) => join(ROOT, path)),
+    new Map(frozen),
+  );
+  return readRecordedList(release, 'entry-points').flatMap((line) => {
+    const [entry = '', oldPath = ''] = line.split(' ');
+    const nowPath = current[entry];
+    if (nowPath === undefined) return [{ entry, name: '*', breaks: [': entry point removed'] }];
+    return compareExports(program, join(folder, oldPath), join(ROOT, nowPath)).map((broken) => ({ entry, ...broken }));
+  });
+}
