@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Browser } from 'playwright-core';
+import { ROOT } from '#scripts/processes.mjs';
+import { launchChromium } from '../browser/harness/chromium.js';
+import { serveFolder, type ServedFolder } from '../browser/harness/serve-folder.js';
+import { frozenExport, OWNERS, readFixture } from './early-format/fixture.js';
+
+let browser: Browser;
+let portal: ServedFolder;
+beforeAll(async () => {
+  browser = await launchChromium();
+  portal = await serveFolder(join(ROOT, 'apps/portal/dist'), []);
+}, 60_000);
+afterAll(async () => {
+  await browser.close();
+  await portal.close();
+});
+
+/** Runs in the page: stores a state as the early portal did. */
+async function storeState(text: string): Promise<void> {
+  const key = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt']);
+  const nonce = crypto.getRandomValues(new Uint8Array(12));
+  const algorithm = {
+    name: 'AES-GCM',
+    iv: nonce,
+    additionalData: new TextEncoder().encode('wardkeep/1/browser-state'),
+  };
+  const ciphertext = await crypto.subtle.encrypt(algorithm, key, new TextEncoder().encode(text));
+  const opening = indexedDB.open('wardkeep', 1);
+  opening.onupgradeneeded = () => opening.result.createObjectStore('device');
+  await new Promise((resolve) => (opening.onsuccess = resolve));
+  const transaction = opening.result.transaction('device', 'readwrite');
+  transaction.objectStore('device').put(key, 'key');
+  transaction.objectStore('device').put({ version: 1, nonce, ciphertext }, 'state');
+  await new Promise((resolve) => (transaction.oncomplete = resolve));
+}
+
+describe('the early format in a browser', () => {
+  it('opens on the offline emergency page, even for a name that is no longer accepted', async () => {
+    const page = await (await browser.newContext({ offline: true })).newPage();
+    await page.goto(pathToFileURL(join(ROOT, 'apps/portal/emergency/dist/index.html')).href);
+    const files = [1, 3].map((index) => {
+      return { name: `${String(index)}-early.wkshare`, mimeType: 'text/plain', buffer: frozenExport(index) };
+    });
+    await page.locator('input[type=file]').setInputFiles(files);
+    await page.getByLabel('Surname').fill(OWNERS.testator.surname);
+    await page.getByLabel('Given names').fill(OWNERS.testator.givenNames);
+    await page.getByLabel('Date of birth').fill(OWNERS.testator.dateOfBirth);
+    await page.getByLabel('What the owner typed so that only they can open it').fill('words of the owner');
+    await page.getByRole('button', { name: 'Open the backup' }).click();
+    const [download] = await Promise.all([
+      page.waitForEvent('download', { timeout: 100_000 }),
+      page.getByRole('button', { name: 'Save as a file' }).click({ timeout: 100_000 }),
+    ]);
+    expect(readFileSync(await download.path(), 'utf8')).toBe('the will');
+  }, 120_000);
+
+  it('is named by the portal when it finds such a state', async () => {
+    const page = await browser.newPage();
+    await page.goto(portal.url);
+    await page.evaluate(storeState, readFixture('device-state.json.gz').toString());
+    await page.reload();
+    await expect(page.getByText('This was saved by an early version of Wardkeep')).toBeVisible();
+  }, 60_000);
+});
