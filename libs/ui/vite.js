@@ -1,5 +1,21 @@
 import react from '@vitejs/plugin-react';
 
+const WEB_CRYPTO = '\0web-crypto';
+
+/** `@hpke/common` falls back to `import('crypto')` for Node.js 18. In a browser, that import gets the browser's Web Crypto. */
+export const hpkeWebCrypto = () => ({
+  name: 'hpke-web-crypto',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /^crypto$/ },
+    handler: (_, importer) => (importer?.includes('/node_modules/@hpke/common/') ? WEB_CRYPTO : null),
+  },
+  load: { filter: { id: /^\0web-crypto$/ }, handler: () => 'export const webcrypto = globalThis.crypto;' },
+});
+
+/** Rolldown warns about the time that plugins take whenever the machine is slow or busy. That says nothing about the sources. */
+export const checks = { bundlerTimings: false };
+
 /**
  * Vite settings of both apps: a folder that works from any place, with the same bytes for the same sources.
  * @param {{ port: number, proxy?: Record<string, string> }} options port of the development server, and what it hands on
@@ -8,8 +24,8 @@ import react from '@vitejs/plugin-react';
 export function appConfig({ port, proxy = {} }) {
   return {
     base: './',
-    plugins: [react()],
-    worker: { format: 'es' },
+    plugins: [react(), hpkeWebCrypto()],
+    worker: { format: 'es', plugins: () => [hpkeWebCrypto()], rolldownOptions: { checks } },
     build: {
       target: 'es2022',
       outDir: 'dist',
@@ -20,6 +36,7 @@ export function appConfig({ port, proxy = {} }) {
       modulePreload: { polyfill: false },
       chunkSizeWarningLimit: 1000,
       reportCompressedSize: false,
+      rolldownOptions: { checks },
     },
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
   };

@@ -1,4 +1,5 @@
 import react from '@vitejs/plugin-react';
+import { checks, hpkeWebCrypto } from '@wardkeep/ui/vite';
 import { defineConfig } from 'vite';
 
 /** What ends a script in HTML, or keeps one from ending, stands in strings only. */
@@ -34,7 +35,7 @@ const oneFile = {
 
 export default defineConfig({
   base: './',
-  plugins: [react(), oneFile],
+  plugins: [react(), hpkeWebCrypto(), oneFile],
   // Icons and manifest are the portal's.
   publicDir: false,
   build: {
@@ -47,6 +48,6 @@ export default defineConfig({
     modulePreload: false,
     chunkSizeWarningLimit: 10_000,
     reportCompressedSize: false,
-    rollupOptions: { output: { codeSplitting: false } },
+    rolldownOptions: { checks, output: { codeSplitting: false } },
   },
 });
