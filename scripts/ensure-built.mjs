@@ -1,27 +1,46 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ensureInstalled } from './ensure-installed.mjs';
 import { ensurePages } from './pages.mjs';
-import { ROOT, run, runCompiler, runNpm } from './processes.mjs';
+import { ROOT, run, runCompiler } from './processes.mjs';
 import { fingerprintContent, fingerprintTimes, listFiles, readStamp, STAMPS, writeStamp } from './stamp.mjs';
 import { step, TO_STDERR } from './step.mjs';
 
 const GENERATED = join(STAMPS, 'generated');
-const BUILT = join(STAMPS, 'built');
+const GENERATOR = 'apps/guardian/scripts/generate.mjs';
 const BUNDLER = 'apps/guardian/scripts/bundle.mjs';
 const BUNDLES = ['apps/guardian/dist/bundle', 'apps/cli/dist/bundle'];
+const PROGRAMS = ['apps/guardian', 'apps/cli'];
+const COMPILED = ['libs/crypto', 'libs/protocol', 'libs/client', ...PROGRAMS].map((folder) => `${folder}/dist`);
 
-function scripts() {
-  return JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).scripts;
-}
+/**
+ * What each purpose installs (`workspaces`; everything when empty), passes to the compiler and expects from it. Only `all` checks
+ * types. The compiler remembers which projects it has not checked, so `all` checks them later.
+ */
+const TARGETS = {
+  all: { workspaces: [], compile: [], outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo'], pages: true },
+  product: {
+    workspaces: [...PROGRAMS, 'apps/admin', 'apps/portal'],
+    compile: ['--noCheck', ...PROGRAMS],
+    outputs: COMPILED,
+    pages: true,
+  },
+  demo: {
+    workspaces: PROGRAMS,
+    compile: ['--noCheck', 'test/tsconfig.demo.json'],
+    outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo-only'],
+    pages: false,
+  },
+};
+
+const runScript = (script) => run(process.execPath, [join(ROOT, script)], { stdio: TO_STDERR });
 
 /** Makes the database clients when the model or their generator has changed. */
 export async function ensureGenerated() {
-  if (!('generate' in scripts())) return;
-  const inputs = listFiles(ROOT, ['prisma', 'apps/guardian/scripts', 'package.json']);
+  const inputs = listFiles(ROOT, ['prisma', dirname(GENERATOR), 'package-lock.json']);
   const wanted = fingerprintContent(ROOT, inputs);
   if (readStamp(GENERATED) === wanted && existsSync(join(ROOT, 'apps/guardian/src/generated'))) return;
-  await step('generating database clients', () => runNpm(['run', '--silent', 'generate'], TO_STDERR));
+  await step('generating database clients', () => runScript(GENERATOR));
   writeStamp(GENERATED, wanted);
 }
 
@@ -34,26 +53,23 @@ function sources() {
   ];
 }
 
-function fingerprintOfBuild() {
-  const outputs = ['libs/crypto', 'libs/protocol', 'libs/client', 'libs/testing', 'apps/guardian', 'apps/cli', 'test'];
-  const folders = [...outputs.map((folder) => join(folder, 'dist')), ...BUNDLES];
-  const complete = folders.every((folder) => existsSync(join(ROOT, folder)));
-  return complete ? fingerprintTimes(ROOT, sources()) : null;
-}
-
 /**
  * Installs, generates and compiles whatever is missing or older than its sources. Does next to nothing when all is there.
- * @param {{ force?: boolean }} [options] force: ask the compiler even when no source has changed
+ * @param {{ target?: keyof typeof TARGETS, force?: boolean }} [options] force: ask the compiler even when no source has changed
  * @throws Error when a step fails; the step's own output has been shown
  */
-export async function ensureBuilt({ force = false } = {}) {
-  await ensureInstalled();
+export async function ensureBuilt({ target = 'all', force = false } = {}) {
+  const { workspaces, compile, outputs, pages } = TARGETS[target];
+  await ensureInstalled(workspaces);
   await ensureGenerated();
-  const before = fingerprintOfBuild();
-  if (force || before === null || readStamp(BUILT) !== before) {
-    await step('compiling', () => runCompiler(['-b', 'test'], { stdio: TO_STDERR }));
-    await step('bundling the programs', () => run(process.execPath, [join(ROOT, BUNDLER)], { stdio: TO_STDERR }));
-    writeStamp(BUILT, fingerprintOfBuild() ?? '');
-  }
-  await ensurePages();
+  const wanted = fingerprintTimes(ROOT, sources());
+  const ensure = async (name, folders, title, work) => {
+    const stamp = join(STAMPS, name);
+    if (!force && readStamp(stamp) === wanted && folders.every((folder) => existsSync(join(ROOT, folder)))) return;
+    await step(title, work);
+    writeStamp(stamp, wanted);
+  };
+  await ensure(`compiled-${target}`, outputs, 'compiling', () => runCompiler(['-b', ...compile], { stdio: TO_STDERR }));
+  await ensure('bundled', BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
+  if (pages) await ensurePages();
 }

@@ -1,41 +1,63 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT, runNpm } from './processes.mjs';
 import { fingerprintContent, readStamp, STAMPS, writeStamp } from './stamp.mjs';
-import { step, TO_STDERR } from './step.mjs';
+import { ERRORS_ONLY, step } from './step.mjs';
 
+/** The lock file that was installed completely. */
 const INSTALLED = join(STAMPS, 'installed');
-/** There from the first file of an installation to the last: one that was cut off is not taken for one made by hand. */
-const INSTALLING = join(STAMPS, 'installing');
-const QUIET = ['--no-audit', '--no-fund', '--loglevel', 'error'];
+/** Present while an installation is interrupted or covers only some workspaces, so that it is not taken for a manual one. */
+const INCOMPLETE = join(STAMPS, 'installing');
+const QUIET = ['--no-audit', '--no-fund', '--no-update-notifier', '--loglevel', 'error'];
+
+const runNpmQuietly = (args) => runNpm([...args, ...QUIET], ERRORS_ONLY);
 
 /** npm writes its own record inside node_modules last; one younger than the lock file means an install by hand. */
 function installedByHand() {
-  if (existsSync(INSTALLING)) return false;
+  if (existsSync(INCOMPLETE)) return false;
   const record = statSync(join(ROOT, 'node_modules/.package-lock.json'), { throwIfNoEntry: false });
   return record !== undefined && record.mtimeMs + 5000 >= statSync(join(ROOT, 'package-lock.json')).mtimeMs;
 }
 
-/** Packages that are here and may run a script of theirs when they are installed. */
-function scripted() {
+/** Native packages that need their install script: on the usual platforms they load a prebuilt binary without it. */
+function unloadablePackages() {
   const { allowScripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  return Object.keys(allowScripts).filter((name) => allowScripts[name] && existsSync(join(ROOT, 'node_modules', name)));
+  const loads = (name) => spawnSync(process.execPath, ['--require', name, '--eval', ''], { cwd: ROOT }).status === 0;
+  return Object.keys(allowScripts).filter(
+    (name) => allowScripts[name] && existsSync(join(ROOT, 'node_modules', name)) && !loads(name),
+  );
 }
 
 /**
  * Installs what the lock file names when nothing is installed or another lock file was. Not `npm ci`: that refuses a lock file
  * without the optional packages of platforms whose builds a registry does not carry.
+ * @param {readonly string[]} [workspaces] only the dependencies of these are needed; everything when left out
  */
-export async function ensureInstalled() {
-  const wanted = fingerprintContent(ROOT, ['package-lock.json']);
-  if (readStamp(INSTALLED) === wanted) return;
+export async function ensureInstalled(workspaces = []) {
+  const lock = fingerprintContent(ROOT, ['package-lock.json']);
+  const isPartial = workspaces.length > 0;
+  const partial = [lock, ...workspaces].join(' ');
+  if (readStamp(INSTALLED) === lock || (isPartial && readStamp(INCOMPLETE) === partial)) return;
   if (installedByHand()) {
-    writeStamp(INSTALLED, wanted);
+    writeStamp(INSTALLED, lock);
     return;
   }
-  writeStamp(INSTALLING, wanted);
-  await step('installing packages', () => runNpm(['install', '--no-save', '--ignore-scripts', ...QUIET], TO_STDERR));
-  await step('preparing packages', () => runNpm(['rebuild', ...scripted(), ...QUIET], TO_STDERR));
-  writeStamp(INSTALLED, wanted);
-  rmSync(INSTALLING);
+  rmSync(INSTALLED, { force: true });
+  writeStamp(INCOMPLETE, 'interrupted');
+  // The build tools are development dependencies, which NODE_ENV=production would leave out.
+  const options = [
+    '--no-save',
+    '--ignore-scripts',
+    '--include=dev',
+    ...workspaces.map((name) => `--workspace=${name}`),
+  ];
+  await step('installing packages', () => runNpmQuietly(['install', ...options]));
+  const unloadable = unloadablePackages();
+  if (unloadable.length > 0) await step('building native packages', () => runNpmQuietly(['rebuild', ...unloadable]));
+  if (isPartial) writeStamp(INCOMPLETE, partial);
+  else {
+    writeStamp(INSTALLED, lock);
+    rmSync(INCOMPLETE);
+  }
 }

@@ -1,14 +1,15 @@
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { ensureBuilt } from './ensure-built.mjs';
 import { ROOT, runNpm } from './processes.mjs';
-import { step, TO_STDERR } from './step.mjs';
+import { ERRORS_ONLY, step } from './step.mjs';
 
 /** What wallet makers install; each needs those before it. */
 const PACKAGES = ['crypto', 'protocol', 'client'];
 
-/** `npm run pack:libs [-- FOLDER]`: makes an archive of each package for wallet makers, as it would be published, and prints where they are. */
+/** `npm run pack:libs [-- [--no-build] FOLDER]`: makes an archive of each package for wallet makers, as it would be published, and prints where they are. */
 async function packInto(target) {
   const stage = mkdtempSync(join(tmpdir(), 'wardkeep-pack-'));
   try {
@@ -19,7 +20,9 @@ async function packInto(target) {
     }
     const archives = join(stage, 'archives');
     mkdirSync(archives);
-    await step('packing', () => runNpm(['pack', ...folders, '--pack-destination', archives, '--silent'], TO_STDERR));
+    await step('packing', () =>
+      runNpm(['pack', ...folders, '--pack-destination', archives, '--loglevel', 'error'], ERRORS_ONLY),
+    );
     cpSync(archives, target, { recursive: true });
     return readdirSync(archives).map((name) => join(target, name));
   } finally {
@@ -28,8 +31,9 @@ async function packInto(target) {
 }
 
 try {
-  await ensureBuilt();
-  process.stdout.write(`${(await packInto(resolve(process.argv[2] ?? join(ROOT, 'dist')))).join('\n')}\n`);
+  const { values, positionals } = parseArgs({ options: { 'no-build': { type: 'boolean' } }, allowPositionals: true });
+  if (!values['no-build']) await ensureBuilt();
+  process.stdout.write(`${(await packInto(resolve(positionals[0] ?? join(ROOT, 'dist')))).join('\n')}\n`);
 } catch (error) {
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;

@@ -1,44 +1,24 @@
 import { createHash } from 'node:crypto';
-import { chmodSync, copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { basename, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { ensureBuilt } from './ensure-built.mjs';
 import { pinnedClosure } from './pinned-closure.mjs';
 import { ROOT, runNpm } from './processes.mjs';
-import { step, TO_STDERR } from './step.mjs';
-
-/** What an installation reads, at the places that it has in a checkout: the programs find it by them. */
-const CONTENT = [
-  'LICENSE',
-  'README.md',
-  'deploy',
-  'docs',
-  'prisma',
-  'apps/admin/dist',
-  'apps/cli/dist/bundle',
-  'apps/guardian/dist/bundle',
-  'apps/guardian/package.json',
-  'apps/portal/dist',
-  'apps/portal/emergency/dist',
-];
-const PROGRAMS = {
-  wardkeep: 'apps/cli/dist/bundle/wardkeep.js',
-  'wardkeep-guardian': 'apps/guardian/dist/bundle/wardkeep-guardian.js',
-};
+import { ERRORS_ONLY, step } from './step.mjs';
 
 const readJson = (path) => JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
 
-/** The one package that the archive is: it depends on what the bundles leave out, in the versions that were tested. */
-async function manifest() {
-  const { name, version, description, license, type, engines } = readJson('package.json');
-  const { dependencies } = readJson('apps/guardian/package.json');
-  const { LEFT_OUT } = await import(pathToFileURL(join(ROOT, 'apps/guardian/scripts/left-out.mjs')).href);
-  const names = Object.keys(dependencies).filter((name) => LEFT_OUT.includes(name));
+/** Its `files` keep the paths that they have in a checkout, because the programs find each other by them. */
+const root = readJson('package.json');
+
+/** The archive works on any platform: it depends on the packages that the bundles leave out, in the versions that were tested. */
+function manifest() {
+  const { name, version, description, license, type, engines, bin, dependencies } = root;
   return {
-    ...{ name, version, description, license, type, engines },
-    bin: PROGRAMS,
-    ...pinnedClosure(readJson('package-lock.json').packages, names),
+    ...{ name, version, description, license, type, engines, bin },
+    ...pinnedClosure(readJson('package-lock.json').packages, Object.keys(dependencies)),
   };
 }
 
@@ -46,12 +26,14 @@ async function manifest() {
 async function packInto(target) {
   const stage = mkdtempSync(join(tmpdir(), 'wardkeep-pack-'));
   try {
-    // Links are followed, because npm packs none.
-    for (const path of CONTENT) cpSync(join(ROOT, path), join(stage, path), { recursive: true, dereference: true });
-    for (const program of Object.values(PROGRAMS)) chmodSync(join(stage, program), 0o755);
-    const content = await manifest();
+    // Links are followed, because npm packs none. Compose keeps the database password in deploy/.env.
+    const options = { recursive: true, dereference: true, filter: (path) => basename(path) !== '.env' };
+    for (const path of root.files) cpSync(join(ROOT, path), join(stage, path), options);
+    const content = manifest();
     writeFileSync(join(stage, 'package.json'), `${JSON.stringify(content, null, 2)}\n`);
-    await step('packing', () => runNpm(['pack', stage, '--pack-destination', stage, '--silent'], TO_STDERR));
+    await step('packing', () =>
+      runNpm(['pack', stage, '--pack-destination', stage, '--loglevel', 'error'], ERRORS_ONLY),
+    );
     const archive = `${content.name}-${content.version}.tgz`;
     mkdirSync(target, { recursive: true });
     copyFileSync(join(stage, archive), join(target, archive));
@@ -61,10 +43,14 @@ async function packInto(target) {
   }
 }
 
-/** `npm run pack [-- FOLDER]`: makes one archive of command line, node and web apps, and prints where it is. */
+/*
+ * `npm run pack [-- [--no-build] FOLDER]`: makes one archive of command line, node and web apps, and prints where it is.
+ * `--no-build` packs the existing build, which tests may be running from.
+ */
 try {
-  await ensureBuilt();
-  process.stdout.write(`${await packInto(resolve(process.argv[2] ?? join(ROOT, 'dist')))}\n`);
+  const { values, positionals } = parseArgs({ options: { 'no-build': { type: 'boolean' } }, allowPositionals: true });
+  if (!values['no-build']) await ensureBuilt();
+  process.stdout.write(`${await packInto(resolve(positionals[0] ?? join(ROOT, 'dist')))}\n`);
   const page = readFileSync(join(ROOT, 'apps/portal/emergency/dist/index.html'));
   // For the notes of a release: a node that serves a false page would say a false digest too.
   process.stderr.write(`emergency page: SHA-256 ${createHash('sha256').update(page).digest('hex')}\n`);

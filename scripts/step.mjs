@@ -2,6 +2,8 @@ import { performance } from 'node:perf_hooks';
 
 /** Everything goes to standard error, so that a program started afterwards owns standard output. */
 export const TO_STDERR = ['ignore', 2, 2];
+/** For npm, which prints its summary to standard output and its errors to standard error. */
+export const ERRORS_ONLY = ['ignore', 'ignore', 2];
 
 /**
  * Runs one step and says how long it took.

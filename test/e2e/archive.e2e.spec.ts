@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ROOT, runNpm } from '#scripts/processes.mjs';
+import { enrolAndRecover, SEED } from './packaging/enrol-and-recover.js';
 import { background, type Background } from './wardkeep.js';
 
 jest.setTimeout(300_000);
@@ -20,7 +21,7 @@ const installed = (name: string): string => join(folder, 'prefix', name);
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-archive-'));
-  const { stdout, stderr } = await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), folder]);
+  const { stdout, stderr } = await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
   told = stderr;
   const options = ['--global', '--prefix', join(folder, 'prefix'), '--prefer-offline', '--no-audit', '--no-fund'];
   expect(await runNpm(['install', ...options, stdout.trim()], ['ignore', 'ignore', 2])).toBe(0);
@@ -44,6 +45,10 @@ describe('when the archive is installed by npm where nothing else is', () => {
     const versions = Object.values({ ...dependencies, ...optionalDependencies });
     expect(versions.length).toBeGreaterThan(20);
     expect(versions.filter((version) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(String(version)))).toEqual([]);
+  });
+
+  it('gives a wardkeep that enrols and recovers outside the checkout', async () => {
+    expect(await enrolAndRecover(installed('bin'), folder)).toBe(SEED);
   });
 
   it('makes and starts a node that serves both web apps', async () => {

@@ -30,7 +30,11 @@ beforeAll(async () => {
   project = join(folder, 'wallet');
   await mkdir(project);
   await writeFile(join(project, 'package.json'), '{ "name": "wallet", "private": true, "type": "module" }');
-  const { stdout } = await execute(process.execPath, [join(ROOT, 'scripts/pack-libs.mjs'), join(folder, 'archives')]);
+  const { stdout } = await execute(process.execPath, [
+    join(ROOT, 'scripts/pack-libs.mjs'),
+    '--no-build',
+    join(folder, 'archives'),
+  ]);
   const archives = stdout.trim().split('\n');
   expect(archives).toHaveLength(3);
   const options = ['--prefix', project, '--prefer-offline', '--no-audit', '--no-fund'];
@@ -50,6 +54,8 @@ describe('when a wallet maker installs the packages in an empty project', () => 
   it('has a reference of all it can call, from the doc comments', async () => {
     const reference = join(folder, 'api');
     const options = ['--options', join(ROOT, 'libs/client/typedoc.json'), '--out', reference];
+    // The build has checked the types already.
+    options.push('--skipErrorChecking');
     expect(await tool('typedoc/bin/typedoc', ...options)).toBe(0);
     const page = await readFile(join(reference, 'functions/index.joinAndEnrol.html'), 'utf8');
     expect(page).toContain('the meta of a Fedimint federation');
@@ -57,12 +63,12 @@ describe('when a wallet maker installs the packages in an empty project', () => 
   }, 600_000);
 
   it('joins and enrols by the ten lines of the README', async () => {
-    const federation = await RunningFederation.found();
+    const federation = await RunningFederation.found({ guardians: 3 });
     try {
       await writeFile(join(project, 'protect.js'), await codeOfReadme('node'));
       const env = { ...process.env, INVITE: federation.plainInvite() };
       const { stdout } = await execute(process.execPath, ['protect.js'], { cwd: project, env });
-      expect(stdout).toBe('5 guardians hold their parts\n');
+      expect(stdout).toBe('3 guardians hold their parts\n');
     } finally {
       await federation.close();
     }
@@ -88,7 +94,7 @@ parseInvite(1);
       ...{ lib: ['es2023', 'dom', 'dom.iterable'], types: [] },
     };
     await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['use.ts'] }));
-    expect(await tool('typescript/bin/tsc', '-p', '.')).toBe(0);
+    expect(await tool('@typescript/native/bin/tsc', '-p', '.')).toBe(0);
   });
 
   it('builds a page with Vite, the worker beside it and nothing of Node.js in them', async () => {

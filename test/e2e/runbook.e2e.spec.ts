@@ -92,7 +92,7 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
     beforeAll(async () => {
       folder = await mkdtemp(join(tmpdir(), 'wardkeep-runbook-'));
       await chmod(folder, 0o755);
-      await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), folder]);
+      await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
       await mkdir(join(folder, 'bin'));
       await copyFile(join(ROOT, 'test/e2e/runbook/systemctl'), join(folder, 'bin/systemctl'));
       await chmod(join(folder, 'bin/systemctl'), 0o755);

@@ -1,0 +1,83 @@
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { findFreePort } from '@wardkeep/testing/free-ports';
+import { existsSync } from 'node:fs';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { copyCheckout, runAsUser } from './packaging/as-a-user.js';
+
+jest.setTimeout(900_000);
+
+const TYPE_ERROR = 'apps/cli/src/mistake.ts';
+let folder = '';
+let clone = '';
+
+const npmRun = (...args: readonly string[]) => runAsUser(clone, 'npm', 'run', '--silent', ...args);
+const has = (path: string): boolean => existsSync(join(clone, path));
+
+/** The titles of the steps that a build reports, and every other line as it is. */
+const linesOf = (stderr: string): string[] =>
+  stderr
+    .split('\n')
+    .filter((line) => line !== '' && !/: done in [\d.]+ s$/.test(line))
+    .map((line) => line.replace(/ …$/, ''));
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'wardkeep-clone-'));
+  clone = join(folder, 'wardkeep');
+  await copyCheckout(clone);
+  await writeFile(join(clone, TYPE_ERROR), "export const count: number = 'one';\n");
+});
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+// The tests share one clone, in this order, because installing is expensive.
+describe('when the demo is the first command in a fresh clone', () => {
+  it('builds only what it needs, without type checking, and prints only its steps', async () => {
+    const { stdout, stderr } = await npmRun('demo', '--', '--help');
+    expect(stdout).toMatch(/^usage: npm run demo/);
+    expect(linesOf(stderr)).toEqual([
+      'installing packages',
+      'generating database clients',
+      'compiling',
+      'bundling the programs',
+    ]);
+    expect(['node_modules/jest', 'node_modules/vite', 'apps/portal/dist'].filter(has)).toEqual([]);
+  });
+
+  it('has all that a node needs', async () => {
+    const url = `http://127.0.0.1:${String(await findFreePort())}`;
+    const node = ['--dir', join(folder, 'node'), '--name', 'Ada', '--url', url];
+    await runAsUser(clone, join(clone, 'scripts/bin/wardkeep.mjs'), 'guardian', 'init', ...node);
+    expect(existsSync(join(folder, 'node/guardian.db'))).toBe(true);
+  });
+
+  it('builds nothing the second time', async () => {
+    expect((await npmRun('demo', '--', '--help')).stderr).toBe('');
+  });
+
+  it('leaves the other packages and the type check to npm test', async () => {
+    await expect(npmRun('test')).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/mistake\.ts.*TS2322[^]*compiling failed/),
+    });
+    expect(has('node_modules/jest')).toBe(true);
+  });
+
+  it('then packs without a warning, and without the passwords in deploy/.env', async () => {
+    await rm(join(clone, TYPE_ERROR));
+    await writeFile(join(clone, 'deploy/.env'), 'POSTGRES_PASSWORD=example\n');
+    const { stdout, stderr } = await npmRun('pack');
+    expect(linesOf(stderr)).toEqual([
+      'compiling',
+      'bundling the programs',
+      'building apps/admin',
+      'building apps/portal',
+      'building apps/portal/emergency',
+      'packing',
+      expect.stringMatching(/^emergency page: SHA-256 /),
+    ]);
+    const packed = (await runAsUser(clone, 'tar', '--list', '--file', stdout.trim())).stdout.split('\n');
+    expect(packed).toContain('package/deploy/compose.yaml');
+    expect(packed).not.toContain('package/deploy/.env');
+  });
+});

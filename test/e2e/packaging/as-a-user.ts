@@ -1,0 +1,33 @@
+import { execFile } from 'node:child_process';
+import { cpSync, lstatSync } from 'node:fs';
+import { dirname, delimiter, join } from 'node:path';
+import { promisify } from 'node:util';
+import { ROOT } from '#scripts/processes.mjs';
+
+/** What `npm run` tells its scripts about this checkout. The user's own npm settings, such as the registry, are kept. */
+const OF_THIS_RUN = /^(NODE_OPTIONS|INIT_CWD|npm_(?!config_).*|npm_config_(local_prefix|loglevel))$/;
+
+/** A user's shell: this Node.js, and nothing of the checkout on the `PATH`. npm uses its cache where it can. */
+const ENV = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_THIS_RUN.test(name))),
+  PATH: [dirname(process.execPath), ...(process.env['PATH'] ?? '').split(delimiter)]
+    .filter((folder) => !folder.includes('node_modules'))
+    .join(delimiter),
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  npm_config_fund: 'false',
+};
+
+/** Runs a command as a user would type it in `cwd`. Rejects, with its output, unless it exits 0. */
+export function runAsUser(cwd: string, command: string, ...args: readonly string[]) {
+  return promisify(execFile)(command, args, { cwd, env: ENV });
+}
+
+/** Copies what a clone would hold if every change in the checkout were committed. */
+export async function copyCheckout(target: string): Promise<void> {
+  const { stdout } = await runAsUser(ROOT, 'git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
+  for (const path of stdout.split('\0').filter((name) => name !== '')) {
+    const isDeleted = lstatSync(join(ROOT, path), { throwIfNoEntry: false }) === undefined;
+    if (!isDeleted) cpSync(join(ROOT, path), join(target, path), { verbatimSymlinks: true });
+  }
+}
