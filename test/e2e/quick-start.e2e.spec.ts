@@ -14,7 +14,7 @@ let federation: Background;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-quick-start-'));
-  const options = ['--guardians', '5', '--delay', '2', '--dir', join(folder, 'federation'), '--json'];
+  const options = ['--guardians', '5', '--delay', '1', '--dir', join(folder, 'federation'), '--json'];
   federation = await background('test/dist/demo/federation.js', options);
 });
 afterAll(async () => {
@@ -23,13 +23,13 @@ afterAll(async () => {
 });
 
 async function quickStart(): Promise<string> {
-  const readme = await readFile(join(ROOT, 'README.md'), 'utf8');
-  const [, block] = /<!-- quick-start:[^>]*-->\s*```sh\n(.*?)\n```/s.exec(readme) ?? [];
-  if (block === undefined) throw new Error('README has no quick start');
+  const page = await readFile(join(ROOT, 'docs/getting-started.md'), 'utf8');
+  const [, block] = /<!-- quick-start:[^>]*-->\s*```sh\n(.*?)\n```/s.exec(page) ?? [];
+  if (block === undefined) throw new Error('docs/getting-started.md has no quick start');
   return block;
 }
 
-describe('when somebody follows the quick start of the README to the letter', () => {
+describe('when somebody follows the quick start to the letter', () => {
   it('ends with the secret, byte for byte', async () => {
     const script = await quickStart();
     const { stdout } = await promisify(execFile)('bash', ['-euo', 'pipefail', '-c', script], {
