@@ -1,7 +1,5 @@
-# One guardian. Start with SQLite:      docker compose -f deploy/compose.yaml up -d guardian
-# or with PostgreSQL beside it:          set DATABASE_URL and POSTGRES_PASSWORD in deploy/.env, then
-#                                        docker compose -f deploy/compose.yaml --profile postgres up -d
-# See deploy/runbook.md for the first start. A reverse proxy on the host ends TLS.
+# One guardian node, on SQLite or, with the profile "postgres", on PostgreSQL. A reverse proxy on the host terminates TLS.
+# The node needs "init" before its first start: see "With Docker" in deploy/runbook.md.
 services:
   guardian:
     build:
@@ -28,7 +26,7 @@ services:
         - CMD
         - node
         - -e
-        - fetch('http://127.0.0.1:8420/health/live').then((r) => process.exit(r.ok ? 0: 1), () => process.exit(1))
+        - "fetch('http://127.0.0.1:8420/health/live').then((r) => process.exit(r.ok ? 0 : 1), () => process.exit(1))"
       interval: 30s
       timeout: 5s
       start_period: 30s
@@ -43,6 +41,11 @@ services:
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-}
     volumes:
       - postgres:/var/lib/postgresql/data
+    # Over TCP: while the image creates the database, the server listens only on its socket.
+    healthcheck:
+      test: [CMD, pg_isready, --host=127.0.0.1, --username=wardkeep]
+      interval: 5s
+      start_period: 60s
 
 volumes:
   guardian:
