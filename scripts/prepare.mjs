@@ -15,8 +15,8 @@ const isTemporaryClone = process.env['_PACOTE_NO_PREPARE_'] !== undefined;
 const isLink = (path) => lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
 
 /**
- * The second install inherits `--global`. It then installs no dependency, and replaces the folder that the first one is about to
- * unpack into by a link to the temporary clone. That link would be all that is left, so the empty folder is put back.
+ * Before npm 12 the second install inherits `--global`. It then installs no dependency, and replaces the folder that the first one
+ * is about to unpack into by a link to the temporary clone. That link would be all that is left, so the empty folder is put back.
  */
 function undoGlobalLink() {
   const prefix = process.env['npm_config_global_prefix'] ?? '';

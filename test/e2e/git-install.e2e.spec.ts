@@ -45,7 +45,14 @@ describe.each([
     installed = join(prefix, modules, 'wardkeep');
     await mkdir(prefix);
     if (!isGlobal) await writeFile(join(prefix, 'package.json'), '{ "private": true }');
-    await runAsUser(prefix, 'npm', 'install', ...(isGlobal ? ['--global', '--prefix', prefix] : []), url);
+    await runAsUser(
+      prefix,
+      'npm',
+      'install',
+      '--allow-git=all',
+      ...(isGlobal ? ['--global', '--prefix', prefix] : []),
+      url,
+    );
   });
 
   it('gives a wardkeep that enrols and recovers outside the checkout', async () => {
