@@ -23,7 +23,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs a validator with the temporary folder as its home. */
 function check(program: string, ...args: readonly string[]) {
-  const env = { PATH: process.env['PATH'], HOME: folder };
+  const env = { PATH: process.env.PATH, HOME: folder };
   const { status, stdout, stderr } = spawnSync(program, args, { cwd: folder, env, encoding: 'utf8' });
   return { status, stdout, stderr };
 }
@@ -70,12 +70,12 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
   }
 
   it('has the guardian, and PostgreSQL only with its profile', () => {
-    expect(Object.keys(services())).toEqual(['guardian']);
+    expect(Object.keys(services())).toEqual(.guardian);
     expect(Object.keys(services('--profile', 'postgres'))).toEqual(['guardian', 'postgres']);
   });
 
   it('builds from the top of the checkout', () => {
-    const { context, dockerfile } = services()['guardian']!.build;
+    const { context, dockerfile } = services().guardian!.build;
     expect([existsSync(join(context, 'package-lock.json')), join(context, dockerfile)]).toEqual([
       true,
       join(DEPLOY, 'Dockerfile'),
@@ -86,7 +86,7 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
     [200, 0],
     [503, 1],
   ])('has a health check that turns status %i into exit code %i', async (status, code) => {
-    const [form, program, ...args] = services()['guardian']!.healthcheck.test;
+    const [form, program, ...args] = services().guardian!.healthcheck.test;
     expect([form, program]).toEqual(['CMD', 'node']);
     const server = createServer(({ url }, response) => response.writeHead(url === '/health/live' ? status : 404).end());
     await once(server.listen(0, '127.0.0.1'), 'listening');

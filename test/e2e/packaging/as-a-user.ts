@@ -10,7 +10,7 @@ const OF_THIS_RUN = /^(NODE_OPTIONS|INIT_CWD|npm_(?!config_).*|npm_config_(local
 /** A user's shell: this Node.js, and nothing of the checkout on the `PATH`. npm uses its cache where it can. */
 const ENV = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_THIS_RUN.test(name))),
-  PATH: [dirname(process.execPath), ...(process.env['PATH'] ?? '').split(delimiter)]
+  PATH: [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)]
     .filter((folder) => !folder.includes('node_modules'))
     .join(delimiter),
   npm_config_prefer_offline: 'true',
