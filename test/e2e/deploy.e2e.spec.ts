@@ -70,7 +70,7 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
   }
 
   it('has the guardian, and PostgreSQL only with its profile', () => {
-    expect(Object.keys(services())).toEqual(.guardian);
+    expect(Object.keys(services())).toEqual(['guardian']);
     expect(Object.keys(services('--profile', 'postgres'))).toEqual(['guardian', 'postgres']);
   });
 
