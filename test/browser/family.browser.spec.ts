@@ -105,10 +105,8 @@ describe('when an owner says who gets a backup one day', () => {
 
   it('shows it again, and lets what is looser wait', async () => {
     await follow('To my backup');
-    await says('Does mail reach you?');
-    await press('Send me a code');
-    await says('No guardian could send one now.');
-    await look('mail-unconfirmed');
+    await says('None of your guardians can send e-mail to ada@example.org');
+    await look('mail-no-sender');
     await follow('Who gets it');
     await says(/^You told your guardians this on/);
     await press('Remove Eva Sample');

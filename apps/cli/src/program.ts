@@ -15,6 +15,7 @@ import { addGuardianCommands } from './commands/guardian.js';
 import { addShareFileCommands } from './commands/guardian-shares.js';
 import { addInviteCommands } from './commands/invite.js';
 import { addJoinCommand } from './commands/join.js';
+import { addMailCommands } from './commands/mail.js';
 import { addOperatorCommands } from './commands/operator.js';
 import { addOwnBackupCommands } from './commands/own-backups.js';
 import { addPolicyCommands } from './commands/policy.js';
@@ -38,6 +39,7 @@ const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] 
   addEnrolCommands,
   addOwnBackupCommands,
   addPolicyCommands,
+  addMailCommands,
   addConfirmMailCommand,
   addActivityCommand,
   addClaimCommands,

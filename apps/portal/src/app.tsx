@@ -15,6 +15,7 @@ const SheetsPage = lazy(() => import('./kit/sheets-page.js'));
 const BackupsPage = lazy(() => import('./backups/backups-page.js'));
 const ChangePage = lazy(() => import('./backups/change-page.js'));
 const DeletePage = lazy(() => import('./backups/delete-page.js'));
+const WarningsPage = lazy(() => import('./backups/warnings-page.js'));
 const FamilyPage = lazy(() => import('./family/family-page.js'));
 const LettersPage = lazy(() => import('./family/letters-page.js'));
 const ReviewPage = lazy(() => import('./family/review-page.js'));
@@ -61,6 +62,7 @@ export function App(): React.JSX.Element {
           <Route path="/backups" element={<BackupsPage />} />
           <Route path="/backups/:backupId/change" element={<ChangePage />} />
           <Route path="/backups/:backupId/delete" element={<DeletePage />} />
+          <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
           <Route path="/backups/:backupId/family" element={<FamilyPage />} />
           <Route path="/backups/:backupId/letters" element={<LettersPage />} />
           <Route path="/backups/:backupId/review" element={<ReviewPage />} />

@@ -39,6 +39,7 @@ import type { BackupHealth, CheckUpResult, Holding, Move, SeenClaim } from './en
 import { signCheckUp } from './enrolment/check-up-request.js';
 import { handedToHeirs } from './enrolment/handed-to-heirs.js';
 import { findAttendedRestores } from './enrolment/attended-restores.js';
+import { mailSendersOf } from './enrolment/mail-senders.js';
 import { findOwnerKey, type DeviceOwnerKey } from './enrolment/owner-key.js';
 import { seenDeaths } from './enrolment/seen-deaths.js';
 import { takeOverOf } from './enrolment/take-over-report.js';
@@ -167,7 +168,8 @@ function healthsOf({ federation, backups, outcomes }: AskedForKey): readonly Che
     const isRecoverable = size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
     const version = { backupId, backupVersion, label };
     const takenOver = takeOverOf(backupId, answers, size);
-    const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver };
+    const mail = mailSendersOf(stored, answers);
+    const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };
     return { health, stored, federation, manifest, before, part };
   });
 }

@@ -1,12 +1,15 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { EMPTY_PLAN, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol';
 import { buildFederation, holdingNodes, type Fault, type HoldingNodes } from '@wardkeep/testing';
 import { overviewOf } from './browser/views.js';
+import { changeOwnerContact } from './change-owner-contact.js';
 import { confirmMail, sendMailCode } from './confirm-mail.js';
-import { memoryStore, type ClientContext } from './core/index.js';
+import { changeState, memoryStore, type ClientContext } from './core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf } from './moves.fixture.js';
-import { changePolicy } from './plan.js';
+import { changePolicy, readPolicy } from './plan.js';
+import { rotate } from './rotate.js';
 
 describe('when an owner has given a mail address', () => {
   const federation = buildFederation({ guardians: 3 });
@@ -78,6 +81,36 @@ describe('when an owner has given a mail address', () => {
         [3, 'too-many'],
       ],
     ]);
+  });
+
+  it('finds it in the contact text of an earlier release, and changes it without touching anything else', async () => {
+    const owner = { contact: '+41 44, anna@example.org', mail: null, language: 'es' };
+    const before = {
+      paths: { recovery: { delaySeconds: 600 } },
+      plan: { ...EMPTY_PLAN, owner, facts: 'born in Uster' },
+    };
+    await changePolicy(device, { backupId, ...before });
+    expect(await shown()).toEqual({ address: 'anna@example.org', isConfirmed: false, isFromContact: true });
+    await expect(changeOwnerContact(device, { backupId, mail: 'anna@' })).rejects.toThrowCode('POLICY_INVALID');
+    await changeOwnerContact(device, { backupId, mail: 'new@example.org' });
+    const { paths, plan } = await readPolicy(device, backupId);
+    expect({ paths, plan }).toEqual({
+      ...before,
+      plan: { ...before.plan, owner: { ...owner, mail: 'new@example.org' } },
+    });
+  });
+
+  it.each([
+    ['knows the backup', true],
+    ['has only the owner key', false],
+  ])('keeps it through a renewal with a new telephone number, on a device that %s', async (_title, isKnown) => {
+    await give('anna@example.org');
+    if (!isKnown) await changeState(device, (state) => ({ ...state, backups: [] }));
+    const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
+    const identity = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
+    await rotate(device, { backupId, identity, memorable: 'third oven', secrets, contact: '+41 44' });
+    const { plan } = await readPolicy(device, backupId);
+    expect(plan?.owner).toEqual({ contact: '+41 44', mail: 'anna@example.org', language: 'en' });
   });
 
   it('throws INPUT_INVALID where there is no address', async () => {

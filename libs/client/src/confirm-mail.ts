@@ -1,6 +1,13 @@
 /** Whether mail of guardians reaches an owner: one of them sends a code, and the owner types it on the device that has made it. */
 import { cryptoReady, type Rng } from '@wardkeep/crypto';
-import { parseEnvelopeOf, type BackupId, type FederationId, type MailCodeResult } from '@wardkeep/protocol';
+import {
+  EMPTY_PLAN,
+  findOwnerMail,
+  parseEnvelopeOf,
+  type BackupId,
+  type FederationId,
+  type MailCodeResult,
+} from '@wardkeep/protocol';
 import {
   changeState,
   ClientError,
@@ -23,6 +30,8 @@ export interface OwnMail {
   readonly address: string;
   /** Whether the owner has typed a code on this device that had arrived there. */
   readonly isConfirmed: boolean;
+  /** True if the address is only in the contact text, which older guardians ignore. `changeOwnerContact` makes it explicit. */
+  readonly isFromContact?: boolean;
 }
 
 /** What came of asking for a code. */
@@ -38,10 +47,12 @@ export interface MailCodeSent {
 export async function mailOf(state: DeviceState, backup: StoredBackup): Promise<OwnMail | null> {
   if (!state.owners.some(({ key }) => key === backup.ownerKey)) return null;
   const owner = findOwnerKey(state, backup.federationId, backup.ownerKey);
-  const address = (owner === null ? null : await readPlan(backup, owner))?.owner.mail ?? null;
+  const plan = (owner === null ? null : await readPlan(backup, owner)) ?? EMPTY_PLAN;
+  const address = findOwnerMail(plan);
   if (address === null) return null;
   const known = (state.mails ?? []).find((mail) => mail.address === address);
-  return { address, isConfirmed: known !== undefined && known.confirmedAt !== null };
+  const isConfirmed = known !== undefined && known.confirmedAt !== null;
+  return { address, isConfirmed, ...(plan.owner.mail === null ? { isFromContact: true } : {}) };
 }
 
 /**
@@ -58,7 +69,7 @@ export async function sendMailCode(
 ): Promise<MailCodeSent> {
   await cryptoReady();
   const { federation, owner, stored } = await openOwnBackup(context, backupId, federationId);
-  const address = (await readPlan(stored, owner))?.owner.mail ?? null;
+  const address = findOwnerMail((await readPlan(stored, owner)) ?? EMPTY_PLAN);
   if (address === null) throw new InputError('INPUT_INVALID', 'plan must name a mail address of the owner');
   const code = makeCode(context.rng);
   await changeState(context, (state) => {

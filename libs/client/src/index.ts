@@ -7,6 +7,7 @@ export { acrossEpochs, refreshFederation } from './refresh.js';
 export { findFederation } from './find-federation.js';
 export { carry } from './carry.js';
 export { takePushes, type PushInput } from './take-pushes.js';
+export { changeOwnerContact, type ChangeOwnerContactInput } from './change-owner-contact.js';
 export { checkIn, type CheckInResult } from './check-in.js';
 export { checkUp } from './check-up.js';
 export type { AttendedRestores } from './enrolment/attended-restores.js';

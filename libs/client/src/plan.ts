@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto';
 import {
   buildPolicy,
   openOwnPlan,
+  parseEnvelope,
   parseEnvelopeOf,
   planKeyOf,
   requireAnswerable,
@@ -64,10 +65,20 @@ export async function readPolicy(
   return { number, issuedAt, paths, plan: await readPlan(stored, owner) };
 }
 
-/** @returns what guardians are told of a backup; null where nothing was said, or another owner key said it */
-export async function readPlan({ policy, backupId }: StoredBackup, { key }: DeviceOwnerKey): Promise<Plan | null> {
+/** @returns what guardians are told of a backup; null where nothing was said, or this device cannot decrypt it */
+export async function readPlan(
+  { policy, backupId, words = [] }: Pick<StoredBackup, 'policy' | 'backupId' | 'words'>,
+  { key }: DeviceOwnerKey,
+): Promise<Plan | null> {
+  const { body } = parseEnvelopeOf(policy, 'policy');
   const planKey = planKeyOf(key, backupId);
-  const plan = await openOwnPlan(parseEnvelopeOf(policy, 'policy').body, planKey);
+  let plan = await openOwnPlan(body, planKey);
+  // Between a recovery and the renewal, the policy is the former owner key's, and this device has a copy (take-over.ts).
+  for (const text of words) {
+    if (plan !== null) break;
+    const copy = parseEnvelope(text).body;
+    if (copy.type === 'policy' && copy.number === body.number) plan = await openOwnPlan(copy, planKey);
+  }
   planKey.wipe();
   return plan;
 }

@@ -1,6 +1,6 @@
 /** A backup's next version. */
 import { cryptoReady } from '@wardkeep/crypto';
-import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol';
+import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from './core/index.js';
 import { enrolVersion, type EnrolRequest } from './enrol.js';
 import { askNumbers } from './enrolment/ask-numbers.js';
@@ -19,7 +19,7 @@ export interface RotateRequest extends EnrolRequest {
  * §9, owner-led). Also heals a backup that is under-held, and makes one that was recovered the device's own. The old version
  * stays recoverable until the commit; guardians keep it for 7 days more and bring it back only where they override the owner key.
  *
- * @param request - all that `enrol` takes, and which backup; label and policy stay as they are when left out
+ * @param request - all that `enrol` takes, and which backup; label, policy, plan and warning address stay as they are when left out
  * @throws InputError NOT_ENROLLED when neither this device nor t guardians know it as a backup of an owner key of this device
  * @throws InputError VAULT_SHARE_REPLACED
  * @throws as `enrol`
@@ -40,8 +40,15 @@ export async function rotate(context: ClientContext, request: RotateRequest): Pr
   }
   const owner = findOwnerKey(state, federationId);
   const found = owner === null ? null : await askNumbers(context, federation, owner, backupId);
-  if (found === null) throw new InputError('NOT_ENROLLED', 'this device knows no such backup');
-  return enrolVersion(context, { ...request, policy: request.policy ?? found.policy }, found.numbers);
+  if (owner === null || found === null) throw new InputError('NOT_ENROLLED', 'this device knows no such backup');
+  const plan = planFor(request, await readPlan({ backupId, policy: found.policyText }, owner));
+  return enrolVersion(context, { ...request, policy: request.policy ?? found.policy, plan }, found.numbers);
+}
+
+/** A new contact text changes only that part of the previous plan. */
+function planFor({ plan, contact }: RotateRequest, previous: Plan | null): Plan | undefined {
+  if (plan !== undefined || previous === null) return plan;
+  return contact === undefined ? previous : withOwnerContact(previous, { contact });
 }
 
 /** What the owner asked of claims and told guardians stays, unless the request says otherwise. Only a phrase has to be typed again. */
@@ -51,8 +58,7 @@ async function keptOf(
   request: RotateRequest,
 ): Promise<Pick<RotateRequest, 'policy' | 'plan' | 'inheritance'>> {
   const { body } = parseEnvelopeOf(known.policy, 'policy');
-  const said = owner === null ? null : await readPlan(known, owner);
-  const plan = request.plan ?? (request.contact === undefined ? (said ?? undefined) : undefined);
+  const plan = planFor(request, owner === null ? null : await readPlan(known, owner));
   const { inheritance } = parseEnvelopeOf(known.manifest, 'manifest').body.header.paths;
   if (inheritance?.unlock === 'phrase' && request.inheritance === undefined)
     throw new InputError(

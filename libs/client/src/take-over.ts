@@ -1,12 +1,20 @@
 /** What becomes of a backup after its recovery: a new owner key, then a new version. */
-import { encodeBase64url, generateSigningKeyPair, type SecretBytes, type SigningKey } from '@wardkeep/crypto';
+import {
+  encodeBase64url,
+  generateSigningKeyPair,
+  signingKeyPairFromSeed,
+  type SecretBytes,
+  type SigningKey,
+} from '@wardkeep/crypto';
 import {
   buildOwnerKey,
+  buildPolicy,
   openOwnPlan,
   parseEnvelopeOf,
   parseLookupId,
   type BackupId,
   type BackupSecret,
+  type Plan,
   type SigningKeyText,
 } from '@wardkeep/protocol';
 import { carry } from './carry.js';
@@ -72,7 +80,8 @@ export async function settleOwnership(
   if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
   let installed: InstalledOwnerKey | undefined;
   try {
-    installed = await installOwnerKey(context, right, wanted.releases);
+    const kept = await keptFor(right, wanted);
+    installed = await installOwnerKey(context, right, wanted.releases, kept.plan);
     if (wanted.afterwards === 'install') return { status: 'installed', installed };
     const { claim } = right.guess;
     const rotation = await rotate(context, {
@@ -81,7 +90,7 @@ export async function settleOwnership(
       identity: parseLookupId(claim.stored.lookupId.reveal()),
       memorable: wanted.memorable,
       secrets: wanted.secrets,
-      ...(await keptFor(right, wanted)),
+      ...kept,
       // The backup holds them already: what its owner decided once goes on as it was.
       despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
       label: wanted.secrets[0]?.label,
@@ -117,6 +126,7 @@ async function installOwnerKey(
   context: ClientContext,
   right: RightGuess,
   releases: readonly string[],
+  plan: Plan | undefined,
 ): Promise<InstalledOwnerKey> {
   const { claim, backup } = right.guess;
   const { federation } = claim;
@@ -127,13 +137,29 @@ async function installOwnerKey(
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
   const owner = { federationId: federation.federationId, key, seed, createdAt: context.clock.now() };
-  const taken = backupOf(right, key);
+  const taken = { ...backupOf(right, key), ...(plan && { words: [await copyPolicy(context, right, seed, plan)] }) };
   await changeState(context, (state) => ({
     ...state,
     owners: withEntry(state.owners, owner, (old) => old.key === key),
     backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
   }));
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
+}
+
+/**
+ * The policy in force, with its plan encrypted for the new owner key. It never leaves the device. Without it, an owner whose renewal is
+ * delayed could not read the plan, and the next change would drop the warning address and the executors' details.
+ */
+async function copyPolicy(
+  context: ClientContext,
+  { guess }: RightGuess,
+  seed: SecretBytes,
+  plan: Plan,
+): Promise<string> {
+  const { backupId, number, paths } = guess.backup.policy.body;
+  const signer = { membership: guess.claim.federation.membership, ownerKey: signingKeyPairFromSeed(seed.reveal()) };
+  const input = { ...signer, backupId, policy: { number, paths, plan }, issuedAt: context.clock.now() };
+  return (await buildPolicy(input, context.rng)).policy.text;
 }
 
 async function prepare(context: ClientContext, right: RightGuess, backupId: BackupId) {

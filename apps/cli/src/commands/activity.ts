@@ -61,9 +61,11 @@ function happeningsIn(
     return [
       { at: committedAt, backupId, what: 'enrolled', text: `version ${String(backupVersion)} is with the guardians` },
       { at: body.issuedAt, backupId, what: 'policy', text: asked },
-      ...words.map((text): Happening => {
+      ...words.flatMap((text): Happening[] => {
         const { type, issuedAt } = parseEnvelope(text).body;
-        return { at: issuedAt, backupId, what: type as 'veto', text: OWN_WORDS[type] ?? type };
+        // A policy here is the device's own copy, which was never sent.
+        if (type === 'policy') return [];
+        return [{ at: issuedAt, backupId, what: type as 'veto', text: OWN_WORDS[type] ?? type }];
       }),
     ];
   });

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
+import { ownMailLines } from '../terminal/show-own-mail.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-own-backup.js';
 import { STATE_OPTION, stateField, withDevice } from './person-state.js';
 
@@ -12,7 +13,7 @@ export function addConfirmMailCommand(program: Command, session: Session): void 
   defineCommand(program, session, {
     usage: 'confirm-mail [code]',
     summary: 'have a guardian mail you a code, and type it here: then you know that its mail reaches you',
-    help: 'The address is the one of your policy file. Call it without a code first, and with the code that has come then.',
+    help: 'The address is the one that wardkeep mail show prints. Call it without a code first, and with the code that has come then.',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
@@ -52,11 +53,9 @@ function requireSent({ guardian, results }: MailCodeSent): void {
   throw new CliError('NOT_CONFIRMED', `no guardian could mail a code: ${reason}`);
 }
 
-/** What an owner is told whose address no code has confirmed on this device. */
+/** What an owner is told whose backup has no address, or one that no code has confirmed on this device. */
 export async function mailLines(context: ClientContext, backupId: BackupId): Promise<string[]> {
   const state = await readState(context);
   const backup = state.backups.find((each) => each.backupId === backupId);
-  const mail = backup === undefined ? null : await mailOf(state, backup);
-  if (mail === null || mail.isConfirmed) return [];
-  return [`The address ${mail.address} is not confirmed yet: wardkeep confirm-mail --backup ${backupId}`];
+  return backup === undefined ? [] : ownMailLines(backupId, await mailOf(state, backup));
 }

@@ -1,6 +1,7 @@
 import type { SecretToEnrol, VaultShareDoubt } from '@wardkeep/client';
 import {
   assessMemorable,
+  isMailAddress,
   type IdentityInput,
   type MemorableAssessment,
   type PathHeader,
@@ -33,6 +34,15 @@ export interface KnownPaths {
   readonly unlock: PathHeader['unlock'] | null;
 }
 
+/** The option for the language of warnings. */
+export const LANGUAGE_OPTION = {
+  '--language <code>': 'language of the warnings: en or es; as before, else en',
+} as const;
+/** What {@link LANGUAGE_OPTION} holds. */
+export const languageField = oneOf(['en', 'es'] as const);
+/** An owner's address for warnings. */
+export const mailField = z.string().trim().refine(isMailAddress, 'must be an e-mail address such as anna@example.org');
+
 /** Options of what goes into a backup, for `enrol` and `rotate`. */
 export const BACKUP_OPTIONS = {
   '--identity-file <file>': "the owner's identity, - for standard input; asked for when left out",
@@ -49,6 +59,8 @@ export const BACKUP_OPTIONS = {
     'keep shares of several devices of one vault with the same guardians, although whoever opens them can spend from it',
   '--replace-vault-share': 'have guardians forget the other share of this vault that the backup holds',
   '--contact <text>': 'how guardians reach the owner when somebody opens a claim; only they can read it',
+  '--mail <address>': 'where guardians warn you of a claim; as before when left out',
+  ...LANGUAGE_OPTION,
   '--delay <seconds>': 'waiting time after approval; that of the federation when left out',
   '--approvals <count>': 'guardians that must approve; at least as many as the federation asks for',
   '--min-receipts <count>': 'be content with so many guardians when others cannot be reached; all when left out',
@@ -68,6 +80,8 @@ export const backupFields = {
   vaultSharesTogether: z.boolean().default(false),
   replaceVaultShare: z.boolean().default(false),
   contact: z.string().optional(),
+  mail: mailField.optional(),
+  language: languageField.optional(),
   delay: wholeNumber(0, 3660 * 86_400).optional(),
   approvals: wholeNumber(1, 50).optional(),
   minReceipts: wholeNumber(1, 50).optional(),
@@ -86,6 +100,8 @@ export interface BackupInput {
   readonly despite: readonly VaultShareDoubt[];
   readonly policy: RecoveryPolicy | undefined;
   readonly contact: string | undefined;
+  readonly mail: string | undefined;
+  readonly language: string | undefined;
   readonly minReceipts: number | undefined;
   /** How much the memorable information withstands. */
   readonly strength: MemorableAssessment | null;
@@ -123,7 +139,7 @@ export async function readBackup(
     const password = passwords[at] ?? passwords[0];
     secrets.push({ label, kind: options.kind[at] ?? 'file', bytes: await readSecret(file, terminal), password });
   }
-  const { contact, minReceipts } = options;
+  const { contact, mail, language, minReceipts } = options;
   return {
     identity,
     memorable: text,
@@ -136,6 +152,8 @@ export async function readBackup(
     ],
     policy: policyOf(options),
     contact,
+    mail,
+    language,
     minReceipts,
     strength,
   };

@@ -1,5 +1,5 @@
 import type { ClientContext, EnrolRequest, OwnPolicy } from '@wardkeep/client';
-import { plainText, type FederationId, type Plan } from '@wardkeep/protocol';
+import { withOwnerContact, type FederationId } from '@wardkeep/protocol';
 import { sayPolicy } from '../input/said-policy.js';
 import type { BackupInput } from './enrol-options.js';
 
@@ -11,7 +11,7 @@ import type { BackupInput } from './enrol-options.js';
  */
 export async function requestOf(
   context: ClientContext,
-  { identity, memorable, heirs, said, secrets, despite, policy, contact, minReceipts }: BackupInput,
+  { identity, memorable, heirs, said, secrets, despite, policy, contact, mail, language, minReceipts }: BackupInput,
   before: OwnPolicy | null,
   federationId?: FederationId,
 ): Promise<EnrolRequest> {
@@ -26,11 +26,12 @@ export async function requestOf(
     secrets,
     despite,
     minReceipts,
+    mail,
+    language,
     policy: asked?.recovery === undefined ? policy : { ...asked.recovery, ...policy },
     inheritance: heirs === null ? null : { phrase: heirs.phrase, policy: policyForHeirs },
-    ...(asked === null ? { contact } : { plan: withContact(asked.plan, contact) }),
+    ...(asked === null
+      ? { contact }
+      : { plan: contact === undefined ? asked.plan : withOwnerContact(asked.plan, { contact }) }),
   };
 }
-
-const withContact = (plan: Plan, contact: string | undefined): Plan =>
-  contact === undefined ? plan : { ...plan, owner: { ...plan.owner, contact: plainText(contact) } };

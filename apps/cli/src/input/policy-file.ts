@@ -34,6 +34,7 @@ export const POLICY_HELP = `The policy file is JSON; whatever is not needed is l
     "facts": "what tells you from others of the same name: birthplace, address, relatives",
     "instruction": "what guardians are asked to do, such as to call your sister first"
   }
+Fields of "owner" that are left out stay as they are; "mail": null removes the address.
 Only guardians can read names, contacts, facts and instruction.`;
 
 const text = (most: number) =>
@@ -50,13 +51,15 @@ const list = <T extends z.ZodType>(item: T, most: number) =>
   z.array(item, 'must be a list').max(most, `must have at most ${String(most)} entries`);
 
 const DATE = 'must be a date such as "2027-06-01"';
+const reachFields = {
+  contact: text(200),
+  mail: z.email('must be a mail address').max(254, 'must be at most 254 characters').nullable(),
+  language: z.string('must be text').regex(/^[a-z]{2}$/, 'must be two small letters such as "en"'),
+};
 const reach = {
-  contact: text(200).default(''),
-  mail: z.email('must be a mail address').max(254, 'must be at most 254 characters').nullable().default(null),
-  language: z
-    .string('must be text')
-    .regex(/^[a-z]{2}$/, 'must be two small letters such as "en"')
-    .default('en'),
+  contact: reachFields.contact.default(''),
+  mail: reachFields.mail.default(null),
+  language: reachFields.language.default('en'),
 };
 
 const policyFile = z.strictObject({
@@ -92,7 +95,8 @@ const policyFile = z.strictObject({
   recovery: z
     .strictObject({ waiting: lengthOfTime.optional(), approvals: count(50).optional(), heirs: yesOrNo.default(true) })
     .optional(),
-  owner: z.strictObject(reach).optional(),
+  /** Fields that are left out stay, so that a new telephone number does not drop the warning address. */
+  owner: z.strictObject(reachFields).partial().optional(),
   informed: list(z.strictObject({ name: text(200), ...reach }), 8).optional(),
   facts: text(1000).optional(),
   instruction: text(1000).optional(),

@@ -1,6 +1,7 @@
 import { nameExecutors, type ClientContext, type OwnPolicy } from '@wardkeep/client';
 import {
   EMPTY_PLAN,
+  withOwnerContact,
   type FederationId,
   type InheritancePolicy,
   type PathHeader,
@@ -30,7 +31,8 @@ export async function sayPolicy(
   { before, federationId }: { readonly before: OwnPolicy | null; readonly federationId?: FederationId },
 ): Promise<SaidPolicy> {
   const plan = before?.plan ?? EMPTY_PLAN;
-  const { owner = plan.owner, informed = plan.informed, facts = plan.facts, instruction = plan.instruction } = told;
+  const { owner } = told.owner === undefined ? plan : withOwnerContact(plan, told.owner);
+  const { informed = plan.informed, facts = plan.facts, instruction = plan.instruction } = told;
   const named = heirs === undefined ? null : await nameThem(heirs);
   return {
     recovery: recovery === undefined ? undefined : recoveryOf(recovery),

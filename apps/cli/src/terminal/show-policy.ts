@@ -59,7 +59,7 @@ const line = (what: string, text: string): string[] => (text === '' ? [] : [`  $
 const nameOf = ({ surname, givenNames }: { readonly surname: string; readonly givenNames: string }): string =>
   `${givenNames} ${surname}`.trim();
 const reachOf = ({ contact, mail }: { readonly contact: string; readonly mail: string | null }): string =>
-  [contact, mail ?? ''].filter((each) => each !== '').join(', ');
+  [...new Set([contact, mail ?? ''])].filter((each) => each !== '').join(', ');
 const lengthOf = (seconds: number | undefined): string =>
   seconds === undefined ? 'of the federation' : showLength(seconds);
 const countOf = (approvals: number | undefined): string =>

@@ -15,12 +15,12 @@ import { AttendedNotice } from './attended-notice.js';
 import { BackupHealthList } from './backup-health.js';
 import { CheckInButton } from './check-in-button.js';
 import { ClaimAlarm } from './claim-alarm.js';
-import { ConfirmMail } from './confirm-mail.js';
 import { MovedNotice } from './moved-notice.js';
 import { LaterRound } from './later-round.js';
 import { liveClaims } from './seen-claims.js';
 import { TakenOver } from './taken-over.js';
 import { UnheardNotice } from './unheard-notice.js';
+import { Warnings } from './warnings.js';
 
 /** The backups that this device has with one federation. */
 interface FederationBackupsProps {
@@ -122,7 +122,9 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
                 ) : null}
               </Group>
             ) : null}
-            {endsAt === null && takenOver === null ? <ConfirmMail backup={backup} federation={federation} /> : null}
+            {endsAt === null && takenOver === null && !checkUp.isPending ? (
+              <Warnings backup={backup} federation={federation} health={health} />
+            ) : null}
             {endsAt === null && takenOver === null ? (
               <CheckInButton backup={backup} federation={federation} deaths={checkUp.data?.deaths ?? []} />
             ) : null}

@@ -1,11 +1,10 @@
 import type { FederationView } from '@wardkeep/client/browser';
-import { normalizeIdentity } from '@wardkeep/protocol';
+import { isMailAddress, normalizeIdentity } from '@wardkeep/protocol';
 import type { FamilyDraft, ReachDraft } from './family-draft.js';
 
-const MAIL = /^[^\s@]+@[^\s@]+\.[^\s@]+$/;
-
 /** Whether an address may stand as it is; none may. */
-export const isMailFit = ({ mail }: Pick<ReachDraft, 'mail'>): boolean => mail.trim() === '' || MAIL.test(mail.trim());
+export const isMailFit = ({ mail }: Pick<ReachDraft, 'mail'>): boolean =>
+  mail.trim() === '' || isMailAddress(mail.trim());
 
 /** Why a draft cannot be signed yet: nobody could get anything, too few guardians could vote, or something is half typed. */
 type DraftFault = 'nobody' | 'twice' | 'guardians' | 'mail' | 'unnamed';

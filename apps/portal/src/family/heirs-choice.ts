@@ -5,6 +5,7 @@ import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   LIMITS,
+  withOwnerContact,
   type BackupSecret,
   type InheritancePolicy,
   type Plan,
@@ -63,7 +64,7 @@ export async function forHeirs(
   const before = backupId === undefined ? null : await client.readPolicy(backupId, federationId, options);
   const known = before?.plan ?? null;
   const said = known ?? { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
-  const plan = contact === '' ? said : { ...said, owner: { ...said.owner, contact } };
+  const plan = contact === '' ? said : withOwnerContact(said, { contact });
   if (choice.by === 'kept') return known === null ? {} : { plan };
   if (choice.by === 'nobody') return { inheritance: null, plan: { ...plan, executors: [] } };
   const asked = askedBefore(before);

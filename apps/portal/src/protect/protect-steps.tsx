@@ -1,3 +1,4 @@
+import { findMailAddress } from '@wardkeep/protocol';
 import { errorCode, errorDetail, ErrorNotice, Page, Typing } from '@wardkeep/ui';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { requestPersistence } from '@wardkeep/client/browser';
@@ -7,6 +8,7 @@ import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useFreshOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
+import { isMailFit } from '../family/draft-fault.js';
 import { firstChoice, forHeirs, messageIn, type HeirsChoice } from '../family/heirs-choice.js';
 import { HeirsReview } from '../family/heirs-review.js';
 import { HeirsStep } from '../family/heirs-step.js';
@@ -14,7 +16,8 @@ import { BackAndNext } from '../shell/back-and-next.js';
 import { usePlace } from '../shell/use-place.js';
 import { secretOf, type DraftSecret } from './draft.js';
 import { IdentityForm } from './identity-form.js';
-import { useKeptPerson } from './kept-person.js';
+import { useKept, useKeptPerson } from './kept-person.js';
+import { MailInput } from './mail-input.js';
 import { MemorableStep, RehearsalStep } from './memorable-step.js';
 import { ReviewStep } from './review-step.js';
 import { SecretStep } from './secret-step.js';
@@ -24,7 +27,7 @@ import { BEFORE, placeOf, type Step } from './steps.js';
 interface ProtectStepsProps {
   readonly federation: FederationView;
   /** The backup that gets a new version; a new backup when left out. */
-  readonly replaces?: Pick<BackupOverview, 'backupId' | 'label' | 'heirs' | 'isWill'>;
+  readonly replaces?: Pick<BackupOverview, 'backupId' | 'label' | 'heirs' | 'isWill' | 'mail'>;
   /** Back from the first step. */
   readonly onBack?: () => void;
 }
@@ -44,6 +47,9 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
   const [secret, setSecret] = useState<DraftSecret | null>(null);
   const [typed, keepPerson, forgetPerson] = useKeptPerson();
   const [person, setPerson] = useState(typed);
+  const previousMail = replaces?.mail?.address ?? null;
+  const [typedMail, keepMail, forgetMail] = useKept(`wardkeep-mail${replaces?.backupId ?? ''}`, previousMail ?? '');
+  const mail = typedMail.trim() === '' ? (findMailAddress(person.contact) ?? previousMail) : typedMail.trim();
   const [memorable, setMemorable] = useState('');
   const [choice, setChoice] = useState<HeirsChoice | null>(() => firstChoice(replaces));
   const [isWill, setWill] = useState(replaces?.isWill === true);
@@ -76,6 +82,7 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
         label: secret.label,
         despite: secret.despite,
         ...(person.contact === '' ? {} : { contact: person.contact }),
+        ...(mail === null ? {} : { mail, language: mail === previousMail ? undefined : i18n.language }),
         ...(await forHeirs(client, choice, about, options)),
       };
       try {
@@ -86,6 +93,7 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
         setMemorable('');
         setChoice(null);
         forgetPerson();
+        forgetMail();
         void requestPersistence();
         await navigate(`/kit/${federation.federationId}`, {
           replace: true,
@@ -130,10 +138,13 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
             onTyped={keepPerson}
             onBack={back}
             onDone={(done) => {
+              if (!isMailFit({ mail: typedMail })) return;
               setPerson(done);
               goTo('memorable');
             }}
-          />
+          >
+            <MailInput value={typedMail} onChange={keepMail} />
+          </IdentityForm>
         ) : null}
         {shown === 'memorable' ? (
           <MemorableStep
@@ -176,6 +187,7 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
             federation={federation}
             secret={secret}
             person={person}
+            mail={mail}
             isWill={isWill}
             isDecided={choice !== null}
             onBack={back}

@@ -13,6 +13,8 @@ interface ReviewStepProps {
   readonly federation: FederationView;
   readonly secret: DraftSecret;
   readonly person: Person;
+  /** Where warnings go; null without an address. */
+  readonly mail: string | null;
   /** Whether heirs alone can open it. */
   readonly isWill: boolean;
   /** Whether nothing is left to be chosen. */
@@ -25,8 +27,8 @@ interface ReviewStepProps {
 
 /** What is protected, for whom and by whom; the secret itself is not shown again. */
 export function ReviewStep(props: ReviewStepProps): React.JSX.Element {
-  const { federation, secret, person, isWill, isDecided, onBack, onDone, children } = props;
-  const { t } = useTranslation();
+  const { federation, secret, person, mail, isWill, isDecided, onBack, onDone, children } = props;
+  const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
   const now = useNow();
   const { size, policies, name } = federation;
@@ -46,6 +48,7 @@ export function ReviewStep(props: ReviewStepProps): React.JSX.Element {
           facts={[
             [t('review.identity'), normalizeIdentity(person.identity, now).display],
             [t('identity.contact'), person.contact === '' ? t('review.noContact') : person.contact],
+            [t('later:warnings.field'), mail ?? t('later:warnings.none')],
             [t('review.memorable'), t(isWill ? 'review.memorableNone' : 'review.memorableHidden')],
           ]}
         />

@@ -1,5 +1,6 @@
 /** The operations that a page can call, and their arguments. */
 import type { BackupId, FederationId, IdentityInput, Plan } from '@wardkeep/protocol';
+import type { ChangeOwnerContactInput } from '../change-owner-contact.js';
 import type { CheckInResult } from '../check-in.js';
 import type { MailCodeSent } from '../confirm-mail.js';
 import type { PushInput } from '../take-pushes.js';
@@ -71,6 +72,7 @@ export interface Operations {
   ): Promise<NamedExecutors>;
   readPolicy(backupId: BackupId, federationId?: FederationId): Promise<OwnPolicy>;
   changePolicy(change: PolicyChange): Promise<readonly GuardianOutcome[]>;
+  changeOwnerContact(input: ChangeOwnerContactInput): Promise<readonly GuardianOutcome[]>;
   deleteBackup(backupId: BackupId, federationId?: FederationId): Promise<DeletionResult>;
   openClaim(input: OpenClaimInput): Promise<ClaimOpened>;
   joinClaim(input: JoinClaimInput): Promise<ClaimJoined>;
@@ -113,6 +115,7 @@ export const ARGUMENTS: Readonly<Record<OperationName, number>> = Object.freeze(
   nameExecutors: 2,
   readPolicy: 2,
   changePolicy: 1,
+  changeOwnerContact: 1,
   deleteBackup: 2,
   openClaim: 1,
   joinClaim: 1,

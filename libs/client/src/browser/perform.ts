@@ -1,5 +1,6 @@
 /** Performs one operation in the worker. */
 import { cryptoReady } from '@wardkeep/crypto';
+import { changeOwnerContact } from '../change-owner-contact.js';
 import { checkIn } from '../check-in.js';
 import { takePushes } from '../take-pushes.js';
 import { checkUp } from '../check-up.js';
@@ -96,6 +97,7 @@ function operationsOf(call: CallContext): Operations {
     nameExecutors: (executors, options) => nameExecutors(context, executors, options),
     readPolicy: (backupId, federationId) => readPolicy(context, backupId, federationId),
     changePolicy: (change) => changePolicy(context, change),
+    changeOwnerContact: (input) => changeOwnerContact(context, input),
     deleteBackup: (backupId, federationId) => deleteBackup(context, backupId, federationId),
     joinClaim: (input) => joinClaim(context, input),
     joinStatus: (claimId) => joinStatus(context, claimId),

@@ -18,6 +18,8 @@ import type { VersionNumbers } from './version-to-enrol.js';
 interface KnownToGuardians {
   readonly numbers: VersionNumbers;
   readonly policy: RecoveryPolicy;
+  /** The signed statement, which holds the plan. */
+  readonly policyText: string;
 }
 
 interface Said {
@@ -25,6 +27,7 @@ interface Said {
   readonly backupVersion: number;
   readonly policyNumber: number;
   readonly policy: RecoveryPolicy;
+  readonly policyText: string;
 }
 
 /**
@@ -51,8 +54,8 @@ export async function askNumbers(
   );
   const [largest] = agree(said, (value) => JSON.stringify(value));
   if (largest === undefined || !size.hasRecoverQuorum(largest.indexes.map(parseGuardianIndex))) return null;
-  const { origin, backupVersion, policyNumber, policy } = largest.value;
-  return { numbers: { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 }, policy };
+  const { origin, backupVersion, policyNumber, policy, policyText } = largest.value;
+  return { numbers: { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 }, policy, policyText };
 }
 
 async function askAll(
@@ -77,7 +80,7 @@ async function askAll(
         .map((backup) => backup.backupVersion);
       const policies = answer.statements.filter((text) => text.includes('"type":"policy"') && text.includes(backupId));
       const newest = policies
-        .map((text) => parseEnvelopeOf(text, 'policy').body)
+        .map((text) => ({ ...parseEnvelopeOf(text, 'policy').body, text }))
         .filter((policy) => policy.backupId === backupId)
         .toSorted((a, b) => b.number - a.number)[0];
       const manifest = answer.statements.find((text) => text.includes('"type":"manifest"') && text.includes(backupId));
@@ -86,7 +89,13 @@ async function askAll(
       const { header } = verifyManifest(manifest, { federationId }).body;
       if (header.backupId !== backupId) return null;
       const policy = newest.paths.recovery ?? {};
-      return { origin: header.origin, backupVersion: Math.max(...versions), policyNumber: newest.number, policy };
+      return {
+        origin: header.origin,
+        backupVersion: Math.max(...versions),
+        policyNumber: newest.number,
+        policy,
+        policyText: newest.text,
+      };
     },
     { step: 'check-up' },
   );

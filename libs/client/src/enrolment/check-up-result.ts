@@ -33,6 +33,11 @@ export interface BackupHealth {
   readonly isRecoverable: boolean;
   /** Null while this device owns it: a former owner is told nothing of how the backup stands. */
   readonly takenOver: TakeOver | null;
+  /**
+   * Indexes of the guardians that say they can warn the owner by e-mail, and of those that lack a mail server or the address. A guardian
+   * that did not answer, runs an older release or holds another policy than this device is in neither list.
+   */
+  readonly mail?: { readonly senders: readonly number[]; readonly nonSenders: readonly number[] };
 }
 
 /** A claim that touches one of the owner's backups. */

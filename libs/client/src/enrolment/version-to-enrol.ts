@@ -10,10 +10,10 @@ import {
   normalizeMemorable,
   parseEnvelopeOf,
   pathEntries,
-  plainText,
   QUORUM_PHRASE,
   requireAnswerable,
   sealBackup,
+  withOwnerContact,
   type BackupId,
   type BackupOrigin,
   type IdentityInput,
@@ -51,8 +51,12 @@ export interface VersionToEnrol {
   readonly label?: string | undefined;
   /** What is asked of claims on the recovery path; missing fields mean the federation's policies. */
   readonly policy?: RecoveryPolicy | undefined;
-  /** How guardians reach the owner; sealed to each of them. The plan says more, and then goes before it. */
+  /** How guardians reach the owner, as free text; sealed to each of them. An e-mail address in it gets warnings. Ignored beside `plan`. */
   readonly contact?: string | undefined;
+  /** The address at which guardians warn the owner of a claim. It overrides the one in `contact`, `plan` or the previous version. */
+  readonly mail?: string | undefined;
+  /** The language of warnings, ISO 639-1; as before, or English, when left out. */
+  readonly language?: string | undefined;
   /** What guardians are to know for the day on which somebody asks for the backup; sealed to each of them. */
   readonly plan?: Plan | undefined;
   /** A path for heirs; null for none, also where the version before had one. */
@@ -240,13 +244,18 @@ function inheritanceOf({ phrase }: InheritanceToEnrol): PathToSeal {
   return { unlock: 'phrase', memorable };
 }
 
-function policyOf({ memorable, policy = {}, inheritance, contact = '', plan }: VersionToEnrol, number: number) {
+function policyOf(version: VersionToEnrol, number: number) {
+  const { memorable, policy = {}, inheritance } = version;
   const paths = {
     ...(memorable === null ? {} : { recovery: policy }),
     ...(inheritance === undefined || inheritance === null
       ? {}
       : { inheritance: inheritance.policy ?? DEFAULT_INHERITANCE }),
   };
-  const owner = { ...EMPTY_PLAN.owner, contact: plainText(contact) };
-  return { number, paths, plan: plan ?? (contact === '' ? undefined : { ...EMPTY_PLAN, owner }) };
+  return { number, paths, plan: planOf(version) };
+}
+
+function planOf({ plan, contact = '', mail, language }: VersionToEnrol): Plan | undefined {
+  const base = plan ?? (contact === '' ? undefined : withOwnerContact(EMPTY_PLAN, { contact }));
+  return mail === undefined && language === undefined ? base : withOwnerContact(base ?? EMPTY_PLAN, { mail, language });
 }

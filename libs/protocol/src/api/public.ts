@@ -117,6 +117,8 @@ export const checkUpAnswer = z.object({
     .default([]),
   /** Where one was asked for. */
   mailCode: z.enum(MAIL_CODE_RESULTS).optional(),
+  /** Backups for which this node has the owner's address and a mail server. Older nodes leave it out. */
+  warnsByMail: z.array(base64urlOf(16)).max(64).optional(),
 });
 export type CheckUpAnswer = z.infer<typeof checkUpAnswer>;
 

@@ -3,6 +3,13 @@ export { backupIdOf, newOrigin } from './backup-id.js';
 export { mostSecretBytes, type BackupSecret, type Bundle } from './bundle.js';
 export { headerHash, verifyManifestMac } from './header.js';
 export { combineEncryptedKey, openBackup, requirePayload, type ReleasedBackup } from './open-backup.js';
+export {
+  findMailAddress,
+  findOwnerMail,
+  isMailAddress,
+  withOwnerContact,
+  type OwnerContactChange,
+} from './owner-contact.js';
 export { openParcel, sealParcel, type HeldParts, type Parcel } from './parcel.js';
 export { pathEntries, perPathOf, type PerPath } from './path-entries.js';
 export { sealBackup, type BackupToSeal, type SealedBackup } from './seal-backup.js';

@@ -77,7 +77,8 @@ export class CheckUpService {
     const statements = rows.flatMap((row) => [row.manifest, parts.get(row.manifest_id) ?? [], row.policy].flat());
     const takeOvers = [...(await this.claims.findTakeOvers(request.signer.key))];
     const [claims, deaths] = [[...(await this.claims.find(rows))], [...(await this.claims.findDeaths(rows))]];
-    const answer = { health: health.text, statements, claims, deaths, takeOvers };
+    const warnsByMail = await this.mail.listReachable(rows);
+    const answer = { health: health.text, statements, claims, deaths, takeOvers, warnsByMail };
     const { mailCode: code } = request;
     return code === undefined ? answer : { ...answer, mailCode: await this.mail.sendCode(code, rows) };
   }

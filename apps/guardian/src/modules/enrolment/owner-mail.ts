@@ -4,22 +4,36 @@ import type { BackupRow } from './backup.repository.js';
 
 /** A code that an owner wants to be mailed. */
 export type MailCode = NonNullable<Body<'check-up-request'>['mailCode']>;
-/** Mails a code to the owner of a backup, at the address in the plan of its policy. */
-type MailCodeSender = (code: MailCode['code'], backup: BackupRow) => Promise<MailCodeResult>;
+
+/** Reaches the owner of a backup, at the address in the plan of its policy. */
+interface OwnerMailer {
+  sendCode(code: MailCode['code'], backup: BackupRow): Promise<MailCodeResult>;
+  /** Whether this node has both the address and a mail server. */
+  canReach(backup: BackupRow): Promise<boolean>;
+}
 
 /** Where the flow of notices says how owners are reached, so that enrolment does not depend on it. */
 @Injectable()
 export class OwnerMail {
-  private sender: MailCodeSender | null = null;
+  private sender: OwnerMailer | null = null;
 
   /** @param sender - At most one. */
-  register(sender: MailCodeSender): void {
+  register(sender: OwnerMailer): void {
     this.sender = sender;
   }
 
   /** @param rows - The owner's backups: only what their plans say counts. */
   async sendCode({ policyId, code }: MailCode, rows: readonly BackupRow[]): Promise<MailCodeResult> {
     const backup = rows.find((row) => row.status === 'committed' && row.policy_id === policyId);
-    return backup === undefined || this.sender === null ? 'off' : this.sender(code, backup);
+    return backup === undefined || this.sender === null ? 'off' : this.sender.sendCode(code, backup);
+  }
+
+  /** @returns Ids of the backups among `rows` whose owner this node can warn by mail. */
+  async listReachable(rows: readonly BackupRow[]): Promise<string[]> {
+    const ids = new Set<string>();
+    for (const row of rows) {
+      if (row.status === 'committed' && (await this.sender?.canReach(row)) === true) ids.add(row.backup_id);
+    }
+    return [...ids];
   }
 }

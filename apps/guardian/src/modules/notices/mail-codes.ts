@@ -1,7 +1,7 @@
 // Codes by which owners see that mail of guardians arrives.
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto';
-import type { MailCodeResult } from '@wardkeep/protocol';
+import { findOwnerMail, type MailCodeResult } from '@wardkeep/protocol';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
@@ -32,12 +32,23 @@ export class MailCodes implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.owners.register((code, backup) => this.send(code, backup));
+    this.owners.register({
+      sendCode: (code, backup) => this.send(code, backup),
+      canReach: async (backup) => (await this.findOwner(backup)) !== null,
+    });
+  }
+
+  /** @returns Null if this node has no mail server, or no address of the owner. */
+  private async findOwner(backup: BackupRow): Promise<{ readonly to: string; readonly language: string } | null> {
+    const plan = (await this.queues.hasServer()) ? await this.plans.find(backup.policy_id) : null;
+    const to = plan === null ? null : findOwnerMail(plan);
+    return plan === null || to === null ? null : { to, language: plan.owner.language };
   }
 
   private async send(code: MailCode['code'], backup: BackupRow): Promise<MailCodeResult> {
-    const { mail: to = null, language = 'en' } = (await this.plans.find(backup.policy_id))?.owner ?? {};
-    if (to === null || !(await this.queues.hasServer())) return 'off';
+    const owner = await this.findOwner(backup);
+    if (owner === null) return 'off';
+    const { to, language } = owner;
     if (!(await this.takePlaces(backup.owner_key, to))) return 'too-many';
     const { name: federation } = await this.federation.current();
     const mail = {

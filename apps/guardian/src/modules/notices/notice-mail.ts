@@ -41,7 +41,9 @@ export class NoticeMail {
       await this.results.noteRefused(message, rejection);
       return;
     }
-    await this.results.noteSent(message, topic, message.place.role === 'owner' ? 'owner' : 'others');
+    // A contact text may name a relative's address, so mail to it must not shorten the heirs' wait.
+    const isOwner = message.place.role === 'owner' && !address.isFromContact;
+    await this.results.noteSent(message, topic, isOwner ? 'owner' : 'others');
   }
 
   private async describe(

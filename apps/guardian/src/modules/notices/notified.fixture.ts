@@ -1,6 +1,6 @@
 // People who are reached by mail in tests, and the mail server that they are reached by.
 import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { EMPTY_PLAN, type InheritancePolicy, type SealedBackup } from '@wardkeep/protocol';
+import { EMPTY_PLAN, type InheritancePolicy, type Plan, type SealedBackup } from '@wardkeep/protocol';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import type { Database } from '../../platform/database/database.js';
 import { Outbox } from '../../platform/outbox/outbox.js';
@@ -14,7 +14,6 @@ import { NoticesModule } from './notices.module.js';
 
 const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
 const PLAN = {
-  owner: reach('ada'),
   informed: [{ name: 'Cara', ...reach('cara', 'es') }],
   executors: [{ digest: NOTARY, nonce: NOTARY, identity: IDENTITY, ...reach('notary') }],
 };
@@ -41,10 +40,17 @@ export interface Notified {
   stop(): Promise<void>;
 }
 
-/** @param heirs - What she asks of them. */
-export async function startNotified(db: Database, heirs: InheritancePolicy = ASKS): Promise<Notified> {
+/**
+ * @param heirs - What she asks of them.
+ * @param owner - How she is reached.
+ */
+export async function startNotified(
+  db: Database,
+  heirs: InheritancePolicy = ASKS,
+  owner: Plan['owner'] = reach('ada'),
+): Promise<Notified> {
   const node = await buildRecoveryNode(db, undefined, [NoticesModule]);
-  const sealed = await node.enrol('ada', undefined, { heirs, plan: { ...EMPTY_PLAN, ...PLAN } });
+  const sealed = await node.enrol('ada', undefined, { heirs, plan: { ...EMPTY_PLAN, ...PLAN, owner } });
   const port = await findFreePort();
   const settings = { host: '127.0.0.1', port, user: '', from: 'g@example.org', password: null };
   await node.db.write((tx) => node.get(MailSettingsRepository).save(tx, { ...settings, security: 'none' }));

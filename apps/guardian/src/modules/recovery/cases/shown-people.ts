@@ -18,7 +18,7 @@ export function shownIdentity(
 
 /** How somebody in an owner's plan is reached; empty when the owner did not say. */
 export const contactOf = ({ contact, mail }: { readonly contact: string; readonly mail: string | null }): string =>
-  [contact, mail ?? ''].filter((each) => each !== '').join(' · ');
+  [...new Set([contact, mail ?? ''])].filter((each) => each !== '').join(' · ');
 
 /** Null for a name that cannot be read: whoever sealed it may have sealed anything. */
 function displayOf(identity: ClaimantDetails['identity'], now: number): string | null {

@@ -1,7 +1,7 @@
 // Whom a claim concerns, and how they are reached: opened out of their owners' plans whenever it is needed, and never stored.
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto';
-import { claimRules, policiesForHeirs, type Plan } from '@wardkeep/protocol';
+import { claimRules, findOwnerMail, policiesForHeirs, type Plan } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/database.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
@@ -37,6 +37,8 @@ interface Address {
   readonly mail: string;
   /** ISO 639-1. */
   readonly language: string;
+  /** Whether it was taken from the owner's contact text instead of being given as an address for notices. */
+  readonly isFromContact: boolean;
 }
 
 /** Finds people in plans. */
@@ -95,11 +97,17 @@ export class PeopleConcerned {
   async findAddress({ policyId, role, at }: Place): Promise<Address | null> {
     const plan = await this.plans.find(policyId);
     const person = plan === null ? undefined : peopleAs(role, plan)[at];
-    return person === undefined || person.mail === null ? null : { mail: person.mail, language: person.language };
+    if (person === undefined || person.mail === null) return null;
+    return {
+      mail: person.mail,
+      language: person.language,
+      isFromContact: role === 'owner' && plan?.owner.mail === null,
+    };
   }
 }
 
-const peopleAs = (role: Role, plan: Plan) => (role === 'owner' ? [plan.owner] : plan[role]);
+const peopleAs = (role: Role, plan: Plan) =>
+  role === 'owner' ? [{ ...plan.owner, mail: findOwnerMail(plan) }] : plan[role];
 
 function peopleIn(policyId: string, plan: Plan | null): { readonly place: Place; readonly mail: string }[] {
   if (plan === null) return [];

@@ -1,0 +1,19 @@
+import type { BackupHealth, OwnMail } from '@wardkeep/client';
+
+/** Whether the owner of a backup will get an e-mail about a claim, the most serious obstacle first. */
+type WarningState = 'noAddress' | 'fromContact' | 'noSender' | 'unconfirmed' | 'unknown' | 'ready';
+
+/**
+ * @param health - from the last check-up; undefined while there is none
+ */
+export function warningStateOf(
+  mail: OwnMail | null,
+  health: Pick<BackupHealth, 'guardians' | 'mail'> | undefined,
+): WarningState {
+  if (mail === null) return 'noAddress';
+  const { senders = [], nonSenders = [] } = health?.mail ?? {};
+  if (nonSenders.length === health?.guardians.size) return 'noSender';
+  if (mail.isFromContact === true) return 'fromContact';
+  if (!mail.isConfirmed) return 'unconfirmed';
+  return senders.length === 0 ? 'unknown' : 'ready';
+}

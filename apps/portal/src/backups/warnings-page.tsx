@@ -1,0 +1,62 @@
+import { Stack, Text } from '@mantine/core';
+import { findMailAddress } from '@wardkeep/protocol';
+import { Page } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
+import { useFreshOverview } from '../device/use-overview.js';
+import { useTask } from '../device/use-task.js';
+import { isMailFit } from '../family/draft-fault.js';
+import type { ReachDraft } from '../family/family-draft.js';
+import { OwnBackup, type Own } from '../family/own-backup.js';
+import { ReachFields } from '../family/reach-fields.js';
+import { BackAndNext } from '../shell/back-and-next.js';
+import { TooFewNotice } from './too-few-notice.js';
+
+function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
+  const { t, i18n } = useTranslation('later');
+  const navigate = useNavigate();
+  const freshOverview = useFreshOverview();
+  const task = useTask();
+  const { backupId, federationId, label } = backup;
+  const owner = policy.plan?.owner;
+  const [reach, setReach] = useState<ReachDraft>({
+    contact: owner?.contact ?? '',
+    mail: backup.mail?.address ?? '',
+    // The language of a plan without an address is a default that the owner never chose.
+    language: owner === undefined || owner.mail === null ? i18n.language : owner.language,
+  });
+  const mail = reach.mail.trim() === '' ? findMailAddress(reach.contact) : reach.mail;
+  const save = (): void => {
+    if (!isMailFit(reach)) return;
+    void task.run(async (client, options) => {
+      await client.changeOwnerContact({ backupId, federationId, ...reach, mail }, options);
+      await freshOverview();
+      await navigate('/backups', { replace: true });
+    });
+  };
+  return (
+    <Page title={t('warnings.title')} text={t('warnings.text', { label: label || t('app:backups.unnamed') })}>
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          save();
+        }}
+      >
+        <Stack gap="lg">
+          <ReachFields reach={reach} onChange={setReach} />
+          {mail === null ? <Text size="sm">{t('warnings.noAddress.text')}</Text> : null}
+          {backup.mail === null ? null : <Text size="sm">{t('warnings.previous')}</Text>}
+          {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
+          <BackAndNext onBack={() => void navigate('/backups')} next={t('warnings.save')} loading={task.isRunning} />
+        </Stack>
+      </form>
+    </Page>
+  );
+}
+
+/** Adds or changes the address at which the owner of a backup is warned. */
+export default function WarningsPage(): React.JSX.Element {
+  return <OwnBackup>{(own) => <WarningsForm {...own} />}</OwnBackup>;
+}

@@ -1,0 +1,114 @@
+/** An address that is typed in the portal gets the warning, and operators see what holds it up. */
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Browser, Page } from 'playwright-core';
+import { claimAs, newIdentity } from '../e2e/claims/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { MailInbox } from '../e2e/mail-inbox.js';
+import {
+  addOperator,
+  englishOn,
+  goOn,
+  launchChromium,
+  Person,
+  Reviewer,
+  signIn,
+  typeIdentity,
+  typeMemorable,
+  typeNote,
+} from './harness/index.js';
+
+const identity = newIdentity();
+const reviewer = new Reviewer();
+let browser: Browser;
+let federation: RunningFederation;
+let inbox: MailInbox;
+let page: Page;
+
+const says = (text: string | RegExp, on = page): Promise<void> => expect(on.getByText(text).first()).toBeVisible();
+const press = (name: string, on = page): Promise<void> => on.getByRole('button', { name }).first().click();
+const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
+
+beforeAll(async () => {
+  [browser, federation, inbox] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ guardians: 3 }),
+    MailInbox.start(),
+  ]);
+  page = await (await Person.with(browser)).open(federation.at(1).url);
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+  await inbox?.close();
+}, 30_000);
+
+describe('when an owner types an e-mail address while protecting a secret', () => {
+  it('rejects a malformed one, and says that no guardian can send to it yet', async () => {
+    await follow(/Protect something/);
+    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
+    await goOn(page);
+    await page.getByRole('checkbox').check();
+    await goOn(page);
+    await typeNote(page, 'a note');
+    await typeIdentity(page, identity);
+    await page.getByLabel('E-mail for warnings').fill('ada@example');
+    await goOn(page);
+    await says('This is not an e-mail address.');
+    await reviewer.look(page, 'warnings-typed');
+    await page.getByLabel('E-mail for warnings').fill('ada@example.org');
+    await goOn(page);
+    await typeMemorable(page, 'the blue boat at Arosa');
+    await says('ada@example.org');
+    await press('Protect it now');
+    await page.getByRole('heading', { name: 'It is protected' }).waitFor({ timeout: 60_000 });
+    await follow('To my backup');
+    await says('Your guardians cannot e-mail you');
+  });
+
+  it('shows operators the warning that waits and the reply of the server, and then delivers it', async () => {
+    const node = federation.at(2);
+    await addOperator(node);
+    await claimAs(federation, identity, { approvedBy: [2] });
+    const admin = await signIn(await Person.with(browser), node, '/mail');
+    await says('1 message is waiting for a server.', admin);
+    inbox.rejection = '554 5.7.1 <b>Relay</b> access denied for ada@example.org';
+    await inbox.serve(node);
+    await admin.reload();
+    await says('RCPT TO: 554 5.7.1 <b>Relay</b> access denied for [recipient]', admin);
+    await reviewer.look(admin, 'mail-failing');
+    await page.reload();
+    await press('Send me a code');
+    await says('No guardian could send one now.');
+    inbox.rejection = null;
+    await press('Save', admin);
+    await waitFor('the warning', () => inbox.warned().length > 0);
+    expect(inbox.warned()).toEqual(['ada@example.org']);
+    await admin.close();
+  });
+
+  it('lets the owner remove it, add another and confirm that', async () => {
+    const save = async (link: string, address: string): Promise<void> => {
+      await follow(link);
+      await page.getByLabel('E-mail for notices').fill(address);
+      await press('Save');
+    };
+    await save('Change the address', '');
+    await says('No e-mail warnings');
+    await save('Add an address', 'new@example.org');
+    await says('Does mail reach you?');
+    await press('Send me a code');
+    await says(/^Sent by Guardian 2/);
+    await reviewer.look(page, 'mail-unconfirmed');
+    const mail = inbox.mails.find(({ to }) => to === 'new@example.org');
+    await page.getByLabel('Code from the mail').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
+    await press('Confirm');
+    await says('E-mail warnings are on');
+    await says('Cannot e-mail you: Guardian 1, Guardian 3.');
+    await follow('Change the address');
+    await says(/the previous one also gets warnings for 30 days/);
+    await reviewer.look(page, 'warnings-change');
+    await page.getByLabel('Language', { exact: true }).selectOption('es');
+    expect(await englishOn(page)).toEqual([]);
+    expect(reviewer.faults).toEqual([]);
+  });
+});

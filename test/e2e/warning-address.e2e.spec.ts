@@ -1,0 +1,91 @@
+/** One backup's warning address through everything that can happen to a backup. */
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { readPolicy, recover, rotate } from '@wardkeep/client';
+import type { BackupId } from '@wardkeep/protocol';
+import { writeFileSync } from 'node:fs';
+import { approveOn, claimAs, newIdentity, untilReleasable, type TestClaim } from './claims/index.js';
+import { RunningFederation, waitFor } from './harness/index.js';
+import { MailInbox } from './mail-inbox.js';
+import { mustDo, restoreElsewhere, wardkeep, wardkeepForPeople } from './wardkeep.js';
+
+jest.setTimeout(180_000);
+
+const identity = newIdentity();
+const memorable = 'the boat we called Margit';
+let federation: RunningFederation;
+let inbox: MailInbox;
+let backupId: BackupId;
+/** The claim by which the owner moves to a new device. */
+let recovery: TestClaim;
+
+const state = (): string[] => ['--state', federation.world.path('phone')];
+function file(name: string, content: unknown): string[] {
+  writeFileSync(federation.world.path(name), typeof content === 'string' ? content : JSON.stringify(content));
+  return [`--${name}-file`, federation.world.path(name)];
+}
+const backup = (): string[] => [
+  ...file('identity', identity),
+  ...file('secret', 'legal winner thank year'),
+  ...file('memorable', memorable),
+  ...state(),
+];
+const shown = () => mustDo('mail', 'show', ...state());
+const said = async (...args: string[]): Promise<string> => (await wardkeepForPeople(args)).stdout;
+
+beforeAll(async () => {
+  [federation, inbox] = await Promise.all([
+    RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
+    MailInbox.start(),
+  ]);
+  await mustDo('join', federation.plainInvite(), ...state());
+});
+afterAll(async () => {
+  await federation?.close();
+  await inbox?.close();
+});
+
+it('is added to a backup that has none, with the truth about who can send to it', async () => {
+  expect(await said('enrol', ...backup())).toContain('No e-mail will warn you');
+  expect(await wardkeep(['mail', 'set', '--mail', 'anna@', ...state()])).toMatchObject({ json: { code: 'USAGE' } });
+  await mustDo('mail', 'set', '--mail', 'first@example.org', ...state());
+  await waitFor('every guardian to have the address', async () => (await shown()).unknown.length === 0);
+  expect(await said('mail', 'show', ...state())).toContain('No guardian can e-mail you');
+  await inbox.serve(federation.at(3));
+  const found = await shown();
+  expect(found).toMatchObject({ address: 'first@example.org', confirmed: false, senders: [3], nonSenders: [1, 2] });
+  ({ backupId } = found);
+});
+
+it('survives a renewal that adds heirs, and a policy file with only a telephone number', async () => {
+  await mustDo('rotate', '--contact', '+41 44', '--path', 'both', ...file('phrase', 'under the old oak'), ...backup());
+  const { policy } = await mustDo('policy', 'set', ...file('policy', { owner: { contact: '+41 55' } }), ...state());
+  expect(policy.owner).toEqual({ contact: '+41 55', mail: 'first@example.org', language: 'en' });
+});
+
+it('is warned by a restored guardian, whose failures the command line shows', async () => {
+  const node = federation.at(3);
+  await restoreElsewhere(node, federation.world.path('restored'));
+  await node.stop();
+  await node.restoreData(federation.world.path('restored'));
+  await federation.startAll([3]);
+  inbox.rejection = '554 5.7.1 Relay access denied';
+  recovery = await claimAs(federation, identity, { approvedBy: [1] });
+  const dir = ['--dir', node.folder];
+  await waitFor('the failure', async () => (await mustDo('guardian', 'mail', ...dir)).lastError !== null);
+  expect(await said('guardian', 'status', ...dir)).toContain('(RCPT TO: 554 5.7.1 Relay access denied)');
+  inbox.rejection = null;
+  await inbox.serve(node);
+  await waitFor('the warning', () => inbox.warned().length > 0);
+  expect(inbox.warned()).toEqual(['first@example.org']);
+});
+
+it('survives a recovery on a new device, even if the renewal comes later', async () => {
+  const { device } = recovery;
+  const mail = async () => (await readPolicy(device, backupId)).plan?.owner.mail;
+  await approveOn([federation.at(2)], recovery, identity);
+  await untilReleasable(recovery);
+  const { secrets } = await recover(device, { memorable, afterwards: 'install' });
+  expect(await mail()).toBe('first@example.org');
+  await rotate(device, { backupId, identity, memorable, secrets, inheritance: null });
+  expect(await mail()).toBe('first@example.org');
+});
