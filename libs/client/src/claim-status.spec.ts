@@ -1,8 +1,8 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, verificationWords, type StatementId } from '@wardkeep/protocol';
-import { EPOCHS, guardianAt, problem, signAsGuardian } from '@wardkeep/testing';
+import { parseEnvelopeOf, recordOf, verificationWords, type StatementId } from '@wardkeep/protocol';
+import { EPOCHS, guardianAt, nextGeneration, problem, signAsGuardian } from '@wardkeep/testing';
 import { claimStatus } from './claim-status.js';
-import { memoryStore, readState, type DeviceStore } from './core/index.js';
+import { changeState, memoryStore, readState, type DeviceStore } from './core/index.js';
 import { deviceOf } from './moves.fixture.js';
 import { approvalOf, IDENTITY, releasingNodes, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
 import { keepBackup, openedClaim, type Kept } from './opened-claim.fixture.js';
@@ -46,6 +46,18 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
   };
   const backupsWith = (fields: object) => (answer: Answer) => ({
     backups: answer.backups.map((each) => ({ ...each, ...fields })),
+  });
+
+  it('takes the vote and the admission of a guardian that has been restored since', async () => {
+    const { federation } = nodes;
+    const admission = signAsGuardian(federation, at(1), 'admission', { claimId }).text;
+    change([1, 2, 3, 4, 5], () => ({ admissions: [admission] }));
+    const membership = recordOf(nextGeneration(federation, at(1)).membership);
+    await changeState({ store }, (state) => ({
+      ...state,
+      federations: state.federations.map((each) => ({ ...each, membership })),
+    }));
+    expect(await ask()).toMatchObject({ status: 'approved', approvals: [1, 2, 3].map(at) });
   });
 
   it('sums up what guardians agree on', async () => {

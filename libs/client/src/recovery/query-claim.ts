@@ -139,9 +139,11 @@ function policyOf(text: string, manifest: SoundManifest): ParsedStatement<'polic
 /** What several guardians show is verified once. */
 function checkOf({ membership }: JoinedFederation, claimId: string): (answer: ClaimQueryAnswer) => ClaimAnswer {
   const { federationId, current } = membership;
-  const voteOf = remember((text) => verifyVote(text, { membership, claimId }), MOST_VOTES);
-  const vouchOf = remember((text) => verifyVouch(text, membership), MOST_VOTES);
-  const admissionOf = remember((text) => verifyAdmission(text, { membership, claimId }), MOST_VOTES);
+  // Nodes keep, count and show what a guardian signed before it was restored. Rejecting that would reject every honest response.
+  const expected = { membership, claimId, superseded: true };
+  const voteOf = remember((text) => verifyVote(text, expected), MOST_VOTES);
+  const vouchOf = remember((text) => verifyVouch(text, membership, expected), MOST_VOTES);
+  const admissionOf = remember((text) => verifyAdmission(text, expected), MOST_VOTES);
   const backupOf = remember((text) => {
     const [manifestText, epochPartText] = JSON.parse(text) as [string, string];
     const manifest = verifyManifest(manifestText, { federationId });

@@ -19,9 +19,11 @@ export type Admission = GuardianStatement<'admission'>;
  */
 export function verifyAdmission(
   text: string,
-  expected: { readonly membership: Membership; readonly claimId: string },
+  expected: { readonly membership: Membership; readonly claimId: string; readonly superseded?: boolean },
 ): Admission {
-  const admission = verifyGuardianStatement(text, 'admission', expected.membership);
+  const admission = verifyGuardianStatement(text, 'admission', expected.membership, {
+    superseded: expected.superseded,
+  });
   if (admission.body.claimId !== expected.claimId)
     throw new ProtocolError('WRONG_SUBJECT', 'admission is of another claim');
   return admission;

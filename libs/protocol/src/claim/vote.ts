@@ -27,14 +27,14 @@ export type Vote = Approval | Rejection;
  * Checks a vote on a claim.
  *
  * @param text - canonical text of the envelope
- * @param expected - who the guardians are, and the claim that is being voted on
+ * @param expected - who the guardians are, and the claim that is being voted on; `superseded` as for `verifyGuardianStatement`
  * @throws ProtocolError as `verifyGuardianStatement`, WRONG_SUBJECT, VOTE_INVALID
  */
 export function verifyVote(
   text: string,
-  expected: { readonly membership: Membership; readonly claimId: string },
+  expected: { readonly membership: Membership; readonly claimId: string; readonly superseded?: boolean },
 ): Vote {
-  const statement = verifyGuardianStatement(text, 'vote', expected.membership);
+  const statement = verifyGuardianStatement(text, 'vote', expected.membership, { superseded: expected.superseded });
   const { claimId, decision, method, documents, reason, death } = statement.body;
   if (claimId !== expected.claimId) throw new ProtocolError('WRONG_SUBJECT', 'vote is on another claim');
   if (decision === 'approve' && (method === undefined || documents.length === 0)) {
@@ -86,8 +86,12 @@ export type Vouch = GuardianStatement<'vouch'>;
  * @param text - canonical text of the envelope
  * @throws ProtocolError as `verifyGuardianStatement`
  */
-export function verifyVouch(text: string, membership: Membership): Vouch {
-  return verifyGuardianStatement(text, 'vouch', membership);
+export function verifyVouch(
+  text: string,
+  membership: Membership,
+  expected: { readonly superseded?: boolean } = {},
+): Vouch {
+  return verifyGuardianStatement(text, 'vouch', membership, { superseded: expected.superseded });
 }
 
 /** Votes of one config's guardians, which a quorum is counted among. */
