@@ -1,0 +1,70 @@
+// The part of a release's fixtures that its portal writes: browser state, kit and letter.
+import { randomBytes } from 'node:crypto';
+import { text } from 'node:stream/consumers';
+import type { Browser, Page } from 'playwright-core';
+import { enrolNote, openClaim } from '../browser/harness/portal-steps.js';
+import { dumpIndexedDb, plantStorageKey } from './indexed-db.js';
+import type { Identity } from './release-set.js';
+
+/** One person's browser, with the portal of one guardian open. */
+export class PortalUser {
+  readonly #key = [...randomBytes(32)];
+
+  private constructor(
+    private readonly page: Page,
+    private readonly url: string,
+  ) {}
+
+  /** Opens the portal in a new profile. */
+  static async open(browser: Browser, url: string): Promise<PortalUser> {
+    const page = await browser.newPage({ locale: 'en-GB' });
+    page.setDefaultTimeout(120_000);
+    await page.goto(url);
+    const user = new PortalUser(page, url);
+    await plantStorageKey(page, user.#key);
+    return user;
+  }
+
+  /** Protects a note, and saves the owner's kit whole and split over sheets. */
+  async enrol(
+    invite: string,
+    owner: Parameters<typeof enrolNote>[2],
+    kitNote: string,
+  ): Promise<{ kit: string; sheets: string }> {
+    await enrolNote(this.page, invite, owner);
+    const kit = await this.#savePage();
+    await this.page.getByRole('link', { name: 'Split it over several sheets' }).click();
+    await this.page.getByLabel('What else is to come back?').fill(kitNote);
+    await this.page.getByRole('button', { name: 'Make the sheets' }).click();
+    await this.page.getByRole('heading', { name: 'Your sheets', exact: true }).waitFor();
+    return { kit, sheets: await this.#savePage() };
+  }
+
+  /** @returns The id of the claim. */
+  claim(invite: string, identity: Identity): Promise<string> {
+    return openClaim(this.page, invite, identity);
+  }
+
+  /** Imports the `state.json` of a CLI, and saves the letters of one of its backups. */
+  async saveLetters(state: Buffer, backupId: string): Promise<string> {
+    await this.page.goto(`${this.url}/#/move`);
+    await this.page.getByLabel('Or paste what is in it').fill(`wardkeep-state-plain:1:${state.toString('base64url')}`);
+    await this.page.getByRole('button', { name: 'Take it over' }).click();
+    await this.page.getByText('This device has taken over').waitFor();
+    await this.page.goto(`${this.url}/#/backups/${backupId}/letters`);
+    return this.#savePage();
+  }
+
+  /** Closes the browser. @returns Its IndexedDB, as JSON. */
+  async close(): Promise<string> {
+    const databases = await dumpIndexedDb(this.page, this.#key);
+    await this.page.close();
+    return JSON.stringify(databases, null, 2);
+  }
+
+  async #savePage(): Promise<string> {
+    const saving = this.page.waitForEvent('download');
+    await this.page.getByRole('button', { name: 'Save as a page' }).click();
+    return text(await (await saving).createReadStream());
+  }
+}

@@ -1,0 +1,144 @@
+// `npm run release:fixtures`: has the programs of a release write a set of fixtures, and adds it to releases.json.
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { gzipSync } from 'node:zlib';
+import { ROOT } from '#scripts/processes.mjs';
+import { findPostgres } from '#scripts/test/prerequisites.mjs';
+import { launchChromium } from '../browser/harness/chromium.js';
+import { GuardianNode } from '../e2e/harness/guardian-node.js';
+import { World } from '../e2e/harness/world.js';
+import { makeHistory } from './freeze-history.js';
+import { Cli, guardianOf, postgresProgram } from './programs.js';
+import {
+  digestOf,
+  filesIn,
+  type FrozenGuardian,
+  listReleases,
+  RELEASES_FILE,
+  RELEASES_FOLDER,
+  type ReleaseSet,
+} from './release-set.js';
+
+/** Above the ports that tests take and below the ephemeral ones, so that redirecting them disturbs no other connection. */
+const FIRST_PORT = 31_101;
+const PASSPHRASE = 'nine herons over the old mill';
+/** The last one joins in a reshare, after which three of the four recover. */
+const GUARDIANS = [
+  { engine: 'sqlite', keySource: 'file', sharePassphrase: 'correct horse battery staple' },
+  { engine: 'sqlite', keySource: 'passphrase', sharePassphrase: null },
+  { engine: 'postgresql', keySource: 'file', sharePassphrase: null },
+  { engine: 'sqlite', keySource: 'unseal-keys', sharePassphrase: null },
+] as const;
+/** Belong to a running process, not to the data. */
+const TRANSIENT = /^node\.lock$|-shm$/;
+const COMPRESS_ABOVE_BYTES = 4096;
+
+async function startNode(world: World, checkout: string, at: number): Promise<GuardianNode> {
+  const [index, publicPort] = [String(at + 1), FIRST_PORT + at];
+  const node = new GuardianNode({
+    name: `Guardian ${index}`,
+    folder: world.path(`g${index}`),
+    logFile: join(world.logs, `g${index}.log`),
+    url: `http://127.0.0.1:${String(publicPort)}`,
+    publicPort,
+    adminPort: 0,
+    databaseUrl: GUARDIANS[at]?.engine === 'postgresql' ? await world.createDatabase(`g${index}`) : undefined,
+    program: guardianOf(checkout),
+  });
+  world.nodes.push(node);
+  await node.init();
+  await node.start();
+  return node;
+}
+
+/** @returns What opens the node afterwards. */
+async function setKeySource(node: GuardianNode, kind: FrozenGuardian['keySource']): Promise<string[]> {
+  if (kind === 'file') return [];
+  const next = kind === 'passphrase' ? { kind, passphrase: PASSPHRASE } : { kind, count: 3, needed: 2 };
+  const { change, unsealKeys } = await node.post('/admin/v1/key-source', { next });
+  const secrets = kind === 'passphrase' ? [PASSPHRASE] : (unsealKeys as string[]);
+  for (const secret of secrets) await node.post('/admin/v1/key-source/verify', { nonce: change.nonce, secret });
+  return secrets.slice(0, 2);
+}
+
+function saveFile(folder: string, path: string, content: string | Buffer): void {
+  const isLarge = content.length > COMPRESS_ABOVE_BYTES && path !== 'set.json';
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, isLarge ? `${path}.gz` : path), isLarge ? gzipSync(content, { level: 9 }) : content);
+}
+
+function saveFolder(folder: string, path: string, from: string): void {
+  for (const file of filesIn(from))
+    if (!TRANSIENT.test(basename(file))) saveFile(folder, join(path, file), readFileSync(join(from, file)));
+}
+
+async function saveGuardian(world: World, checkout: string, at: number, out: string): Promise<FrozenGuardian> {
+  const [node, plan, index] = [world.nodes[at], GUARDIANS[at], at + 1];
+  if (node === undefined || plan === undefined) throw new RangeError(`no guardian ${String(index)}`);
+  const { databaseUrl } = node.plan;
+  const unsealSecrets = await setKeySource(node, plan.keySource);
+  const cli = new Cli(checkout, `${node.folder}-home`, databaseUrl === undefined ? {} : { DATABASE_URL: databaseUrl });
+  const share = cli.newPath();
+  const encryption =
+    plan.sharePassphrase === null ? ['--unencrypted'] : ['--passphrase-file', cli.file(plan.sharePassphrase)];
+  await cli.run('guardian', 'backup', '--dir', node.folder, '--out', share, ...encryption);
+  saveFile(out, `shares/${String(index)}.wkshare`, readFileSync(share));
+  await node.stop();
+  saveFolder(out, `nodes/${String(index)}`, node.folder);
+  if (databaseUrl !== undefined) {
+    const pgDump = postgresProgram('pg_dump');
+    const dump = execFileSync(pgDump, ['--no-owner', '--no-privileges', databaseUrl], { maxBuffer: 2 ** 26 });
+    saveFile(out, `dumps/${String(index)}.sql`, dump);
+  }
+  return { index, name: node.name, url: node.url, ...plan, unsealSecrets };
+}
+
+async function writeSet(world: World, checkout: string, out: string): Promise<void> {
+  const save = (path: string, content: string): void => saveFile(out, path, content);
+  const devices = world.path('devices');
+  const browser = await launchChromium();
+  try {
+    for (const at of GUARDIANS.keys()) await startNode(world, checkout, at);
+    const cli = new Cli(checkout, world.path('home'));
+    const history = await makeHistory({ cli, browser, nodes: world.nodes, devices, save });
+    const guardians: FrozenGuardian[] = [];
+    for (const at of GUARDIANS.keys()) guardians.push(await saveGuardian(world, checkout, at, out));
+    saveFolder(out, 'cli', devices);
+    save(
+      'set.json',
+      `${JSON.stringify({ frozenAt: Date.now(), guardians, ...history } satisfies ReleaseSet, null, 2)}\n`,
+    );
+  } finally {
+    await browser.close();
+  }
+}
+
+async function freeze(): Promise<void> {
+  const { values } = parseArgs({ options: { checkout: { type: 'string' } } });
+  const checkout = resolve(values.checkout ?? ROOT);
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: checkout, encoding: 'utf8' }).trim();
+  if (git('status', '--porcelain', '--untracked-files=no') !== '')
+    throw new Error(`${checkout} has uncommitted changes: a set belongs to one commit`);
+  const commit = git('rev-parse', 'HEAD');
+  const name = commit.slice(0, 8);
+  const target = join(RELEASES_FOLDER, name);
+  if (existsSync(target)) throw new Error(`${target} exists already: a frozen set is never replaced`);
+  const postgres = findPostgres();
+  if (postgres === null)
+    throw new Error('PostgreSQL is needed: install it, or name its programs in WARDKEEP_POSTGRES_BIN');
+  process.env.WARDKEEP_POSTGRES_BIN = postgres;
+  const world = new World();
+  try {
+    await writeSet(world, checkout, world.path('set'));
+    cpSync(world.path('set'), target, { recursive: true });
+  } finally {
+    await world.close();
+  }
+  const releases = [...listReleases(), { name, commit, sha256: digestOf(target) }];
+  writeFileSync(RELEASES_FILE, `${JSON.stringify(releases, null, 2)}\n`);
+  process.stdout.write(`Wrote ${target}. Commit it together with releases.json.\n`);
+}
+
+await freeze();

@@ -1,0 +1,90 @@
+// Runs the programs of any built checkout, this one or an earlier release, as child processes.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import type { Answer } from '../e2e/harness/node-console.js';
+
+/** @returns Path of the guardian bundle of a built checkout. */
+export const guardianOf = (checkout: string): string =>
+  join(checkout, 'apps/guardian/dist/bundle/wardkeep-guardian.js');
+
+/** @returns Path of a client program of the tested PostgreSQL server, whose folder may hold only links to the server's programs. */
+export const postgresProgram = (name: string): string =>
+  join(dirname(realpathSync(join(process.env.WARDKEEP_POSTGRES_BIN ?? '', 'initdb'))), name);
+
+/** Secrets by label, in base64. */
+export type Secrets = Readonly<Record<string, string>>;
+
+/** Reads the files that `claim recover` or `emergency recover` reports. */
+export const readSecrets = (written: readonly { label: string; file: string }[]): Secrets =>
+  Object.fromEntries(written.map(({ label, file }) => [label, readFileSync(file, 'base64')]));
+
+/** The `wardkeep` command of a checkout. */
+export class Cli {
+  #files = 0;
+
+  /**
+   * @param folder - Its home, and where its input and output files go.
+   * @param environment - Added to that of this process.
+   */
+  constructor(
+    private readonly checkout: string,
+    private readonly folder: string,
+    private readonly environment: Readonly<Record<string, string>> = {},
+  ) {
+    mkdirSync(folder, { recursive: true });
+  }
+
+  /** @returns The JSON that the command prints, also when it fails. */
+  async attempt(...args: readonly string[]): Promise<Answer> {
+    return (await this.#run(args)).json;
+  }
+
+  /** @returns The JSON of a command that must succeed. */
+  async run(...args: readonly string[]): Promise<Answer> {
+    const { code, json } = await this.#run(args);
+    if (code !== 0) throw new Error(`wardkeep ${args.slice(0, 2).join(' ')} failed: ${JSON.stringify(json)}`);
+    return json;
+  }
+
+  /** @returns A path at which nothing exists. */
+  newPath(): string {
+    return join(this.folder, `file-${String(++this.#files)}`);
+  }
+
+  /** @returns A new file with this text, these bytes, or this value as JSON. */
+  file(content: unknown): string {
+    const path = this.newPath();
+    const isRaw = typeof content === 'string' || content instanceof Uint8Array;
+    writeFileSync(path, isRaw ? content : JSON.stringify(content), { mode: 0o600 });
+    return path;
+  }
+
+  /** @returns The options of `enrol` and `rotate` for these secrets. */
+  secretOptions(secrets: Secrets): string[] {
+    const files = Object.values(secrets).map((secret) => this.file(Buffer.from(secret, 'base64')));
+    return ['--secret-file', ...files, '--label', ...Object.keys(secrets)];
+  }
+
+  /** Waits until the newest claim of a device can be released, and recovers its backup. */
+  async recover(state: string, memorable: string, ...options: readonly string[]): Promise<Secrets> {
+    await this.run('claim', 'status', '--wait', '--state', state);
+    const files = ['--memorable-file', this.file(memorable), '--out', this.newPath()];
+    return readSecrets((await this.run('claim', 'recover', '--state', state, ...files, ...options)).secrets);
+  }
+
+  async #run(args: readonly string[]): Promise<{ code: number | null; json: Answer }> {
+    const program = join(this.checkout, 'apps/cli/dist/bundle/wardkeep.js');
+    const home = { HOME: this.folder, XDG_STATE_HOME: this.folder, DATABASE_URL: undefined };
+    const child = spawn(process.execPath, [program, ...args, '--json'], {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      env: { ...process.env, ...home, ...this.environment },
+      timeout: 180_000,
+    });
+    const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+    if (stdout === '') throw new Error(`wardkeep ${args.slice(0, 2).join(' ')} printed nothing: ${stderr}`);
+    return { code: child.exitCode, json: JSON.parse(stdout) };
+  }
+}

@@ -1,0 +1,98 @@
+// The frozen fixtures of each release: where they are, and what `set.json` says of them.
+import { createHash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { ROOT } from '#scripts/processes.mjs';
+import type { Secrets } from './programs.js';
+
+/** Has one folder for each release. */
+export const RELEASES_FOLDER = join(ROOT, 'test/compatibility/releases');
+/** Lists the releases, oldest first. */
+export const RELEASES_FILE = join(ROOT, 'test/compatibility/releases.json');
+
+/** An entry of {@link RELEASES_FILE}. */
+export interface Release {
+  /** Name of its folder. */
+  readonly name: string;
+  readonly commit: string;
+  /** See {@link digestOf}. */
+  readonly sha256: string;
+}
+
+/** A guardian of a set. Its node folder is `nodes/INDEX`. */
+export interface FrozenGuardian {
+  readonly index: number;
+  readonly name: string;
+  /** As in the signed config. */
+  readonly url: string;
+  readonly engine: 'sqlite' | 'postgresql';
+  readonly keySource: 'file' | 'passphrase' | 'unseal-keys';
+  /** What opens the node; empty for a key file. */
+  readonly unsealSecrets: readonly string[];
+  /** Of `shares/INDEX.wkshare`; null when it is not encrypted. */
+  readonly sharePassphrase: string | null;
+}
+
+/** A person as typed into the CLI or the portal. */
+export interface Identity {
+  readonly surname: string;
+  readonly givenNames: string;
+  readonly dateOfBirth: string;
+}
+
+/** An owner and what the backup must give back. */
+export interface FrozenOwner {
+  readonly identity: Identity;
+  /** For a will, the executor's phrase. */
+  readonly memorable: string;
+  readonly secrets: Secrets;
+}
+
+/** Content of `set.json`. Later sets may add optional members. */
+export interface ReleaseSet {
+  /** When the nodes were stopped, in milliseconds since 1970. */
+  readonly frozenAt: number;
+  readonly epoch: number;
+  readonly guardians: readonly FrozenGuardian[];
+  /** An account on guardian 1. */
+  readonly operator: { readonly name: string; readonly password: string };
+  /** Enrolled and renewed in `cli/owner`. The claim of `cli/claimant` is approved and has spent guesses in both epochs. */
+  readonly renewed: FrozenOwner & { readonly claimId: string; readonly guessesLeft: number };
+  /** Enrolled in `cli/testator`; `letter.html` is addressed to the executor. */
+  readonly will: FrozenOwner & { readonly executor: Identity };
+  /** Enrolled in `browser/owner.json`, with `kit.html` and `kit-sheets.html`. Only guardian 1 approved `browser/claimant.json`. */
+  readonly portal: FrozenOwner & { readonly claimId: string; readonly kitNote: string };
+}
+
+/** @returns The releases that have a set, oldest first. */
+export const listReleases = (): Release[] => JSON.parse(readFileSync(RELEASES_FILE, 'utf8')) as Release[];
+
+/** @returns Paths of all files below a folder, relative to it and sorted. */
+export const filesIn = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => statSync(join(folder, path)).isFile())
+    .sort();
+
+/** @returns SHA-256 over the names and contents of all files below a folder. */
+export function digestOf(folder: string): string {
+  const sha256 = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
+  const lines = filesIn(folder).map((path) => `${sha256(readFileSync(join(folder, path)))}  ${path}\n`);
+  return sha256(lines.join(''));
+}
+
+/**
+ * Makes a working copy of a set. It decompresses `.gz` files and restores the private modes, which git does not keep.
+ *
+ * @param to - An empty or new folder.
+ */
+export function unpackSet({ name }: Release, to: string): ReleaseSet {
+  const from = join(RELEASES_FOLDER, name);
+  for (const path of filesIn(from)) {
+    const content = readFileSync(join(from, path));
+    const target = join(to, path.replace(/\.gz$/, ''));
+    mkdirSync(dirname(target), { recursive: true, mode: 0o700 });
+    writeFileSync(target, path.endsWith('.gz') ? gunzipSync(content) : content, { mode: 0o600 });
+  }
+  return JSON.parse(readFileSync(join(to, 'set.json'), 'utf8')) as ReleaseSet;
+}
