@@ -1,0 +1,79 @@
+// Builds the guardian and the CLI of a commit from git history, without the web apps.
+import { execFile, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { promisify } from 'node:util';
+import { ROOT } from '#scripts/processes.mjs';
+import { fingerprintContent, STAMPS } from '#scripts/stamp.mjs';
+
+/** Below this checkout's `node_modules`, so that a build without packages of its own resolves this checkout's. */
+const CACHE = join(STAMPS, 'commits');
+const COMPILER = join(ROOT, 'node_modules/@typescript/native/bin/tsc');
+/** The development packages that decide what a build emits. */
+const BUILD_TOOLS = ['node_modules/prisma', 'node_modules/esbuild'];
+
+/** The `packages` of a lock file, by path. */
+export type LockedPackages = Readonly<
+  Record<string, { version?: string; dev?: boolean; link?: boolean; resolved?: string } | undefined>
+>;
+
+const lockOf = (checkout: string): LockedPackages =>
+  JSON.parse(readFileSync(join(checkout, 'package-lock.json'), 'utf8')).packages as LockedPackages;
+
+/** @returns Whether this clone has the commit; a shallow one does not. */
+export const hasCommit = (commit: string): boolean =>
+  spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT }).status === 0;
+
+/** @returns Whether every package that a commit runs or builds with is installed at the same path and version. */
+export const canReuse = (wanted: LockedPackages, installed: LockedPackages): boolean =>
+  Object.entries(wanted)
+    .filter(([path, entry]) => path.includes('node_modules/') && entry?.link !== true)
+    .filter(([path, entry]) => entry?.dev !== true || BUILD_TOOLS.includes(path))
+    .every(([path, entry]) => installed[path]?.version === entry?.version);
+
+/**
+ * Builds a commit, or finds its earlier build. The cache is keyed by the commit and by this checkout's lock file.
+ *
+ * @returns The root of the built checkout.
+ */
+export async function buildCommit(commit: string): Promise<string> {
+  const target = join(CACHE, `${commit.slice(0, 12)}-${fingerprintContent(ROOT, ['package-lock.json']).slice(0, 12)}`);
+  if (existsSync(target)) return target;
+  mkdirSync(CACHE, { recursive: true });
+  const folder = mkdtempSync(`${target}.partial-`);
+  try {
+    await run(ROOT, 'git', 'archive', `--output=${join(folder, 'source.tar')}`, commit);
+    await run(folder, 'tar', '-xf', 'source.tar');
+    rmSync(join(folder, 'source.tar'));
+    if (canReuse(lockOf(folder), lockOf(ROOT))) linkPackages(folder);
+    else await run(folder, 'npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts');
+    await run(folder, process.execPath, 'apps/guardian/scripts/generate.mjs');
+    // Its types were checked when it was released.
+    await run(folder, process.execPath, COMPILER, '--build', '--noCheck', 'apps/guardian', 'apps/cli');
+    await run(folder, process.execPath, 'apps/guardian/scripts/bundle.mjs');
+    if (!existsSync(target)) renameSync(folder, target);
+    return target;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Links the commit's own workspaces, and the packages that npm nests in them. All others resolve upwards. */
+function linkPackages(folder: string): void {
+  for (const [path, { link, resolved } = {}] of Object.entries(lockOf(folder))) {
+    if (link !== true || resolved === undefined) continue;
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    symlinkSync(relative(dirname(path), resolved), join(folder, path));
+    const nested = join(resolved, 'node_modules');
+    if (existsSync(join(ROOT, nested))) symlinkSync(join(ROOT, nested), join(folder, nested));
+  }
+}
+
+async function run(cwd: string, command: string, ...args: readonly string[]): Promise<void> {
+  try {
+    await promisify(execFile)(command, args, { cwd, env: { ...process.env, NODE_OPTIONS: '' } });
+  } catch (cause) {
+    const { stdout, stderr } = cause as { stdout?: string; stderr?: string };
+    throw new Error(`${[command, ...args].join(' ')} failed:\n${stdout ?? ''}${stderr ?? ''}`, { cause });
+  }
+}
