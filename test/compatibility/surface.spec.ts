@@ -1,5 +1,7 @@
 /** Programs written against a release keep working: nothing of its recorded surface may be removed. */
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import {
   EARLY_RELEASE,
@@ -43,5 +45,39 @@ describe.each(listReleases().filter((name) => name !== EARLY_RELEASE))('the publ
 
   it.each([...LISTS])('has lost no line of %s.txt', (list) => {
     expect(removedFrom(release, list)).toEqual([]);
+  });
+});
+
+describe(`the public surface of the early format, ${EARLY_RELEASE}`, () => {
+  const page = readFileSync(join(ROOT, 'docs/reference/deprecated.md'), 'utf8');
+  /** The code spans of one section. In a table only those of the first column count. */
+  const listedUnder = (heading: string): string[] => {
+    const section = page.split(/^## /m).find((each) => each.startsWith(`${heading}\n`)) ?? '';
+    const spans = section.replace(/^(\|[^|]*)\|.*$/gm, '$1').matchAll(/`([^`]+)`/g);
+    return [...new Set([...spans].map(([, name]) => name!))].sort();
+  };
+  let broken: ReturnType<typeof findBrokenExports>;
+  beforeAll(() => {
+    broken = findBrokenExports(EARLY_RELEASE);
+  });
+
+  it('has every export that the page does not list as removed', () => {
+    const removed = broken.filter(({ breaks }) => breaks.some((each) => /^: (entry point )?removed$/.test(each)));
+    expect(removed.map(({ name }) => name).sort()).toEqual(listedUnder('Removed exports'));
+  });
+
+  it('has no incompatible change that the page does not explain', () => {
+    const exports = new Set(['Removed exports', 'Changed arguments'].flatMap(listedUnder));
+    const members = new Set(listedUnder('Changed members'));
+    const isExplained = (change: string): boolean =>
+      [/\.(\w+): /, /no longer "(\w+)"/].some((pattern) => members.has(pattern.exec(change)?.[1] ?? ''));
+    const changes = broken
+      .filter(({ name }) => !exports.has(name))
+      .flatMap(({ name, breaks }) => breaks.map((each) => `${name}${each}`));
+    expect(changes.filter((each) => !isExplained(each))).toEqual([]);
+  });
+
+  it.each([...LISTS])('has lost no line of %s.txt', (list) => {
+    expect(removedFrom(EARLY_RELEASE, list)).toEqual([]);
   });
 });

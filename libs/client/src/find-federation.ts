@@ -22,6 +22,8 @@ import {
 interface FoundFederation {
   /** Signed by all its guardians, whoever they are. */
   readonly membership: Membership;
+  /** @deprecated Use `membership.current`. */
+  readonly config: Membership['current'];
   /** Where each guardian answers, by index, as they have announced it. */
   readonly urls: ReadonlyMap<number, readonly string[]>;
   /** How people reach each guardian, by index. */
@@ -61,7 +63,7 @@ export async function findFederation(context: ClientContext, url: string): Promi
       guardianUrls: [...urls],
     });
     const { urls: places, contacts } = federationOf(context, membership, known);
-    return { membership, urls: places, contacts, fingerprint: fingerprintOf(config.id), invite };
+    return { membership, config, urls: places, contacts, fingerprint: fingerprintOf(config.id), invite };
   });
 }
 

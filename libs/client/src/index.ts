@@ -5,7 +5,6 @@ export * from './core/index.js';
 export { join } from './join.js';
 export { acrossEpochs, refreshFederation } from './refresh.js';
 export { findFederation } from './find-federation.js';
-export { carry } from './carry.js';
 export { takePushes, type PushInput } from './take-pushes.js';
 export { changeOwnerContact, type ChangeOwnerContactInput } from './change-owner-contact.js';
 export { checkIn, type CheckInResult } from './check-in.js';
@@ -44,3 +43,6 @@ export { recover, type RecoverInput, type Recovered } from './recover.js';
 export type { Ownership } from './take-over.js';
 export { veto, type VetoInput } from './veto.js';
 export { withdrawClaim, type ClaimWithdrawn } from './withdraw-claim.js';
+export * from './deprecated.js';
+// These also accept their early arguments. A named export takes precedence over a star export.
+export { carry, federationOf, learnAnnouncements } from './deprecated.js';

@@ -69,3 +69,4 @@ export {
 } from './voprf.js';
 export { ENGLISH_MNEMONICS, MnemonicList, otherMnemonicLists } from './mnemonic-list.js';
 export { entropyFromWords, sixWords, wordsFromEntropy } from './words.js';
+export * from './deprecated.js';

@@ -35,6 +35,9 @@ export const PROTOCOL_ERROR_CODES = [
   'GENERATION_UNKNOWN',
   'GENERATION_SUPERSEDED',
   'INSTANCE_INVALID',
+  // Raised only by deprecated functions and argument forms.
+  'EPOCH_UNSUPPORTED',
+  'EQUIVOCATION_UNPROVEN',
   // Identity.
   'IDENTITY_MALFORMED',
   'IDENTITY_DATE_INVALID',

@@ -49,3 +49,38 @@ export {
   type PortalFile,
 } from './portal/portal-digest.js';
 export { ANY_GUARDIAN, NONCE_MARK, pageAsBuilt, pagePolicy } from './portal/page-policy.js';
+// Names and argument forms of the early format: docs/reference/deprecated.md. A named export takes precedence over a star export.
+export * from './deprecated/functions.js';
+export * from './deprecated/internals.js';
+export * from './deprecated/schemas.js';
+export type * from './deprecated/types.js';
+export {
+  decideTicket,
+  hasOverrideQuorum,
+  isWindingDown,
+  limitInForce,
+  overrideEffectiveAt,
+  policyInForce,
+  verifyEnrolment,
+  verifyGuardianStatement,
+  verifyPolicy,
+  verifyReceipt,
+} from './deprecated/arguments.js';
+export {
+  collectWindingDown,
+  openReleasedParts,
+  verifyAttemptRequest,
+  verifyCommit,
+  verifyCurrency,
+  verifyEpochPart,
+  verifyGuardianEvaluation,
+  verifyOverride,
+  verifyOwnerKey,
+  verifyParsedClaim,
+  verifyReleaseRequest,
+  verifyTicket,
+  verifyTickets,
+  verifyUnlock,
+  verifyVote,
+  verifyWindingDown,
+} from './deprecated/with-config.js';

@@ -18,6 +18,7 @@ const COMPATIBLE: [change: string, old: string, now: string][] = [
   ['a parameter that takes more', fn('(a: string): void'), fn('(a?: string | number): void')],
   ['a new member of a result', fn('(): Promise<{ x: 1 }[]>'), fn('(): Promise<{ x: 1; y: 2 }[]>')],
   ['a result that is no longer null', fn('(): string | null'), fn('(): string')],
+  ['parameters written as a tuple', fn('(a: 1, b?: 2): void'), fn('(...args: [a: 1, b?: 2, c?: 3]): void')],
   ['a new overload', fn('(a: string): 1'), `${fn('(a: number): 2')} ${fn('(a: string): 1')}`],
   ['a new error code', fn("(): { code: 'A' | 'B' }"), fn("(): { code: 'A' | 'B' | 'C' }")],
   [
@@ -45,6 +46,7 @@ const INCOMPATIBLE: [reported: string, old: string, now: string][] = [
   ['T: removed', 'export type T = 1;', 'export {};'],
   ['Key: no longer a value', 'export declare class Key {}', 'declare class Key {} export type { Key };'],
   ['f(1): removed', fn('(a: 1, b?: 2): void'), fn('(a: 1): void')],
+  ['f(1): now required', fn('(...args: [a: 1]): void'), fn('(...args: [a: 1, b: 2]): void')],
   ['f(1): now required', fn('(a: 1): void'), fn('(a: 1, b: 2): void')],
   ['f(0): no longer string', fn('(a: string): void'), fn('(a: number): void')],
   ['f(0): no longer string', fn('(a: string): void'), fn("(a: 'x'): void")],

@@ -7,7 +7,15 @@
  */
 import ts from 'typescript';
 import { kindOf, membersOf } from './compiler.js';
-import { constructorsOf, isBrand, isForeign, isNullish, isOptional, publicProperties } from './members.js';
+import {
+  constructorsOf,
+  isBrand,
+  isForeign,
+  isNullish,
+  isOptional,
+  parametersOf,
+  publicProperties,
+} from './members.js';
 
 /**
  * Who makes values of a type: the package (`output`) or the caller (`input`). An exported type (`named`) may be either, so only
@@ -187,21 +195,14 @@ export class TypeComparison {
   }
 
   #signature(old: ts.Signature, now: ts.Signature, direction: Direction): Breaks {
-    const isRequired = (parameter: ts.Symbol | undefined): boolean => {
-      const declaration = parameter?.valueDeclaration;
-      if (declaration === undefined || !ts.isParameter(declaration)) return parameter !== undefined;
-      return declaration.dotDotDotToken === undefined && !this.checker.isOptionalParameter(declaration);
-    };
-    const breaks = old.parameters.flatMap((parameter, at) => {
-      const other = now.parameters[at];
-      if (other === undefined) return [`(${at}): removed`];
-      const [type, otherType] = [this.checker.getTypeOfSymbol(parameter), this.checker.getTypeOfSymbol(other)];
-      return under(`(${at})`, this.compare(type, otherType, OPPOSITE[direction]));
-    });
+    const [before, after] = [parametersOf(this.checker, old), parametersOf(this.checker, now)];
+    const breaks = before.flatMap(({ type }, at) =>
+      under(`(${at})`, after[at] ? this.compare(type, after[at].type, OPPOSITE[direction]) : [': removed']),
+    );
     // A caller's callback may be given more arguments than it names.
     if (direction === 'output') {
-      for (const [at, parameter] of now.parameters.entries())
-        if (isRequired(parameter) && !isRequired(old.parameters[at])) breaks.push(`(${at}): now required`);
+      for (const [at, { isRequired }] of after.entries())
+        if (isRequired && before[at]?.isRequired !== true) breaks.push(`(${at}): now required`);
     }
     return [...breaks, ...under('()', this.compare(old.getReturnType(), now.getReturnType(), direction))];
   }

@@ -22,3 +22,19 @@ export function publicProperties(type: ts.Type): ReadonlyMap<string, ts.Symbol> 
   const visible = type.getProperties().filter((property) => !isHidden(property) && !isForeign(property));
   return new Map(visible.map((property) => [property.name.replace(/@\d+$/, ''), property]));
 }
+
+/** The parameters of a signature, with a rest parameter of tuple type written out. */
+export function parametersOf(
+  checker: ts.TypeChecker,
+  signature: ts.Signature,
+): { type: ts.Type; isRequired: boolean }[] {
+  return signature.parameters.flatMap((parameter) => {
+    const [type, declaration] = [checker.getTypeOfSymbol(parameter), parameter.valueDeclaration];
+    if (declaration === undefined || !ts.isParameter(declaration)) return [{ type, isRequired: true }];
+    if (declaration.dotDotDotToken === undefined)
+      return [{ type, isRequired: !checker.isOptionalParameter(declaration) }];
+    if (!checker.isTupleType(type)) return [{ type, isRequired: false }];
+    const tuple = type as ts.TupleTypeReference;
+    return checker.getTypeArguments(tuple).map((each, at) => ({ type: each, isRequired: at < tuple.target.minLength }));
+  });
+}

@@ -16,3 +16,4 @@ export type {
   FoundFederationView,
   JoinOverview,
 } from './views.js';
+export * from './deprecated.js';

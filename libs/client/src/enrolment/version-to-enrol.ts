@@ -35,6 +35,7 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
 } from '../core/index.js';
+import { InputError } from '../core/errors.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey } from './owner-key.js';
 import type { SecretsNamed, SecretToEnrol, VaultShareDoubt } from './vault-shares.js';
 
@@ -137,6 +138,8 @@ export async function sealVersion(
   const paths = pathsOf(version);
   const now = context.clock.now();
   const { inheritance } = version;
+  if (inheritance?.policy !== undefined && !Array.isArray(inheritance.policy.executors))
+    throw new InputError('INPUT_INVALID', 'inheritance policy must be complete: start from DEFAULT_INHERITANCE');
   // Before anything is stored: guardians would refuse it, and it could only be dropped.
   if (inheritance !== undefined && inheritance !== null)
     requireAnswerable(inheritance.policy ?? DEFAULT_INHERITANCE, federation.config, {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseCanonicalIdentity } from './canonical-identity.fixture.js';
+import { parseCanonicalIdentity } from './parse-canonical-identity.js';
 import { encodeCanonicalIdentity, readCanonicalIdentity } from './canonical-identity.js';
 
 describe('parseCanonicalIdentity', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { parseCanonicalIdentity } from './canonical-identity.fixture.js';
+import { parseCanonicalIdentity } from './parse-canonical-identity.js';
 import { BORN, canonical, normalize } from './names.fixture.js';
 
 const letter = fc.constantFrom(...Array.from('abcdefghijklmnopqrstuvwxyzäöüßñçåøæþðłéêıİşğőřůœĳŋħ'));

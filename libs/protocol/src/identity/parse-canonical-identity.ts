@@ -1,3 +1,4 @@
+/** Checks a text that claims to be a canonical identity. */
 import { ProtocolError } from '../errors.js';
 import { CANONICAL_IDENTITY_MAXIMUM, type CanonicalIdentity, canonicalWords } from './canonical-identity.js';
 import { parseDateOfBirth } from './date-of-birth.js';
@@ -5,7 +6,7 @@ import { parseDateOfBirth } from './date-of-birth.js';
 const FORM = /^v2\|([A-Z]+(?: [A-Z]+)*)\|(\d{4}-\d{2}-\d{2})$/;
 
 /**
- * Reads a canonical identity, for vectors and for properties of what `normalizeIdentity` makes.
+ * Reads a canonical identity of version 2.
  *
  * @returns the identity, certain to be what `normalizeIdentity` could have made
  * @throws ProtocolError IDENTITY_MALFORMED when it is not in canonical form

@@ -1,0 +1,163 @@
+/** Exports and argument forms of the early format (commit e0ae1f16). See docs/reference/deprecated.md. */
+/* eslint-disable @typescript-eslint/prefer-function-type -- only a call signature can be deprecated apart from its function */
+import {
+  membershipOf,
+  ProtocolError,
+  type Membership,
+  type SealedConfig,
+  type UrlAnnouncement,
+} from '@wardkeep/protocol';
+import * as carrying from './carry.js';
+import { agree } from './core/agree.js';
+import { collect, type Collected, type CollectOptions, type GuardianCall } from './core/collect.js';
+import { clientContext, type ClientContext, type Patience } from './core/context.js';
+import type * as codes from './core/error-codes.js';
+import { TooFewGuardiansError } from './core/errors.js';
+import * as federation from './core/federation.js';
+import type { GuardianApi } from './core/guardian-api.js';
+import * as deviceState from './core/state/device-state.js';
+import { memoryStore } from './core/state/store.js';
+import type * as api from './index.js';
+
+type Route = {
+  [Name in keyof GuardianApi]: GuardianApi[Name] extends (...args: never[]) => Promise<unknown> ? Name : never;
+}[keyof GuardianApi];
+
+/** @deprecated Use `Awaited<ReturnType<typeof findFederation>>`. */
+export type FoundFederation = Awaited<ReturnType<typeof api.findFederation>>;
+/** @deprecated Use `CheckUpResult['claims'][number]`. */
+export type SeenClaim = api.CheckUpResult['claims'][number];
+/** @deprecated Use `Recovered['culprits'][number]`. */
+export type Culprit = api.Recovered['culprits'][number];
+/** @deprecated Use `NonNullable<Ownership['installed']>`. */
+export type InstalledOwnerKey = NonNullable<api.Ownership['installed']>;
+/** @deprecated Use the element type of the first argument of `agree`. */
+export type Said<T> = Parameters<typeof agree<T>>[0] extends Iterable<infer Each> ? Each : never;
+/** @deprecated Use `ReturnType<typeof agree<T>>[number]`. */
+export type Agreement<T> = ReturnType<typeof agree<T>>[number];
+/** @deprecated Use `ClientError['code']`. */
+export type ClientErrorCode = codes.ClientErrorCode;
+/** @deprecated Use `InputError['code']`. */
+export type InputErrorCode = api.InputError['code'];
+/** @deprecated Use the method names of `GuardianApi`. */
+export type PublicRoute = Route;
+/** @deprecated Use `Awaited<ReturnType<GuardianApi[R]>>`. */
+export type AnswerOf<R extends Route> = Awaited<ReturnType<GuardianApi[R]>>;
+/** @deprecated Use `RequestOptions`. */
+export type CallOptions = NonNullable<Parameters<GuardianApi['federation']>[0]>;
+/** @deprecated Use `StoredAttempt`. */
+export type AttemptState = api.StoredAttempt;
+/** @deprecated Use `StoredClaim`. */
+export type ClaimState = api.StoredClaim;
+/** @deprecated Use `StoredClaim['takeOvers'][number]`. */
+export type TakeOverState = api.StoredClaim['takeOvers'][number];
+/** @deprecated Use `StoredBackup`. */
+export type BackupState = api.StoredBackup;
+/** @deprecated Use `StoredEnrolment`. */
+export type EnrolmentState = api.StoredEnrolment;
+/** @deprecated Use `StoredOwner`. */
+export type OwnerState = api.StoredOwner;
+
+/** @deprecated Use `readState` on an empty `memoryStore`. */
+export const EMPTY_STATE = deviceState.EMPTY_STATE;
+/** @deprecated Use `exportPlainState`. */
+export const encodeDeviceState = deviceState.encodeDeviceState;
+/** @deprecated Use `readState` or `importState`. */
+export const parseDeviceState = deviceState.parseDeviceState;
+
+const defaultPatience = (): Patience => Object.freeze(clientContext({ store: memoryStore() }).patience);
+/** @deprecated Use the `patience` of `clientContext`. */
+export const DEFAULT_PATIENCE = /* @__PURE__ */ defaultPatience();
+
+/** @deprecated Use the first group of `agree`, if it is large enough. */
+export function findAgreement<T>(
+  said: Parameters<typeof agree<T>>[0],
+  keyOf: (value: T) => string,
+  need: number,
+): ReturnType<typeof agree<T>>[number] | null {
+  const [largest] = agree(said, keyOf);
+  return largest !== undefined && largest.indexes.length >= need ? largest : null;
+}
+
+/**
+ * @throws TooFewGuardiansError
+ * @deprecated Use `collect` and check `enough`.
+ */
+export async function collectEnough<T>(
+  context: ClientContext,
+  guardians: readonly GuardianApi[],
+  call: GuardianCall<T>,
+  options: CollectOptions<T> & { readonly need: number },
+): Promise<Collected<T>> {
+  const collected = await collect(context, guardians, call, options);
+  if (!collected.enough)
+    throw new TooFewGuardiansError(options.step, options.need, collected.ok.length, collected.outcomes);
+  return collected;
+}
+
+function toMembership(given: Membership | SealedConfig): Membership {
+  if (!('statement' in given)) return given;
+  if (given.epoch === 1) return membershipOf(given);
+  throw new ProtocolError('EPOCH_UNSUPPORTED', `epoch ${String(given.epoch)} can only be used with a membership`);
+}
+
+type Context = Pick<ClientContext, 'transport'>;
+type Announcements = ReadonlyMap<string, UrlAnnouncement>;
+interface EarlyFederationOf {
+  /** @deprecated Pass the federation's `Membership` instead of a config. */
+  (
+    context: Context,
+    config: SealedConfig,
+    announcements: Announcements,
+    windingDown?: readonly string[],
+  ): federation.JoinedFederation;
+}
+export const federationOf: EarlyFederationOf & typeof federation.federationOf = (
+  context: Context,
+  among: Membership | SealedConfig,
+  announcements: Announcements,
+  windingDown?: readonly string[],
+) => {
+  // Today's function adds to the map; the early one promised not to.
+  const known = 'statement' in among ? new Map(announcements) : (announcements as Map<string, UrlAnnouncement>);
+  return federation.federationOf(context, toMembership(among), known, windingDown);
+};
+
+interface EarlyLearnAnnouncements {
+  /** @deprecated Pass the federation's `Membership` instead of a config. */
+  (known: Map<string, UrlAnnouncement>, texts: readonly string[], config: SealedConfig): boolean;
+}
+export const learnAnnouncements: EarlyLearnAnnouncements & typeof federation.learnAnnouncements = (
+  known,
+  texts,
+  among: Membership | SealedConfig,
+) => federation.learnAnnouncements(known, texts, toMembership(among));
+
+type CarryArguments = Parameters<typeof carrying.carry>;
+type EarlyCarryOptions = Omit<CarryArguments[3], 'need'> & { readonly need: number };
+/** @deprecated Use `Parameters<typeof carry>[3]`. */
+export type CarryOptions = EarlyCarryOptions;
+interface EarlyCarry {
+  /** @deprecated Give `need` as a function of the federation's size. */
+  (
+    context: ClientContext,
+    joined: CarryArguments[1],
+    carried: CarryArguments[2],
+    options: EarlyCarryOptions,
+  ): Promise<Collected<string>>;
+}
+export const carry: EarlyCarry & typeof carrying.carry = (
+  context,
+  joined,
+  carried,
+  options: EarlyCarryOptions | CarryArguments[3],
+) => {
+  const { need } = options;
+  if (typeof need !== 'number') return carrying.carry(context, joined, carried, { ...options, need });
+  // The number was chosen for this config. If the federation reshares during the call, it may be less than the new quorum.
+  return carrying.carry(context, joined, carried, {
+    ...options,
+    need: (size) => (size === joined.config.size ? need : Math.max(need, size.approvalThreshold)),
+  });
+};
+/* eslint-enable @typescript-eslint/prefer-function-type */

@@ -1,0 +1,5 @@
+/** Exports of the early format (commit e0ae1f16). See docs/reference/deprecated.md. */
+import type { fileStore } from './file-store.js';
+
+/** @deprecated Use `Awaited<ReturnType<typeof fileStore>>`. */
+export type FileStore = Awaited<ReturnType<typeof fileStore>>;

@@ -1,0 +1,32 @@
+/** Today's functions, which also accept a founding config in place of the membership. */
+import * as attempt from '../attempt/attempt.js';
+import * as evaluation from '../attempt/evaluation.js';
+import * as limit from '../attempt/limit.js';
+import * as ticket from '../attempt/ticket.js';
+import * as claim from '../claim/claim.js';
+import * as veto from '../claim/veto.js';
+import * as vote from '../claim/vote.js';
+import * as receipts from '../enrolment/receipts.js';
+import * as epochPart from '../enrolment/verify-epoch-part.js';
+import * as currency from '../federation/currency.js';
+import * as windingDown from '../federation/winding-down.js';
+import * as releaseRequest from '../release/release-request.js';
+import * as releasedParts from '../release/released-parts.js';
+import { acceptingConfig } from './config-form.js';
+
+export const verifyCurrency = /* @__PURE__ */ acceptingConfig(currency.verifyCurrency, 1);
+export const verifyWindingDown = /* @__PURE__ */ acceptingConfig(windingDown.verifyWindingDown, 1);
+export const collectWindingDown = /* @__PURE__ */ acceptingConfig(windingDown.collectWindingDown, 1);
+export const verifyCommit = /* @__PURE__ */ acceptingConfig(receipts.verifyCommit, 1);
+export const verifyEpochPart = /* @__PURE__ */ acceptingConfig(epochPart.verifyEpochPart, 2);
+export const verifyParsedClaim = /* @__PURE__ */ acceptingConfig(claim.verifyParsedClaim, 1);
+export const verifyVote = /* @__PURE__ */ acceptingConfig(vote.verifyVote, 1);
+export const verifyOverride = /* @__PURE__ */ acceptingConfig(veto.verifyOverride, 1);
+export const verifyUnlock = /* @__PURE__ */ acceptingConfig(limit.verifyUnlock, 1);
+export const verifyAttemptRequest = /* @__PURE__ */ acceptingConfig(attempt.verifyAttemptRequest, 1);
+export const verifyTicket = /* @__PURE__ */ acceptingConfig(ticket.verifyTicket, 1);
+export const verifyTickets = /* @__PURE__ */ acceptingConfig(ticket.verifyTickets, 1);
+export const verifyGuardianEvaluation = /* @__PURE__ */ acceptingConfig(evaluation.verifyGuardianEvaluation, 1);
+export const verifyReleaseRequest = /* @__PURE__ */ acceptingConfig(releaseRequest.verifyReleaseRequest, 1);
+export const verifyOwnerKey = /* @__PURE__ */ acceptingConfig(releaseRequest.verifyOwnerKey, 1);
+export const openReleasedParts = /* @__PURE__ */ acceptingConfig(releasedParts.openReleasedParts, 1);
