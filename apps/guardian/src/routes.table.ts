@@ -109,6 +109,7 @@ export const ROUTES: readonly string[] = [
   'POST /peer/v1/push | public | peer (header)',
   'POST /peer/v1/reshare/backups | public | peer (header)',
   'POST /peer/v1/reshare/content | public | peer (header)',
+  'POST /peer/v1/reshare/histories | public | peer (header)',
   'POST /peer/v1/reshare/parts | public | peer (header)',
   'POST /peer/v1/reshare/payload | public | peer (header)',
   'POST /peer/v1/reshare/people | public | peer (header)',

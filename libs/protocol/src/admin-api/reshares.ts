@@ -37,6 +37,15 @@ export type ReshareStage = (typeof RESHARE_STAGES)[number];
 export const INVITATION_TROUBLES = ['absent', 'isGuardian', 'joinsAnother', 'otherCard', 'refuses'] as const;
 export type InvitationTrouble = (typeof INVITATION_TROUBLES)[number];
 
+/** Why another guardian does not supply backups: no response, an older release, an error response, or invalid data. */
+const sourceProblem = z.object({
+  index: indexField,
+  cause: z.enum(['unreachable', 'outdated', 'refused', 'invalid']),
+  /** Error code; the node's log has the details. */
+  code: z.string(),
+});
+export type SourceProblem = z.infer<typeof sourceProblem>;
+
 const indexes = z.array(indexField);
 export const reshareView = z.object({
   reshareId: shownId,
@@ -99,6 +108,16 @@ export const reshareView = z.object({
    * too few can deal. Null when there is nothing to decide, or it was decided.
    */
   question: z.object({ missing: indexes, leftBehind: z.int() }).nullable(),
+  /** What this node is waiting for from other guardians. Only in the newest reshare, and left out when there is nothing. */
+  transfer: z
+    .object({
+      /** Backup versions that it could not copy yet; it is not ready without them. */
+      missing: z.int(),
+      /** Backups of which it holds shares but lacks the policy; it does not release them. */
+      locked: z.int(),
+      sources: z.array(sourceProblem),
+    })
+    .optional(),
 });
 export type ReshareView = Shown<z.infer<typeof reshareView>>;
 /** GET /admin/v1/reshares, the newest first. */

@@ -89,6 +89,7 @@ export const backupCopy = z.strictObject({
   manifest: envelopeTextField,
   /** Of every epoch, the oldest first: signed by the owner, or certified. */
   epochParts: z.array(z.string().max(LIMITS.statementBytes)).min(1).max(1000),
+  /** The one that the commit's receipts name. A format 1 node sends the backup's first policy instead. */
   policy: envelopeTextField,
   policyParcels: perGuardian({ sealed: sealedField }),
   /** Key of the newest policy's plan, sealed to the guardian that asks; null where there is none. */
@@ -100,6 +101,38 @@ export const backupCopy = z.strictObject({
 });
 export type BackupCopy = z.infer<typeof backupCopy>;
 export const backupCopiesAnswer = z.object({ copies: z.array(backupCopy).max(256) });
+
+/** POST /peer/v1/reshare/histories: what owners have signed about backups, and when the guardian accepted it. */
+export const historiesBody = z.strictObject({
+  backupIds: z.array(backupIdField).max(64),
+  /** Entries of the first backup that the asking node has from earlier responses. */
+  skip: z.int().min(0),
+});
+export type HistoriesBody = z.infer<typeof historiesBody>;
+const historyEntry = z.object({
+  text: envelopeTextField,
+  /** Left out where they are erased. */
+  parcels: perGuardian({ sealed: sealedField }).optional(),
+  /** False for a policy that came with a version. */
+  shared: z.boolean(),
+  receivedAt: timestampField,
+  /** Key of a policy's plan, sealed to the guardian that asks. */
+  planKey: sealedField.nullable(),
+});
+export type HistoryEntry = z.infer<typeof historyEntry>;
+const backupHistory = z.object({
+  /** In force; null when the guardian does not know the backup. */
+  ownerKey: signingKeyField.nullable(),
+  entries: z.array(historyEntry),
+});
+export type BackupHistory = z.infer<typeof backupHistory>;
+export const historiesAnswer = z.object({
+  /** Of the first backups that were asked for, in their order. */
+  histories: z.array(backupHistory).max(64),
+  /** Whether the last one has more entries. */
+  isCut: z.boolean(),
+});
+export type HistoriesAnswer = z.infer<typeof historiesAnswer>;
 
 /** POST /peer/v1/reshare/payload: a piece of C, from a byte on. */
 export const payloadPieceBody = z.strictObject({ manifestId: statementIdField, from: z.int().min(0) });

@@ -63,12 +63,18 @@ export function requireParcelForEach(body: WithParcels['body'], config: SealedCo
  * @param parcels - what travelled beside it
  * @throws ProtocolError CLAIM_INVALID, of a policy POLICY_INVALID
  */
-export function verifyClaimParcels({ body }: WithParcels, parcels: readonly ClaimParcel[]): void {
-  const { parcelDigests } = body;
+export function verifyClaimParcels(statement: WithParcels, parcels: readonly ClaimParcel[]): void {
+  if (areNamedParcels(statement, parcels)) return;
+  const { type } = statement.body;
+  throw new ProtocolError(
+    type === 'policy' ? 'POLICY_INVALID' : 'CLAIM_INVALID',
+    `parcels must be those that the ${type} names`,
+  );
+}
+
+/** Whether parcels are those that a statement was signed with. */
+export function areNamedParcels({ body: { parcelDigests } }: WithParcels, parcels: readonly ClaimParcel[]): boolean {
   const matches = (parcel: ClaimParcel, at: number): boolean =>
     parcelDigests[at]?.index === parcel.index && parcelDigests[at].digest === sealedDigest(parcel.sealed);
-  if (parcels.length !== parcelDigests.length || !parcels.every(matches)) {
-    const code = body.type === 'policy' ? 'POLICY_INVALID' : 'CLAIM_INVALID';
-    throw new ProtocolError(code, `parcels must be those that the ${body.type} names`);
-  }
+  return parcels.length === parcelDigests.length && parcels.every(matches);
 }

@@ -56,6 +56,7 @@ export {
   type SoundEpochPart,
 } from './verify-epoch-part.js';
 export { verifyManifest, type SoundManifest } from './verify-manifest.js';
-export { requireAnswerable, verifyPolicy, type SoundPolicy } from './verify-policy.js';
+export { requireAnswerable, verifyPolicy, verifyStoredPolicy, type SoundPolicy } from './verify-policy.js';
+export * from './backup-history.js';
 export * from './owner-rights.js';
 export * from './version-rules.js';

@@ -1,5 +1,5 @@
 /** Checks an owner’s policy against its backup. */
-import { hasParcelForEach, verifyClaimParcels, type ClaimParcel } from '../claim/parcels.js';
+import { areNamedParcels, hasParcelForEach, verifyClaimParcels, type ClaimParcel } from '../claim/parcels.js';
 import { ProtocolError } from '../errors.js';
 import type { SealedConfig } from '../federation/config.js';
 import { LIMITS } from '../limits.js';
@@ -44,22 +44,60 @@ export function verifyPolicy(
   membership: Membership,
   expected: ExpectedPolicy,
 ): SoundPolicy {
-  const { federationId } = membership;
-  // Any epoch: a policy outlives the epoch it was signed in.
-  const statement = verifyParsed(statementOf(policy, 'policy'), { federationId, signerKey: expected.ownerKey });
-  const { body } = statement;
-  requireBegun(body, membership);
-  if (body.backupId !== expected.backupId) throw new ProtocolError('WRONG_SUBJECT', 'policy is for another backup');
-  if (!samePaths(body.paths, expected.paths)) throw invalid('policy must name the paths of the backup');
-  const config = membership.findEpoch(body.epoch) ?? membership.current;
-  requirePlanForEach(body, config);
+  const statement = verifySigned(statementOf(policy, 'policy'), membership, expected);
+  if (!samePaths(statement.body.paths, expected.paths)) throw invalid('policy must name the paths of the backup');
+  requirePlanForEach(statement.body, configOf(statement, membership));
   verifyClaimParcels(statement, parcels);
-  if (parcels.some(({ sealed }) => sealed.length > SEALED_KEY_CHARACTERS))
-    throw invalid('what is sealed to guardians beside a policy must be the key of its plan');
-  const { inheritance } = body.paths;
-  if (inheritance !== undefined)
-    requireAnswerable(inheritance, config, { issuedAt: body.issuedAt, unlock: expected.paths.inheritance?.unlock });
+  if (!areKeys(parcels)) throw invalid('what is sealed to guardians beside a policy must be the key of its plan');
+  requireConditions(statement, membership, expected.paths.inheritance?.unlock);
   return statement as SoundPolicy;
+}
+
+/**
+ * Checks a policy that another guardian has stored. It may be of a version with other paths, and the keys of its plan may be erased.
+ *
+ * @param offered - what guardians say travelled beside it
+ * @returns the first of these that the policy names; null for none
+ * @throws ProtocolError as {@link verifyPolicy}
+ */
+export function verifyStoredPolicy(
+  policy: ParsedStatement<'policy'>,
+  offered: readonly (readonly ClaimParcel[])[],
+  membership: Membership,
+  expected: Omit<ExpectedPolicy, 'paths'>,
+): readonly ClaimParcel[] | null {
+  const statement = verifySigned(policy, membership, expected);
+  requirePlanForEach(statement.body, configOf(statement, membership));
+  requireConditions(statement, membership, undefined);
+  return offered.find((parcels) => areKeys(parcels) && areNamedParcels(statement, parcels)) ?? null;
+}
+
+function verifySigned(
+  policy: ParsedStatement<'policy'>,
+  membership: Membership,
+  { backupId, ownerKey }: Omit<ExpectedPolicy, 'paths'>,
+): VerifiedStatement<'policy'> {
+  // Any epoch: a policy outlives the epoch it was signed in.
+  const statement = verifyParsed(policy, { federationId: membership.federationId, signerKey: ownerKey });
+  requireBegun(statement.body, membership);
+  if (statement.body.backupId !== backupId) throw new ProtocolError('WRONG_SUBJECT', 'policy is for another backup');
+  return statement;
+}
+
+const configOf = ({ body }: ParsedStatement<'policy'>, membership: Membership): SealedConfig =>
+  membership.findEpoch(body.epoch) ?? membership.current;
+
+const areKeys = (parcels: readonly ClaimParcel[]): boolean =>
+  parcels.every(({ sealed }) => sealed.length <= SEALED_KEY_CHARACTERS);
+
+function requireConditions(
+  policy: ParsedStatement<'policy'>,
+  membership: Membership,
+  unlock: PathHeader['unlock'] | undefined,
+): void {
+  const { paths, issuedAt } = policy.body;
+  if (paths.inheritance !== undefined)
+    requireAnswerable(paths.inheritance, configOf(policy, membership), { issuedAt, unlock });
 }
 
 /**

@@ -3,19 +3,20 @@ import { Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto';
 import {
   type BackupCopy,
+  type CarriedStatement,
   isProtocolError,
   type Membership,
   type Parcel,
   parseEnvelopeOf,
+  readCommit,
   requirePayload,
   type SoundEpochPart,
   type SoundManifest,
   verifyCommit,
   verifyEpochPart,
   verifyManifest,
-  verifyPolicy,
+  verifyStoredPolicy,
 } from '@wardkeep/protocol';
-import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { FederationService } from '../federation-core/federation.service.js';
@@ -23,7 +24,7 @@ import { StatementRegistry } from '../statements/statement-registry.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { StatementStore } from '../statements/statement-store.js';
 import { carriedOf, carriedParcels } from '../sync/shared-statements.js';
-import { BackupRepository } from './backup.repository.js';
+import { BackupRepository, type BackupRow } from './backup.repository.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
 import { OwnerRepository } from './owner.repository.js';
 import { encryptLookup } from './parts-at-rest.js';
@@ -32,6 +33,7 @@ import { PlanKeys } from './plan-keys.js';
 
 /** Most that is said of one backup in a copy; the rest comes with all other statements. */
 const MOST_SAID = 256;
+const MAX_SAID_CHARACTERS = 1_000_000;
 /** Bytes of C in one piece. */
 export const PAYLOAD_PIECE = 2_000_000;
 
@@ -46,7 +48,6 @@ export interface SoundCopy {
 export class BackupCopies {
   constructor(
     private readonly db: Database,
-    private readonly clock: Clock,
     private readonly keystore: Keystore,
     private readonly federation: FederationService,
     private readonly store: StatementStore,
@@ -67,12 +68,7 @@ export class BackupCopies {
     const row = await this.backups.findCommitted(this.db, manifestId);
     const [commit] = await this.statements.list(this.db, { manifest_id: manifestId }, 'commit', { limit: 1 });
     if (row === null || commit === undefined) return null;
-    const { ownerKey } = parseEnvelopeOf(row.manifest, 'manifest').body.header;
-    // The first policy of the first owner key came with the manifest; others follow in what was said.
-    const [staged] = await this.statements.list(this.db, { backup_id: row.backup_id, signer_key: ownerKey }, 'policy', {
-      limit: 1,
-    });
-    const policy = staged === undefined ? null : await this.statements.findCarried(this.db, staged.id);
+    const policy = await this.#policyOf(row, commit.text);
     if (policy === null) return null;
     const membership = await this.federation.current();
     // Those of an epoch that may come, or did not, prove nothing.
@@ -89,8 +85,18 @@ export class BackupCopies {
       planKey: await this.planKeys.sealFor(row.policy_id, recipient),
       commit: commit.text,
       quotaBytes: (await this.owners.find(this.db, row.owner_key))?.quota_bytes ?? null,
-      said: said.slice(0, MOST_SAID).map(carriedOf),
+      said: fitting(said.slice(0, MOST_SAID).map(carriedOf)),
     };
+  }
+
+  /** The policy that the receipts name. A node that lacks it still passes the shares on, and the receiver sees that it is another. */
+  async #policyOf({ backup_id: backupId, manifest, policy }: BackupRow, commit: string) {
+    const { policyId } = readCommit(parseEnvelopeOf(commit, 'commit').body);
+    const named = await this.statements.findCarried(this.db, policyId, 'policy');
+    if (named !== null) return named;
+    const about = { backup_id: backupId, signer_key: parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey };
+    const [first] = await this.statements.list(this.db, about, 'policy', { limit: 1 });
+    return first === undefined ? { text: policy, attachments: null } : this.statements.findCarried(this.db, first.id);
   }
 
   /** @returns A piece of C and its whole length; null when this node does not have it. */
@@ -106,7 +112,7 @@ export class BackupCopies {
    *
    * @param membership - Of the epoch that is left.
    * @returns Null when it lacks the part of the epoch in which it was committed.
-   * @throws ProtocolError as `verifyManifest`, `verifyEpochPart`, `verifyPolicy` and `verifyCommit`.
+   * @throws ProtocolError as `verifyManifest`, `verifyEpochPart`, `verifyStoredPolicy` and `verifyCommit`.
    */
   verify(copy: BackupCopy, membership: Membership): SoundCopy | null {
     const manifest = verifyManifest(copy.manifest, { federationId: membership.federationId });
@@ -123,17 +129,18 @@ export class BackupCopies {
       epochPartId: committed.id,
       ownerKey,
     });
-    verifyPolicy(copy.policy, copy.policyParcels, membership, header);
+    verifyStoredPolicy(parseEnvelopeOf(copy.policy, 'policy'), [], membership, header);
     return { manifest, copy: { ...copy, epochParts: parts.map(({ text }) => text) } };
   }
 
   /**
-   * Stores a copy as a committed version. What was said of it is for the caller to take in afterwards.
+   * Stores a copy as a committed version. The caller merges its history in the same transaction, which stores its policy.
    *
    * @param payload - C.
    * @param lookup - As dealers gave it.
    * @param membership - The one it was verified with.
    * @param epoch - Under whose key the lookup id is kept.
+   * @param now - Milliseconds since 1970.
    * @throws ProtocolError PAYLOAD_DIGEST_MISMATCH.
    */
   async insert(
@@ -142,12 +149,11 @@ export class BackupCopies {
     payload: Uint8Array,
     lookup: Pick<Parcel, 'lookupId' | 'nonce'>,
     membership: Membership,
-    epoch: number,
+    { epoch, now }: { readonly epoch: number; readonly now: number },
   ): Promise<void> {
     const { header } = manifest.body;
     requirePayload(payload, manifest.body.payload);
     if ((await this.backups.find(tx, manifest.id)) !== null) return;
-    const now = this.clock.now();
     const policy = parseEnvelopeOf(copy.policy, 'policy');
     const commit = parseEnvelopeOf(copy.commit, 'commit');
     await this.backups.insert(tx, {
@@ -169,29 +175,31 @@ export class BackupCopies {
     for (const text of copy.epochParts)
       await this.epochParts.insert(tx, manifest.id, verifyEpochPart(text, manifest, membership));
     await this.payloads.insert(tx, manifest.id, payload);
-    await this.#admit(tx, header.ownerKey, payload.length, copy.quotaBytes);
+    await this.#admit(tx, header.ownerKey, payload.length, copy.quotaBytes, now);
     const origin = 'self' as const;
     await this.store.record(tx, [
       { statement: manifest, shared: false, origin },
-      { statement: policy, shared: false, origin, attachments: JSON.stringify(copy.policyParcels) },
       { statement: commit, shared: true, origin },
     ]);
     await this.backups.move(tx, manifest.id, 'staged', 'committed', now);
-    const versions = await this.backups.listVersions(tx, header.backupId);
-    const newest = versions.find(({ status }) => status === 'committed');
-    if (newest !== undefined) await this.backups.scheduleDrop(tx, header.backupId, newest.backup_version, now);
   }
 
   /** Nobody is refused for want of room: other guardians have taken it. */
-  async #admit(tx: Tx, ownerKey: string, bytes: number, quota: number | null): Promise<void> {
+  async #admit(tx: Tx, ownerKey: string, bytes: number, quota: number | null, now: number): Promise<void> {
     if (!(await this.owners.isKnown(tx, ownerKey)))
       await this.owners.insert(tx, {
         owner_key: ownerKey,
         quota_bytes: Math.max(quota ?? 0, bytes),
-        created_at: this.clock.now(),
+        created_at: now,
       });
     await this.owners.charge(tx, ownerKey, bytes);
   }
+}
+
+/** The first statements, so that one backup with a long history cannot make a response too large. */
+function fitting(said: readonly CarriedStatement[]): CarriedStatement[] {
+  let size = 0;
+  return said.filter((carried) => (size += JSON.stringify(carried).length) <= MAX_SAID_CHARACTERS);
 }
 
 /** @returns One part; none for that of an epoch which this membership does not know. */

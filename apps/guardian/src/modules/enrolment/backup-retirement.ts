@@ -6,6 +6,7 @@ import type { Reads } from '../../platform/database/reader.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupContent } from './backup-content.js';
 import { BackupRepository, type DueRow } from './backup.repository.js';
+import { Deletions } from './deletions.js';
 import { OwnerRepository } from './owner.repository.js';
 import { PlanKeyRepository } from './plan-key.repository.js';
 
@@ -22,6 +23,7 @@ export class BackupRetirement {
     private readonly owners: OwnerRepository,
     private readonly statements: StatementRepository,
     private readonly planKeys: PlanKeyRepository,
+    private readonly deletions: Deletions,
   ) {}
 
   /**
@@ -61,14 +63,19 @@ export class BackupRetirement {
 
   private async retireAll(list: (reader: Reads) => Promise<readonly DueRow[]>, now: number): Promise<number> {
     let retired = 0;
-    for (let found = BATCH; found === BATCH; retired += found) {
+    for (let found = BATCH; found === BATCH;) {
       // Looked for first without holding up other writers, and then again inside the unit.
       if ((await list(this.db)).length === 0) break;
-      found = await this.db.write(async (tx) => {
-        const due = await list(tx);
-        for (const row of due) await this.retire(tx, row.manifest_id, row.status, await this.endOf(tx, row), now);
-        return due.length;
+      const outcomes = await this.db.write(async (tx) => {
+        const done: boolean[] = [];
+        for (const row of await list(tx)) {
+          const isKept = row.status !== 'staged' && (await this.deletions.cancelUnfounded(tx, row));
+          done.push(!isKept && (await this.retire(tx, row.manifest_id, row.status, await this.endOf(tx, row), now)));
+        }
+        return done;
       });
+      found = outcomes.length;
+      retired += outcomes.filter(Boolean).length;
     }
     return retired;
   }

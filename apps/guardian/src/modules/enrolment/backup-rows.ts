@@ -12,6 +12,7 @@ export const VERSION = {
   policy_number: 'integer',
   receipt: 'text?',
   stored_bytes: 'integer',
+  committed_at: 'integer?',
   delete_at: 'integer?',
 } as const satisfies Shape;
 /** What decides whether a version may be stored, committed or replaced. */
@@ -22,7 +23,7 @@ export const BACKUP = {
   manifest: 'text',
   policy: 'text',
   lookup_tag: 'blob',
-  committed_at: 'integer?',
+  staged_at: 'integer',
 } as const satisfies Shape;
 /** A version with its statements. */
 export type BackupRow = RowOf<typeof BACKUP>;
@@ -44,3 +45,22 @@ export const COMMITTED = {
   manifest: 'text',
   committed_at: 'integer?',
 } as const satisfies Shape;
+
+export const HELD = { manifest_id: 'text', manifest: 'text' } as const satisfies Shape;
+export const SEALED = { ...HELD, lookup_sealed: 'blob', lookup_epoch: 'integer' } as const satisfies Shape;
+export const LOOKUP = { manifest_id: 'text', lookup_sealed: 'blob', lookup_epoch: 'integer' } as const satisfies Shape;
+/** A sealed lookup id, and under which epoch's key. */
+export type LookupRow = RowOf<typeof LOOKUP>;
+
+export const MANIFEST = { manifest: 'text' } as const satisfies Shape;
+export const ENDING = {
+  ...MANIFEST,
+  manifest_id: 'text',
+  backup_version: 'integer',
+  delete_at: 'integer?',
+} as const satisfies Shape;
+/** A version that may have been replaced or given up. */
+export type EndingRow = RowOf<typeof ENDING>;
+export const POLICY = { policy: 'text', policy_id: 'text', policy_number: 'integer' } as const satisfies Shape;
+/** Columns that follow from a version's statements. */
+export type Derived = keyof typeof POLICY | 'committed_at' | 'delete_at';

@@ -12,32 +12,17 @@ import type { Tx } from '../../platform/database/database.js';
 import type { Reads } from '../../platform/database/reader.js';
 import type { RowOf, Shape } from '../../platform/database/shape.js';
 import type { NewRow } from '../../platform/database/tables.js';
-import { BACKUP, type BackupRow, COMMITTED, DUE, type DueRow, VERSION, type VersionRow } from './backup-rows.js';
+import { BACKUP, COMMITTED, DUE, ENDING, HELD, LOOKUP, MANIFEST, POLICY, SEALED, VERSION } from './backup-rows.js';
+import type { BackupRow, Derived, DueRow, EndingRow, LookupRow, VersionRow } from './backup-rows.js';
 import { LIVE_STATUSES } from './backup-status.js';
 
 export type { BackupRow, DueRow, VersionRow } from './backup-rows.js';
 
-const HELD = { manifest_id: 'text', manifest: 'text' } as const satisfies Shape;
-const ID = { manifest_id: 'text' } as const satisfies Shape;
-const SEALED = { ...HELD, lookup_sealed: 'blob', lookup_epoch: 'integer' } as const satisfies Shape;
-const LOOKUP = { manifest_id: 'text', lookup_sealed: 'blob', lookup_epoch: 'integer' } as const satisfies Shape;
-/** A sealed lookup id, and under which epoch's key. */
-type LookupRow = RowOf<typeof LOOKUP>;
-
 /** A version as it is staged. */
 type StagedRow = Omit<NewRow<'backups'>, 'status' | 'committed_at' | 'delete_at'>;
 
+const ID = { manifest_id: 'text' } as const satisfies Shape;
 const OWNER = { owner_key: 'text' } as const satisfies Shape;
-const MANIFEST = { manifest: 'text' } as const satisfies Shape;
-const ENDING = {
-  ...MANIFEST,
-  manifest_id: 'text',
-  backup_version: 'integer',
-  delete_at: 'integer?',
-} as const satisfies Shape;
-/** A version that may have been replaced or given up. */
-type EndingRow = RowOf<typeof ENDING>;
-const POLICY = { policy: 'text', policy_id: 'text', policy_number: 'integer' } as const satisfies Shape;
 const RECEIPT = { receipt: 'text' } as const satisfies Shape;
 const ONE = { one: 'integer' } as const satisfies Shape;
 const COUNT = { n: 'integer' } as const satisfies Shape;
@@ -192,6 +177,18 @@ export class BackupRepository {
        WHERE backup_id = ? AND policy_number < ? AND status IN (${LIVE})`,
       [to.policy, to.policy_id, to.policy_number, backupId, to.policy_number],
     );
+  }
+
+  /** Corrects what is derived from a version's statements. */
+  async amend(tx: Tx, manifestId: string, derived: Partial<Pick<BackupRow, Derived>>): Promise<void> {
+    await tx.update('backups', derived, { manifest_id: manifestId });
+  }
+
+  /** Ids of backups with a committed version that this node copied in a reshare, in their order, after one. */
+  async pageCopied(reader: Reads, after: string, limit: number): Promise<string[]> {
+    const sql = `SELECT DISTINCT backup_id FROM backups
+      WHERE backup_id > ? AND receipt IS NULL AND ${UNINDEXED_STATUS} = 'committed' ORDER BY backup_id LIMIT ?`;
+    return (await reader.query(sql, [after, limit], { backup_id: 'text' })).map((row) => row.backup_id);
   }
 
   /**

@@ -199,6 +199,13 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect([await statusOf(ada.sealed), await statusOf(bo.sealed)]).toEqual(['deleted', 'committed']);
         expect(await node.count('payloads')).toBe(1);
       });
+      it('deletes nothing for a deletion that was signed before the commit, and tells an owner so', async () => {
+        const ada = await stageAndCommit('ada');
+        const text = ownerStatement(node.federation, 'ada', 'deletion', { backupId, nonce: NONCE, issuedAt: NOW - 1 });
+        await expect(accept(text)).rejects.toMatchObject({ code: 'CLOCK_SKEW' });
+        expect((await node.statements.accept({ text }, 'peer/2')).outcome).toBe('new');
+        expect(await node.find(ada.sealed)).toMatchObject({ status: 'committed', delete_at: null });
+      });
       it('does not delete for a key that guardians have overridden', async () => {
         const ada = await stageAndCommit('ada');
         await say('deletion', { nonce: NONCE });

@@ -1,9 +1,15 @@
 // An owner gives a backup up.
 import { Injectable } from '@nestjs/common';
-import type { ParsedStatement, VerifiedStatement } from '@wardkeep/protocol';
-import type { Tx } from '../../platform/database/database.js';
-import { type ApplyContext, HandlesStatement, type StatementHandler } from '../statements/statement-handler.js';
-import { BackupRepository } from './backup.repository.js';
+import { type ParsedStatement, ProtocolError, type VerifiedStatement } from '@wardkeep/protocol';
+import { Database, type Tx } from '../../platform/database/database.js';
+import {
+  type AcceptContext,
+  type ApplyContext,
+  HandlesStatement,
+  isOfPeer,
+  type StatementHandler,
+} from '../statements/statement-handler.js';
+import { Deletions } from './deletions.js';
 import { OwnerWord } from './owner-word.js';
 
 /** Deletions. Never at once: whoever stole the owner key must not destroy the backup (§6.7). */
@@ -18,16 +24,25 @@ import { OwnerWord } from './owner-word.js';
 })
 export class DeletionHandler implements StatementHandler<'deletion'> {
   constructor(
+    private readonly db: Database,
     private readonly word: OwnerWord,
-    private readonly backups: BackupRepository,
+    private readonly deletions: Deletions,
   ) {}
 
-  verify(deletion: ParsedStatement<'deletion'>): Promise<VerifiedStatement<'deletion'>> {
-    return this.word.verify(deletion);
+  /** A peer may bring a deletion after the renewal that undid it. An owner must not be told that such a deletion is done. */
+  async verify(
+    deletion: ParsedStatement<'deletion'>,
+    { origin, receivedAt }: AcceptContext,
+  ): Promise<VerifiedStatement<'deletion'>> {
+    const verified = await this.word.verify(deletion);
+    const { backupId, issuedAt } = deletion.body;
+    if (!isOfPeer(origin) && (await this.deletions.missesNewest(this.db, backupId, { issuedAt, receivedAt })))
+      throw new ProtocolError('CLOCK_SKEW', 'deletion is dated before the newest version of the backup');
+    return verified;
   }
 
   async apply(tx: Tx, deletion: VerifiedStatement<'deletion'>, { receivedAt }: ApplyContext): Promise<void> {
     await this.word.charge(tx, deletion);
-    await this.backups.scheduleDrop(tx, deletion.body.backupId, null, receivedAt);
+    await this.deletions.schedule(tx, deletion.body.backupId, receivedAt);
   }
 }

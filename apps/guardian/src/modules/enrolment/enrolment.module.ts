@@ -4,6 +4,7 @@ import { AbsentParcelRepository } from './absent-parcel.repository.js';
 import { AbsentParcels } from './absent-parcels.js';
 import { BackupContent } from './backup-content.js';
 import { BackupCopies } from './backup-copies.js';
+import { BackupHistories } from './backup-histories.js';
 import { BackupPartRepository } from './backup-part.repository.js';
 import { BackupRetirement } from './backup-retirement.js';
 import { BackupRepository } from './backup.repository.js';
@@ -12,11 +13,14 @@ import { CheckUpService } from './check-up.service.js';
 import { CommitHandler } from './commit.handler.js';
 import { CommitService } from './commit.service.js';
 import { DeletionHandler } from './deletion.handler.js';
+import { Deletions } from './deletions.js';
 import { DeliveryController } from './delivery.controller.js';
 import { DeliveryService } from './delivery.service.js';
 import { EnrolmentContents } from './enrolment-contents.js';
 import { EnrolmentController } from './enrolment.controller.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
+import { HistoryChecks } from './history-checks.js';
+import { HistoryReports } from './history-reports.js';
 import { OwnerClaims } from './owner-claims.js';
 import { OwnerKeyOverrideRepository } from './owner-key-override.repository.js';
 import { OwnerMail } from './owner-mail.js';
@@ -24,6 +28,7 @@ import { OwnerRepository } from './owner.repository.js';
 import { OwnerRights } from './owner-rights.js';
 import { OwnerWord } from './owner-word.js';
 import { PayloadRepository } from './payload.repository.js';
+import { PendingHistories } from './pending-histories.js';
 import { PlanKeyRepository } from './plan-key.repository.js';
 import { PlanKeys } from './plan-keys.js';
 import { PolicyHandler } from './policy.handler.js';
@@ -45,6 +50,7 @@ const REPOSITORIES = [
   PlanKeyRepository,
   PushSubscriptionRepository,
 ];
+const HISTORIES = [BackupHistories, HistoryChecks, HistoryReports, PendingHistories];
 const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler, ReceiptHandler];
 
 /** Enrolment, check-up, and the end of backups. */
@@ -54,12 +60,14 @@ const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler,
   providers: [
     ...REPOSITORIES,
     ...HANDLERS,
+    ...HISTORIES,
     AbsentParcels,
     BackupContent,
     BackupCopies,
     BackupRetirement,
     CheckUpService,
     CommitService,
+    Deletions,
     DeliveryService,
     EnrolmentContents,
     OwnerClaims,
@@ -72,6 +80,6 @@ const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler,
     StagingService,
     Sweeper,
   ],
-  exports: [...REPOSITORIES, BackupCopies, OwnerClaims, OwnerMail, PlanKeys],
+  exports: [...REPOSITORIES, ...HISTORIES, BackupCopies, OwnerClaims, OwnerMail, PlanKeys],
 })
 export class EnrolmentModule {}

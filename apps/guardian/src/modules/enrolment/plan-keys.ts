@@ -70,16 +70,22 @@ export class PlanKeys implements EpochContents {
   /**
    * Opens what another guardian gave by {@link sealFor}. It may have made that up: only what opens the plan is taken.
    *
-   * @param policyId - Of a policy that is stored here.
+   * @param offered - What guardians gave.
    * @param keyPair - What it was sealed to.
    * @param epoch - Under whose storage key it is to lie.
-   * @returns What to {@link keep}; null when it opens nothing.
+   * @returns What to {@link keep}; null when none of it opens the plan.
    */
-  async take(policyId: string, sealed: string, keyPair: SealingKeyPair, epoch: number): Promise<PlanKeyRow | null> {
-    const carried = await this.statements.findCarried(this.db, policyId, 'policy');
-    if (carried === null) return null;
-    const key = await openPlanKeyCopy(parseEnvelopeOf(carried.text, 'policy'), keyPair, sealed);
-    return key && this.encrypt(policyId, epoch, key);
+  async take(
+    policy: ParsedStatement<'policy'>,
+    offered: readonly string[],
+    keyPair: SealingKeyPair,
+    epoch: number,
+  ): Promise<PlanKeyRow | null> {
+    for (const sealed of offered) {
+      const key = await openPlanKeyCopy(policy, keyPair, sealed);
+      if (key !== null) return this.encrypt(policy.id, epoch, key);
+    }
+    return null;
   }
 
   /** Stores what {@link take} gave. */

@@ -20,6 +20,7 @@ import {
 import { BackupRepository } from './backup.repository.js';
 import { enrolmentProblem } from './enrolment-problems.js';
 import { OwnerRights } from './owner-rights.js';
+import { PendingHistories } from './pending-histories.js';
 import { Quotas } from './quotas.js';
 import { latestPolicyOf, requireSmallStep } from './rising-numbers.js';
 
@@ -47,6 +48,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     private readonly backups: BackupRepository,
     private readonly rights: OwnerRights,
     private readonly quotas: Quotas,
+    private readonly pending: PendingHistories,
   ) {}
 
   async verify(
@@ -76,5 +78,9 @@ export class PolicyHandler implements StatementHandler<'policy'> {
   async apply(tx: Tx, { id, text, body }: VerifiedStatement<'policy'>): Promise<void> {
     await this.quotas.takeMore(tx, body.signer.key, text.length);
     await this.backups.setPolicy(tx, body.backupId, { policy: text, policy_id: id, policy_number: body.number });
+    // The plan is sealed to guardians of an epoch before this node joined: it has to ask them for the key.
+    const config = (await this.federation.current()).findEpoch(body.epoch);
+    if (body.plan !== null && config !== null && this.federation.findSelf(config) === null)
+      await this.pending.add(tx, body.backupId, id);
   }
 }

@@ -1,4 +1,20 @@
-import { parseEnvelopeOf, type StatementId } from '@wardkeep/protocol';
+import { remember } from '@wardkeep/crypto';
+import { type CommitFacts, parseEnvelopeOf, readCommit, type StatementId } from '@wardkeep/protocol';
+import type { StatementRow } from '../statements/statement.repository.js';
+
+const MAX_COMMITS = 1000;
+const factsOf = remember((text) => readCommit(parseEnvelopeOf(text, 'commit').body), MAX_COMMITS);
+
+/**
+ * What the commit of a version proves. A guardian that joined later has no receipt of its own, and goes by this.
+ *
+ * @param stored - Statements of the backup, its commits among them.
+ * @returns Null when the version has none.
+ */
+export function findCommitFacts(stored: readonly StatementRow[], manifestId: string): CommitFacts | null {
+  const commit = stored.find((row) => row.type === 'commit' && row.manifest_id === manifestId);
+  return commit === undefined ? null : factsOf(commit.text);
+}
 
 /**
  * The policy that a version was staged with. Later ones raise the number that a version carries, and a thief of the owner key

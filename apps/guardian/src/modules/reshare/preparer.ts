@@ -14,6 +14,7 @@ import { FederationService } from '../federation-core/federation.service.js';
 import { MembershipRepository } from '../federation-core/membership.repository.js';
 import { BackupFetcher } from './backup-fetcher.js';
 import { Carried } from './carried.js';
+import { HistoryWorker } from './history.worker.js';
 import { OwnWords } from './own-words.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
 
@@ -34,6 +35,7 @@ export class Preparer {
     private readonly batches: ReshareBatchRepository,
     private readonly carried: Carried,
     private readonly fetcher: BackupFetcher,
+    private readonly histories: HistoryWorker,
     private readonly words: OwnWords,
     private readonly memberships: MembershipRepository,
     private readonly federation: FederationService,
@@ -52,8 +54,11 @@ export class Preparer {
     if (!course.batches.every(({ selected }) => made.has(selected.id))) return;
     const along = await this.carried.along(record, course);
     if (along === null) return;
-    if (!record.membership.current.guardians.some((guardian) => guardian.index === index))
+    if (!record.membership.current.guardians.some((guardian) => guardian.index === index)) {
       await this.fetcher.learnPeople(record, agreed);
+      // Plans may have changed during dealing, and those who leave destroy their keys soon after the move.
+      await this.histories.catchUp();
+    }
     const quarantined = new Set(course.batches.flatMap(({ selected }) => made.get(selected.id) ?? []));
     const sound = along.filter((id) => !quarantined.has(id));
     const leaves: Bytes[] = [];

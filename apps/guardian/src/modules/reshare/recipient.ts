@@ -136,10 +136,13 @@ export class Recipient {
     const { epoch, id: configId } = batch.successor;
     const [first] = dealings;
     const dealers = dealings.map(({ dealing }) => dealing.dealer);
+    const from = { dealers, reportsOn: this.fetcher.reportsFor(record, batch.backups) };
+    let hasAll = true;
     for (const { manifest } of batch.backups) {
       const lookup = first?.opened.parts.get(manifest.id);
-      if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, epoch, dealers))) return;
+      if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, epoch, from))) hasAll = false;
     }
+    if (!hasAll) return;
     const quarantined: StatementId[] = [];
     const made: {
       readonly manifestId: StatementId;

@@ -15,6 +15,7 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { AnnouncementRepository } from '../federation-core/announcement.repository.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { viewConfig } from '../federation/federation-view.js';
+import { BackupFetcher } from './backup-fetcher.js';
 import { Inviter } from './inviter.js';
 import { Misconducts } from './misconducts.js';
 import { Questions } from './questions.js';
@@ -38,12 +39,16 @@ export class ReshareViews {
     private readonly inviter: Inviter,
     private readonly misconducts: Misconducts,
     private readonly settings: SettingsRepository,
+    private readonly fetcher: BackupFetcher,
   ) {}
 
   /** @returns All, the newest first. */
   async list(): Promise<readonly ReshareView[]> {
     const records = await this.reshares.list();
-    return (await Promise.all(records.map((record) => this.#view(record)))).toReversed();
+    const [newest, ...older] = (await Promise.all(records.map((record) => this.#view(record)))).toReversed();
+    if (newest === undefined) return [];
+    const transfer = await this.fetcher.status(newest.reshareId);
+    return [transfer === null ? newest : { ...newest, transfer }, ...older];
   }
 
   /** @throws Error when there is none: it was found a moment ago. */

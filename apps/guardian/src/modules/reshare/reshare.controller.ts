@@ -2,6 +2,9 @@ import { Controller, HttpCode, Post } from '@nestjs/common';
 import {
   backupCopiesBody,
   type BackupCopy,
+  type HistoriesAnswer,
+  historiesBody,
+  type HistoriesBody,
   type namedPeopleAnswer,
   namedPeopleBody,
   payloadPieceBody,
@@ -14,6 +17,7 @@ import { Database } from '../../platform/database/database.js';
 import { Access, Caller, ZodBody } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { BackupCopies } from '../enrolment/backup-copies.js';
+import { HistoryReports } from '../enrolment/history-reports.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { OwnCardService } from '../federation-core/own-card.service.js';
 import type { PeerCaller } from '../peers/peer-authenticator.js';
@@ -37,6 +41,7 @@ export class ReshareController {
     private readonly own: OwnCardService,
     private readonly contents: ReshareContents,
     private readonly copies: BackupCopies,
+    private readonly reports: HistoryReports,
     private readonly named: NamedPeople,
     private readonly batches: ReshareBatchRepository,
   ) {}
@@ -69,6 +74,12 @@ export class ReshareController {
       copies.push(copy);
     }
     return { copies };
+  }
+
+  @Post('histories')
+  @HttpCode(200)
+  histories(@Caller() { guardian }: PeerCaller, @ZodBody(historiesBody) body: HistoriesBody): Promise<HistoriesAnswer> {
+    return this.reports.page(body, guardian.sealingKey);
   }
 
   /** Claims go on with the guardians to come: they have to know who is meant. */

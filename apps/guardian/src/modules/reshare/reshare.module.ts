@@ -3,11 +3,13 @@ import { EnrolmentModule } from '../enrolment/enrolment.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
 import { SyncModule } from '../sync/sync.module.js';
 import { BackupFetcher } from './backup-fetcher.js';
+import { BackupSources } from './backup-sources.js';
 import { Carried } from './carried.js';
 import { Complaints } from './complaints.js';
 import { Conductor } from './conductor.js';
 import { Dealer } from './dealer.js';
 import { Decider } from './decider.js';
+import { HistoryWorker } from './history.worker.js';
 import { InvitationController } from './invitation.controller.js';
 import { Invitations } from './invitations.js';
 import { Inviter } from './inviter.js';
@@ -37,11 +39,13 @@ import { Stopper } from './stopper.js';
   controllers: [InvitationController, ReshareAdminController, ReshareController],
   providers: [
     BackupFetcher,
+    BackupSources,
     Carried,
     Complaints,
     Conductor,
     Dealer,
     Decider,
+    HistoryWorker,
     Invitations,
     Inviter,
     KnownBackups,

@@ -4,8 +4,9 @@ import { Clock } from '../../platform/clock/clock.js';
 import type { Tx } from '../../platform/database/database.js';
 import { EquivocationRepository } from './equivocation.repository.js';
 import { isOfPeer, type StatementOrigin } from './statement-handler.js';
+import type { NewStatement } from './new-statement.js';
 import { refsOf } from './statement-refs.js';
-import { StatementRepository, type NewStatement } from './statement.repository.js';
+import { StatementRepository } from './statement.repository.js';
 
 /**
  * How soon peers should hear of statements: somebody waits for them; nobody does; or they came from a peer, which tells the

@@ -4,8 +4,9 @@ import type { GuardianStatement, GuardianStatementType, LogQuery, StatementType 
 import type { Database, Tx } from '../../platform/database/database.js';
 import type { Reads } from '../../platform/database/reader.js';
 import type { RowOf } from '../../platform/database/shape.js';
-import { type ListOptions, type NewRow, TABLES, type Where } from '../../platform/database/tables.js';
+import { type ListOptions, TABLES, type Where } from '../../platform/database/tables.js';
 import { acceptedOf } from './accepted-statements.js';
+import { INSERTED, type NewStatement } from './new-statement.js';
 
 const STATEMENT = {
   id: 'text',
@@ -27,6 +28,7 @@ const SEQUENCED = { ...STATEMENT, seq: 'integer' } as const;
 export type StatementRow = RowOf<typeof STATEMENT>;
 
 const ATTACHMENTS = { text: 'text', attachments: 'text?', origin: 'text' } as const;
+const WHOLE = { ...ATTACHMENTS, id: 'text', type: 'text', shared: 'integer', received_at: 'integer' } as const;
 const TEXT = { text: 'text' } as const;
 const LAST = { last: 'integer?' } as const;
 const NEWS = { type: 'text', last: 'integer' } as const;
@@ -54,26 +56,6 @@ const LEAF = { ...TABLES.statements.columns, log_index: 'integer' } as const;
 /** A statement that has its leaf in the log. */
 export type LeafRow = RowOf<typeof LEAF>;
 const PAGED = { index: 'integer', text: 'text' } as const;
-
-const INSERTED = [
-  'id',
-  'type',
-  'conflict_key',
-  'signer_key',
-  'signer_index',
-  'config_id',
-  'generation',
-  'claim_id',
-  'manifest_id',
-  'backup_id',
-  'text',
-  'attachments',
-  'shared',
-  'origin',
-  'received_at',
-] as const;
-/** A signed fact to be stored. */
-export type NewStatement = Required<Pick<NewRow<'statements'>, (typeof INSERTED)[number]>>;
 
 /** What statements are about; each of these columns has an index. */
 type About = Pick<Where<'statements'>, 'claim_id' | 'manifest_id' | 'backup_id' | 'signer_key' | 'id'>;
@@ -119,6 +101,16 @@ export class StatementRepository {
   ): Promise<StatementRow[]> {
     const where = types === undefined ? about : { ...about, type: types };
     return reader.list('statements', where, { ...options, orderBy: 'seq', shape: STATEMENT });
+  }
+
+  /** Statements on a backup with their attachments, shared or not, in the order in which they became known here. */
+  listWhole(reader: Reads, backupId: string, types: readonly StatementType[]): Promise<RowOf<typeof WHOLE>[]> {
+    return reader.list('statements', { backup_id: backupId, type: types }, { orderBy: 'seq', shape: WHOLE });
+  }
+
+  /** Moves the time of acceptance back to when other guardians accepted a statement; never forward. */
+  async backdate(tx: Tx, id: string, at: number): Promise<void> {
+    await tx.execute('UPDATE statements SET received_at = ? WHERE id = ? AND received_at > ?', [at, id, at]);
   }
 
   /** What peers exchange on a backup or one of its versions, in the order in which it became known here. */

@@ -13,6 +13,8 @@ export type SettingName =
   | `called-off/${string}`
   /** That this node was restored or its database put back, until it goes on as a new instance. */
   | 'database-put-back'
+  /** That the backups which this node copied in format 1 were added to the pending histories. */
+  | 'earlier-copies-listed'
   /** The last statement that was old enough to end what came before it. */
   | 'erasure-cursor'
   /** The reshare for which this guardian has stopped (protocol.md §9). */
@@ -39,6 +41,8 @@ export type SettingName =
   | 'last-write-check'
   /** Changes with every piece of evidence. */
   | 'newest-evidence'
+  /** That the history of a backup is still to be fetched, by its id. */
+  | `pending-history/${string}`
   /** The last policy whose plan was opened for the time after its epoch. */
   | 'plan-keys-cursor'
   /** Hash of the code that makes the first operator. */
@@ -70,6 +74,19 @@ export class SettingsRepository {
    */
   async find(name: SettingName, reader: Pick<Tx, 'find'> = this.database): Promise<string | null> {
     return (await reader.find('settings', { key: name }))?.value ?? null;
+  }
+
+  /** Settings of one kind in the order of their names, after the one whose name ends in `after`. */
+  page(kind: `${string}/`, after: string, limit: number): Promise<{ key: string; value: string }[]> {
+    const sql = 'SELECT key, value FROM settings WHERE key > ? AND key LIKE ? ORDER BY key LIMIT ?';
+    return this.database.query(sql, [kind + after, `${kind}%`, limit], { key: 'text', value: 'text' });
+  }
+
+  /** How many settings of one kind have a value that begins with a text. */
+  async count(kind: `${string}/`, beginning: string): Promise<number> {
+    const sql = 'SELECT COUNT(*) AS n FROM settings WHERE key LIKE ? AND value LIKE ?';
+    const [row] = await this.database.query(sql, [`${kind}%`, `${beginning}%`], { n: 'integer' });
+    return row?.n ?? 0;
   }
 
   /** Sets a value, whatever it was. */

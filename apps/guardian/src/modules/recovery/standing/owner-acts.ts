@@ -1,14 +1,22 @@
 // What owners have said of a backup, without what guardians have made void by an override.
 import { remember } from '@wardkeep/crypto';
-import { isVoid, parseEnvelopeOf, vetoHolds, type KnownPolicy, type OverriddenKey } from '@wardkeep/protocol';
+import {
+  deletionCovers,
+  isVoid,
+  parseEnvelopeOf,
+  vetoHolds,
+  type KnownPolicy,
+  type OverriddenKey,
+} from '@wardkeep/protocol';
 import type { BackupRow } from '../../enrolment/backup.repository.js';
 import type { OverrideRow } from '../../enrolment/owner-key-override.repository.js';
-import { stagedPolicyOf } from '../../enrolment/staged-policy.js';
+import { findCommitFacts, stagedPolicyOf } from '../../enrolment/staged-policy.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
 
 /** More than the bounds let the backups of one identity have. */
 const MOST_STATEMENTS = 10_000;
 const readPolicy = remember((text) => parseEnvelopeOf(text, 'policy').body, MOST_STATEMENTS);
+const readDeletion = remember((text) => parseEnvelopeOf(text, 'deletion').body, MOST_STATEMENTS);
 const readReceipt = remember((receipt) => ({ policyId: stagedPolicyOf(receipt) }), MOST_STATEMENTS);
 
 /** A policy with its id. */
@@ -24,7 +32,9 @@ export interface OwnerActs {
   readonly isVetoed: (vetoes: readonly StatementRow[]) => boolean;
   /** By owner keys that have rights over the backup, the one that came with the version among them. */
   readonly policies: readonly StoredPolicy[];
-  /** When this node first took a deletion of the version by the owner key in force, milliseconds since 1970; null without one. */
+  /** Whether this node lacks the policy that came with the version, and so does not know the owner's conditions. */
+  readonly lacksPolicy: boolean;
+  /** Since when a deletion of the version by the owner key in force counts, milliseconds since 1970; null without one. */
   readonly deletedAt: number | null;
   /** When an override of the owner key in force takes effect, milliseconds since 1970; null without one. */
   readonly overriddenAt: number | null;
@@ -39,7 +49,7 @@ export const keysIn = (overrides: readonly OverrideRow[]): ReadonlyMap<string, O
   );
 
 /**
- * @param said - Policies, deletions and vetoes of the backup.
+ * @param said - Commits, policies, deletions and vetoes of the backup.
  * @param overrides - Of its owner keys, for the kind of claim that asks.
  */
 export function ownerActs(
@@ -53,12 +63,17 @@ export function ownerActs(
   const stands = ({ signer_key: key, received_at: takenAt }: StatementRow): boolean =>
     !isVoid(overridden.get(key) ?? null, takenAt, now);
   // Not the policy with the smallest number, which a thief of the key may have signed later.
-  const staged = receipt === null ? null : readReceipt(receipt).policyId;
+  const commit = findCommitFacts(said, row.manifest_id);
+  const staged = receipt === null ? commit?.policyId : readReceipt(receipt).policyId;
   const ofType = (type: string): readonly StatementRow[] => said.filter((each) => each.type === type);
   const deletions = ofType('deletion')
     .filter((deletion) => deletion.signer_key === ownerKey && stands(deletion))
-    .map((deletion) => deletion.received_at)
-    .filter((at) => at >= (committedAt ?? 0));
+    .map(({ text, received_at: receivedAt }) => ({ issuedAt: readDeletion(text).issuedAt, receivedAt }))
+    .filter((deletion) => deletionCovers(deletion, commit ?? { deletableFrom: 0 }, committedAt ?? 0))
+    // This node did not see a deletion from before it joined arrive. A restriction then starts at the earliest possible time.
+    .map(({ issuedAt, receivedAt }) =>
+      receipt === null && receivedAt <= row.staged_at ? Math.min(issuedAt, receivedAt) : receivedAt,
+    );
   const override = overridden.get(ownerKey) ?? null;
   const isVetoed = (vetoes: readonly StatementRow[]): boolean =>
     vetoHolds({
@@ -73,6 +88,7 @@ export function ownerActs(
     policies: ofType('policy')
       .filter((policy) => policy.id === staged || stands(policy))
       .map((policy) => ({ id: policy.id, body: readPolicy(policy.text), receivedAt: policy.received_at })),
+    lacksPolicy: !ofType('policy').some(({ id }) => id === staged),
     deletedAt: deletions.length === 0 ? null : Math.min(...deletions),
     overriddenAt: override?.effectiveAt ?? null,
     stands,

@@ -74,7 +74,7 @@ export class PeopleConcerned {
   async list(asked: Pick<ClaimRow, 'kind' | 'opened_at'>, rows: readonly BackupRow[]): Promise<readonly Concerned[]> {
     if (rows.length === 0) return [];
     const ids = rows.map((row) => row.backup_id);
-    const said = byBackup(await this.statements.list(this.db, { backup_id: ids }, 'policy'));
+    const said = byBackup(await this.statements.list(this.db, { backup_id: ids }, ['commit', 'policy']));
     const overrides = byBackup(await this.overrides.list(this.db, ids, asked.kind));
     const found = new Map<string, Concerned>();
     for (const row of rows) {

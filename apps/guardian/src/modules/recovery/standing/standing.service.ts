@@ -46,6 +46,8 @@ export interface BackupStanding {
   readonly overriddenAt: number | null;
   /** By owner keys that have rights over it. */
   readonly policies: readonly StoredPolicy[];
+  /** Whether this node lacks the policy that came with the version: it releases nothing then. */
+  readonly lacksPolicy: boolean;
   /** Whether this version may be claimed: the newest one, or one that an override has brought back. */
   readonly isClaimable: boolean;
   /** Manifests of the other claimable versions of the backup: guesses at them count together. */
@@ -164,7 +166,7 @@ export class StandingService {
       const opened = findClaimedPath(row.manifest, claim.kind);
       if (opened === null) return [];
       const acts = ownerActs(row, said.get(row.backup_id) ?? [], overrides.get(row.backup_id) ?? [], now);
-      const { policies, vetoed, deletedAt, overriddenAt } = acts;
+      const { policies, vetoed, deletedAt, overriddenAt, lacksPolicy } = acts;
       const about = { vetoed, released: released.has(row.manifest_id) };
       const terms = () => policyInForce(policies, membership, claim.opened_at);
       const state =
@@ -177,12 +179,12 @@ export class StandingService {
       const claimedSince = ofHeirs !== null && vetoed ? null : approvedSince;
       const isGone = isGivenUp({ deletedAt, claimedSince, now }, pathsOf(row.manifest));
       const isClaimable = versions.includes(row.manifest_id) && !isGone;
-      return [{ row, ...opened, state, overriddenAt, policies, isClaimable, alongside }];
+      return [{ row, ...opened, state, overriddenAt, policies, lacksPolicy, isClaimable, alongside }];
     });
   }
 }
 
-const OWNER_SAYS = ['policy', 'deletion'] as const;
+const OWNER_SAYS = ['commit', 'policy', 'deletion'] as const;
 
 /** Since when any guardian approves a claim, counting approvals that stand; null when none does. */
 function firstApprovalAt(ballots: Ballots, claimId: string): number | null {

@@ -1,0 +1,24 @@
+import type { ReshareView, SourceProblem } from '@wardkeep/protocol';
+
+const CAUSES: Readonly<Record<SourceProblem['cause'], string>> = Object.freeze({
+  unreachable: 'does not respond',
+  outdated: 'runs an older release and has to upgrade',
+  refused: 'responds with an error',
+  invalid: 'sends invalid data',
+});
+
+/** Which backups this node is waiting for, and why other guardians do not supply them. */
+export function transferLines({ transfer }: ReshareView, called: (index: number) => string): string[] {
+  if (transfer === undefined) return [];
+  const { missing, locked, sources } = transfer;
+  return [
+    ...(missing === 0 ? [] : [`Backups that this node could not copy yet: ${String(missing)}. It keeps trying.`]),
+    ...(locked === 0
+      ? []
+      : [
+          `Backups that this node does not release until a guardian supplies the owner's conditions: ${String(locked)}.`,
+        ]),
+    ...sources.map(({ index, cause, code }) => `  ${called(index)} ${CAUSES[cause]} (${code}).`),
+    "  Keep the nodes of departing guardians running meanwhile. This node's log names the backups.",
+  ];
+}

@@ -1,0 +1,72 @@
+// Which versions of a backup its owner's deletions cover.
+import { Injectable } from '@nestjs/common';
+import { type CommitFacts, deletionCovers, parseEnvelopeOf } from '@wardkeep/protocol';
+import type { Tx } from '../../platform/database/database.js';
+import type { Reads } from '../../platform/database/reader.js';
+import { StatementRepository } from '../statements/statement.repository.js';
+import { BackupRepository, type VersionRow } from './backup.repository.js';
+import { findCommitFacts } from './staged-policy.js';
+
+/** When a deletion was signed and received, milliseconds since 1970. */
+type DeletionTimes = Parameters<typeof deletionCovers>[0];
+
+/** A version that was committed at some time. */
+interface Committed {
+  readonly row: VersionRow;
+  readonly commit: CommitFacts;
+}
+
+/** Derives erasure from the stored statements, so that the order in which they arrived does not matter. */
+@Injectable()
+export class Deletions {
+  constructor(
+    private readonly backups: BackupRepository,
+    private readonly statements: StatementRepository,
+  ) {}
+
+  /** Whether a deletion would leave the newest committed version standing. */
+  async missesNewest(reader: Reads, backupId: string, deletion: DeletionTimes): Promise<boolean> {
+    const [newest] = (await this.#read(reader, backupId)).versions;
+    return newest !== undefined && !isCovered(newest, [deletion]);
+  }
+
+  /** Schedules the erasure of every version that a deletion covers, counted from now. An earlier date stays. */
+  async schedule(tx: Tx, backupId: string, now: number): Promise<void> {
+    const { versions, deletions } = await this.#read(tx, backupId);
+    const covered = versions.find((version) => isCovered(version, deletions));
+    if (covered !== undefined) await this.backups.scheduleDrop(tx, backupId, covered.row.backup_version + 1, now);
+  }
+
+  /**
+   * Cancels the erasure of a version that is the newest and that no deletion covers. Format 1 nodes applied a deletion to later
+   * versions too.
+   *
+   * @returns Whether it is kept after all.
+   */
+  async cancelUnfounded(tx: Tx, version: Pick<VersionRow, 'backup_id' | 'manifest_id'>): Promise<boolean> {
+    const { versions, deletions } = await this.#read(tx, version.backup_id);
+    const [newest] = versions;
+    if (newest?.row.manifest_id !== version.manifest_id || isCovered(newest, deletions)) return false;
+    await this.backups.amend(tx, version.manifest_id, { delete_at: null });
+    return true;
+  }
+
+  /** Versions, the newest first, and the deletions of the owner key in force. */
+  async #read(reader: Reads, backupId: string): Promise<{ versions: Committed[]; deletions: DeletionTimes[] }> {
+    const rows = await this.backups.listVersions(reader, backupId);
+    const said = await this.statements.list(reader, { backup_id: backupId }, ['commit', 'deletion']);
+    const versions = rows.flatMap((row) => {
+      const commit = row.committed_at === null ? null : findCommitFacts(said, row.manifest_id);
+      return commit === null ? [] : [{ row, commit }];
+    });
+    const deletions = said
+      .filter(({ type, signer_key: key }) => type === 'deletion' && key === versions[0]?.row.owner_key)
+      .map(({ text, received_at: receivedAt }) => {
+        return { issuedAt: parseEnvelopeOf(text, 'deletion').body.issuedAt, receivedAt };
+      });
+    return { versions, deletions };
+  }
+}
+
+const isCovered = ({ row, commit }: Committed, deletions: readonly DeletionTimes[]): boolean =>
+  deletions.some((deletion) => deletionCovers(deletion, commit, row.committed_at ?? 0));

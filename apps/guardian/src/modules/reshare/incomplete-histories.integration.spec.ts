@@ -1,0 +1,190 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { buildPolicy, parseEnvelopeOf } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto';
+import { Database } from '../../platform/database/database.js';
+import { problem } from '../../platform/problem/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { eventually, type FederationNode } from '../../testing/test-federation.js';
+import { BackupCopies } from '../enrolment/backup-copies.js';
+import { BackupRepository } from '../enrolment/backup.repository.js';
+import { HistoryReports } from '../enrolment/history-reports.js';
+import { PendingHistories } from '../enrolment/pending-histories.js';
+import { FederationService } from '../federation-core/federation.service.js';
+import { keyOf } from '../recovery/claimants.fixture.js';
+import { StatementRepository } from '../statements/statement.repository.js';
+import { carriedParcels } from '../sync/shared-statements.js';
+import { HistoryWorker } from './history.worker.js';
+import { DAY, Lifetime } from './lifetime.fixture.js';
+import { Owner, willFor } from './owners.fixture.js';
+import { shownBy } from './refresh.fixture.js';
+
+const all = <T>(value: T): T[] => [value, value, value];
+const logOf = (node: FederationNode): string => node.lines.join('');
+
+/**
+ * Makes a node respond as format 1 does: a copy has the backup's first policy, and there is no route for histories.
+ *
+ * @returns What upgrades it.
+ */
+function actAsFormat1(node: FederationNode): () => void {
+  const [copies, reports, statements] = [
+    node.get(BackupCopies),
+    node.get(HistoryReports),
+    node.get(StatementRepository),
+  ];
+  const [copyOf, page] = [copies.copyOf.bind(copies), reports.page.bind(reports)];
+  copies.copyOf = async (...args) => {
+    const copy = (await copyOf(...args))!;
+    const { backupId } = parseEnvelopeOf(copy.commit, 'commit').body;
+    const [first] = await statements.listWhole(node.get(Database), backupId, ['policy']);
+    return { ...copy, policy: first!.text, policyParcels: carriedParcels(first!.attachments) };
+  };
+  reports.page = () => Promise.reject(problem('NOT_FOUND', 'no such route'));
+  return () => {
+    copies.copyOf = copyOf;
+    reports.page = page;
+  };
+}
+
+describe('when guardians join a federation whose nodes send copies in format 1', () => {
+  const life = new Lifetime();
+  const renewedWill = new Owner(life, 'Ada');
+  const addedHeirs = new Owner(life, 'Berta');
+  const oldChange = new Owner(life, 'Clara');
+  const deletedWill = new Owner(life, 'Dora');
+  const undeleted = new Owner(life, 'Erna');
+  let upgrade: () => void;
+  beforeAll(async () => {
+    await life.found();
+    for (const owner of [renewedWill, oldChange, deletedWill]) await owner.enrol(willFor('removed', 30));
+    for (const owner of [addedHeirs, undeleted]) await owner.enrol();
+    await (await undeleted.delete()).enrol();
+    for (const owner of [renewedWill, addedHeirs]) await owner.enrol(willFor('new', 60));
+    await oldChange.change(willFor('removed', 60));
+    await life.pass(90);
+    await deletedWill.delete();
+    await life.pass(40);
+    [upgrade] = life.guardians.map(actAsFormat1) as [() => void];
+    await life.replace();
+  });
+  afterAll(() => life.stop());
+
+  const catchUp = () => Promise.all(life.newcomers.map((node) => node.get(HistoryWorker).catchUp()));
+
+  it('tells the operators of the newcomers which backups are locked, and which guardian has to upgrade', async () => {
+    for (const node of life.newcomers) {
+      const { transfer } = (await shownBy(node))!;
+      expect(transfer).toMatchObject({ missing: 0, locked: 3 });
+      expect(transfer?.sources).toContainEqual({ index: 1, cause: 'outdated', code: 'NOT_FOUND' });
+      expect(logOf(node)).toContain(`"backupId":"${renewedWill.backupId}","msg":"backup is locked`);
+    }
+    expect((await shownBy(life.first))?.transfer).toBeUndefined();
+  });
+
+  it('releases only backups whose policy arrived, and the others once one guardian has upgraded', async () => {
+    const [removed, named] = [await renewedWill.claim('removed'), await addedHeirs.claim('new')];
+    const [changed, givenUp] = [await oldChange.claim('removed'), await deletedWill.claim('removed')];
+    await life.pass(31);
+    expect(await removed.release()).toEqual(['EXECUTOR_NOT_NAMED', 'NOT_ACTING', 'NOT_ACTING']);
+    expect(await changed.release()).toEqual(all('DELAY_NOT_OVER'));
+    expect(await givenUp.release()).toEqual(all('BACKUP_SUPERSEDED'));
+    expect(await undeleted.statuses()).toEqual(all('committed'));
+    upgrade();
+    await catchUp();
+    for (const node of life.newcomers) expect((await shownBy(node))?.transfer).toBeUndefined();
+    for (const owner of [renewedWill, addedHeirs, oldChange]) expect(await owner.plans()).toEqual(all('plan 2'));
+    await life.pass(30);
+    expect(await removed.release()).toEqual(all('EXECUTOR_NOT_NAMED'));
+    for (const claim of [named, changed]) expect(await claim.release()).toEqual(all('ok'));
+  });
+
+  it('lists the copies of a guardian that joined in format 1 when it starts, and cancels an erasure that it had scheduled', async () => {
+    const node = life.newcomers[0]!;
+    const scheduleErasure = () =>
+      node.get(Database).write((tx) => {
+        const due = { delete_at: life.clock.now() + DAY };
+        return node.get(BackupRepository).amend(tx, undeleted.sealed.manifest.id, due);
+      });
+    await eventually(async () => (await catchUp()).every((isPending) => !isPending));
+    await scheduleErasure();
+    await node.get(Database).write((tx) => node.get(SettingsRepository).remove(tx, 'earlier-copies-listed'));
+    await node.stop();
+    await node.start();
+    await eventually(async () => (await undeleted.rowOn(node))?.delete_at === null);
+    await eventually(async () => (await node.get(PendingHistories).page('', 1)).length === 0);
+    // The erasure may be due before any history is fetched.
+    await scheduleErasure();
+    await life.pass(2);
+    expect(await undeleted.statuses()).toEqual(all('committed'));
+  });
+});
+
+describe('when guardians supply wrong or incomplete data to newcomers', () => {
+  const life = new Lifetime();
+  const will = new Owner(life, 'Ada');
+  const recovered = new Owner(life, 'Berta');
+  beforeAll(async () => {
+    await life.found();
+    await will.enrol(willFor('first', 30));
+    await recovered.enrol();
+    const claim = await recovered.claim();
+    await life.pass(1);
+    await claim.release();
+    await claim.takeOver();
+    await recovered.change();
+    await life.pass(40);
+    await will.enrol(willFor('second', 30));
+  });
+  afterAll(() => life.stop());
+
+  it('shows what the newcomers wait for, and lets no single guardian date a change back or revive a former owner key', async () => {
+    const membership = await life.first.get(FederationService).current();
+    const policy = { number: 9, paths: { recovery: { delaySeconds: 0 } } };
+    const about = { membership, ownerKey: keyOf('Berta'), backupId: recovered.backupId, issuedAt: life.clock.now() };
+    const forged = await buildPolicy({ ...about, policy }, systemRng);
+    const reports = life.first.get(HistoryReports);
+    const page = reports.page.bind(reports);
+    reports.page = async (...args) => {
+      const { histories, isCut } = await page(...args);
+      const added = { text: forged.policy.text, shared: true, receivedAt: 0, planKey: null };
+      const lies = histories.map(({ entries }) => ({
+        ownerKey: forged.policy.body.signer.key,
+        entries: [...entries.map((entry) => ({ ...entry, receivedAt: 0 })), added],
+      }));
+      return { histories: lies, isCut };
+    };
+    let isDamaged = true;
+    for (const copies of life.guardians.map((node) => node.get(BackupCopies))) {
+      const copyOf = copies.copyOf.bind(copies);
+      copies.copyOf = async (id, key) => {
+        const copy = (await copyOf(id, key))!;
+        return isDamaged && id === will.sealed.manifest.id ? { ...copy, policy: forged.policy.text } : copy;
+      };
+    }
+    await life.replace(undefined, {
+      async during([node]) {
+        await eventually(async () => (await shownBy(node!))?.transfer !== undefined);
+        const sources = [1, 2, 3].map((index) => ({ index, cause: 'invalid', code: 'WRONG_SIGNER' }));
+        expect((await shownBy(node!))?.transfer).toEqual({ missing: 1, locked: 0, sources });
+        expect(logOf(node!)).toMatch(/"code":"WRONG_SIGNER".*guardian cannot supply a backup/);
+        isDamaged = false;
+      },
+    });
+    for (const node of life.newcomers) expect(await recovered.rowOn(node)).toMatchObject({ policy_number: 2 });
+    const early = await will.claim('second');
+    await life.pass(31);
+    expect(await early.release()).toEqual(all('EXECUTOR_NOT_NAMED'));
+  });
+
+  it('waits for a missing policy when no guardian stays, because nobody could supply it afterwards', async () => {
+    const [upgrade] = life.guardians.map(actAsFormat1).toReversed();
+    await life.replace(life.guardians, {
+      async during([node]) {
+        await eventually(async () => (await shownBy(node!))?.transfer?.missing === 1);
+        expect((await shownBy(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('outdated'));
+        upgrade!();
+      },
+    });
+    expect(await will.plans()).toEqual(all('plan 2'));
+  });
+});

@@ -1,0 +1,105 @@
+// A 2-of-3 federation of in-process nodes whose guardians are replaced by real reshares while days pass.
+import type { ReshareView } from '@wardkeep/protocol';
+import {
+  eventually,
+  type FederationNode,
+  type NodeFederation,
+  startTestFederation,
+  startTestNodes,
+} from '../../testing/test-federation.js';
+import { BackupRetirement } from '../enrolment/backup-retirement.js';
+import { FederationService } from '../federation-core/federation.service.js';
+import { Erasure } from '../recovery/standing/erasure.js';
+import { ShiftedClock, shownBy } from './refresh.fixture.js';
+
+export const DAY = 86_400_000;
+
+/** What a test does with the new nodes. */
+interface Hooks {
+  /** Before they are invited. */
+  readonly before?: (newcomers: readonly FederationNode[]) => void;
+  /** Once all have agreed. */
+  readonly during?: (newcomers: readonly FederationNode[]) => Promise<void>;
+}
+
+/** The guardians in office, and the clock that all nodes share. */
+export class Lifetime {
+  readonly clock = new ShiftedClock();
+  /** In the order of their indexes. */
+  guardians: readonly FederationNode[] = [];
+  /** Those who joined in the last reshare. */
+  newcomers: readonly FederationNode[] = [];
+  readonly #started: NodeFederation[] = [];
+
+  async found(): Promise<void> {
+    const federation = await startTestFederation(3, () => ({ clock: this.clock }), { openEnrolment: true });
+    this.#started.push(federation);
+    this.guardians = federation.nodes;
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#started.map((federation) => federation.stop()));
+  }
+
+  get first(): FederationNode {
+    return this.guardians[0]!;
+  }
+
+  /** Advances the clock, and lets every guardian erase what is due. */
+  async pass(days: number): Promise<void> {
+    this.clock.shift += days * DAY;
+    for (const node of this.guardians) {
+      await node.get(BackupRetirement).sweep(this.clock.now());
+      await node.get(Erasure).sweep();
+    }
+  }
+
+  /**
+   * Replaces guardians by a reshare, and switches off the nodes of those who left.
+   *
+   * @param leaving - The last two guardians by default.
+   */
+  async replace(
+    leaving: readonly FederationNode[] = this.guardians.slice(1),
+    { before, during }: Hooks = {},
+  ): Promise<void> {
+    const started = await startTestNodes(leaving.length, () => ({ clock: this.clock }));
+    this.#started.push(started);
+    this.newcomers = started.nodes;
+    before?.(this.newcomers);
+    const cards = this.newcomers.map(async (node) => (await node.admin<{ card: string }>('GET', '/card')).card);
+    const staying = this.guardians.filter((node) => !leaving.includes(node));
+    const [conductor, ...others] = [...staying, ...leaving] as [FederationNode, ...FederationNode[]];
+    const { reshareId } = await conductor.admin<ReshareView>('POST', '/reshares', {
+      reason: 'retirement',
+      leaving: await Promise.all(leaving.map(indexOf)),
+      joining: await Promise.all(cards),
+    });
+    for (const node of others) {
+      await eventually(async () => (await shownBy(node))?.reshareId === reshareId);
+      await node.admin('POST', '/reshares/agree', { reshareId });
+    }
+    for (const node of this.newcomers) {
+      await eventually(async () => (await node.admin('GET', '/invitation')).invitation?.reshareId === reshareId);
+      await node.admin('POST', '/invitation/accept', { reshareId });
+    }
+    const next = [...staying, ...this.newcomers];
+    for (const node of this.newcomers)
+      await eventually(async () => (await node.get(FederationService).find()) !== null);
+    await during?.(this.newcomers);
+    for (const node of next)
+      await eventually(async () => {
+        const view = await shownBy(node);
+        return view?.reshareId === reshareId && view.stage === 'done';
+      });
+    await Promise.all(leaving.map((node) => node.stop()));
+    const indexes = new Map(await Promise.all(next.map(async (node) => [node, await indexOf(node)] as const)));
+    this.guardians = next.toSorted((a, b) => indexes.get(a)! - indexes.get(b)!);
+  }
+}
+
+/** Guardian index of a node. */
+export async function indexOf(node: FederationNode): Promise<number> {
+  const federation = node.get(FederationService);
+  return federation.seat(await federation.current()).index;
+}

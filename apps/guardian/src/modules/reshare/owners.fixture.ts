@@ -1,0 +1,260 @@
+// Owners of a federation of in-process nodes, and the people who claim their backups.
+import {
+  combineParts,
+  decodeBase64url,
+  evaluateWhole,
+  SecretBytes,
+  type SigningKey,
+  systemRng,
+  utf8,
+} from '@wardkeep/crypto';
+import {
+  type BackupId,
+  buildClaim,
+  buildOwnerKey,
+  buildPolicy,
+  buildReleaseRequest,
+  type CarriedStatement,
+  DEFAULT_INHERITANCE,
+  derivePathKeys,
+  digestField,
+  EMPTY_PLAN,
+  type InheritancePolicy,
+  lookupId,
+  normalizeIdentity,
+  normalizeMemorable,
+  type Path,
+  type PolicyToSign,
+  sealBackup,
+  type SealedBackup,
+  signCommit,
+  signingKeyField,
+  signStatement,
+  stretchMemorable,
+  verifyReceipt,
+} from '@wardkeep/protocol';
+import { originOf } from '@wardkeep/testing';
+import { Database } from '../../platform/database/database.js';
+import { heldPayload } from '../../testing/held-payload.js';
+import { eventually, type FederationNode } from '../../testing/test-federation.js';
+import { BackupRepository } from '../enrolment/backup.repository.js';
+import { CommitService } from '../enrolment/commit.service.js';
+import { StagingService } from '../enrolment/staging.service.js';
+import { FederationService } from '../federation-core/federation.service.js';
+import { HeldPartsReader } from '../recovery/attempts/held-parts.js';
+import { MatchService } from '../recovery/cases/match.service.js';
+import { VoteService } from '../recovery/cases/vote.service.js';
+import { codeOf, keyOf, OPERATOR, textOf } from '../recovery/claimants.fixture.js';
+import { ClaimsService } from '../recovery/claims/claims.service.js';
+import { APPROVE, DEATH, HEIR } from '../recovery/heirs.fixture.js';
+import { ReleaseService } from '../recovery/releases/release.service.js';
+import { OwnerNoticeRepository } from '../recovery/standing/owner-notice.repository.js';
+import { Plans } from '../recovery/standing/plans.js';
+import { StandingService } from '../recovery/standing/standing.service.js';
+import { StatementService } from '../statements/statement.service.js';
+import { indexOf, type Lifetime } from './lifetime.fixture.js';
+
+const memorableOf = (path: Path) => normalizeMemorable(`words for ${path}`);
+const executorDigest = (name: string) => digestField.parse(textOf(keyOf(name)));
+
+/** A will for one executor. */
+export const willFor = (executor: string, waitingDays: number): InheritancePolicy => ({
+  ...DEFAULT_INHERITANCE,
+  waitingSeconds: waitingDays * 86_400,
+  executors: [{ digest: executorDigest(executor) }],
+});
+
+/** A claim that q guardians have approved. */
+export interface Claim {
+  /** What each guardian responds to a release request now: `ok`, or the error code. */
+  release(): Promise<string[]>;
+  /** Installs another owner key, as a claimant does after a release. */
+  takeOver(): Promise<void>;
+}
+
+/** An owner with one backup. Each statement is submitted to every guardian in office. */
+export class Owner {
+  key: SigningKey;
+  /** The newest version. */
+  sealed!: SealedBackup;
+  #version = 0;
+  #policy = 0;
+
+  /** @param name - Given name; each owner needs another. */
+  constructor(
+    private readonly life: Lifetime,
+    private readonly name: string,
+  ) {
+    this.key = keyOf(name);
+  }
+
+  get backupId(): BackupId {
+    return this.sealed.manifest.body.header.backupId;
+  }
+
+  get #identity() {
+    return { surname: 'Löwe', givenNames: this.name, dateOfBirth: '1950-02-28' };
+  }
+
+  #membership() {
+    return this.life.first.get(FederationService).current();
+  }
+
+  /** Enrols the first version or renews the backup. The plan's instruction names the policy's number. */
+  async enrol(will?: InheritancePolicy): Promise<this> {
+    const membership = await this.#membership();
+    const { current: config } = membership;
+    const issuedAt = this.life.clock.now();
+    const { canonical } = normalizeIdentity(this.#identity, issuedAt);
+    const sealed = await sealBackup(
+      {
+        membership,
+        ownerKey: this.key,
+        origin: originOf(keyOf(this.name)),
+        backupVersion: ++this.#version,
+        lookupId: await lookupId(canonical, decodeBase64url(config.federationId)),
+        paths: {
+          recovery: { unlock: 'memorable', memorable: memorableOf('recovery') },
+          ...(will === undefined ? {} : { inheritance: { unlock: 'phrase', memorable: memorableOf('inheritance') } }),
+        },
+        secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }],
+        policy: this.#nextPolicy(will),
+        issuedAt,
+      },
+      systemRng,
+    );
+    const { manifest, epochPart, policy, policyParcels, parcels, payload } = sealed;
+    const { backupId, backupVersion } = manifest.body.header;
+    const version = { backupId, backupVersion, manifestId: manifest.id, epochPartId: epochPart.id };
+    const head = { manifest: manifest.text, epochPart: epochPart.text, policy: policy.text };
+    const receipts = await this.#onEach(async (node) => {
+      const own = { policyParcels: [...policyParcels], parcel: parcels.get(await indexOf(node))! };
+      const receipt = await node.get(StagingService).stage({ ...head, ...own }, heldPayload(payload));
+      return verifyReceipt(receipt, membership, version);
+    });
+    const signer = { config, ownerKey: this.key, issuedAt: this.life.clock.now() };
+    const { text: commit } = signCommit(version, receipts, parcels, signer);
+    await this.#onEach((node) => node.get(CommitService).commit({ commit, absentParcels: [] }));
+    this.sealed = sealed;
+    return this;
+  }
+
+  /** Changes policy and plan without a new version. */
+  async change(will?: InheritancePolicy): Promise<this> {
+    const about = { membership: await this.#membership(), ownerKey: this.key, backupId: this.backupId };
+    const input = { ...about, policy: this.#nextPolicy(will), issuedAt: this.life.clock.now() };
+    const { policy, parcels } = await buildPolicy(input, systemRng);
+    await this.#submit({ text: policy.text, parcels: [...parcels] });
+    return this;
+  }
+
+  async delete(): Promise<this> {
+    const { federationId, epoch } = (await this.#membership()).current;
+    const signer = { role: 'owner', key: signingKeyField.parse(textOf(this.key)) } as const;
+    const common = { version: 1, federationId, epoch, signer, issuedAt: this.life.clock.now() } as const;
+    const body = { ...common, type: 'deletion', backupId: this.backupId, nonce: textOf(this.key) as never } as const;
+    await this.#submit({ text: signStatement<'deletion'>(body, this.key).text });
+    return this;
+  }
+
+  /** Status of the newest version on each guardian. */
+  statuses(): Promise<(string | undefined)[]> {
+    return this.#onEach(async (node) => (await this.rowOn(node))?.status);
+  }
+
+  /** Instruction of the plan in force, as each guardian reads it. */
+  plans(): Promise<(string | undefined)[]> {
+    return this.#onEach(async (node) => (await node.get(Plans).find((await this.rowOn(node))!.policy_id))?.instruction);
+  }
+
+  rowOn(node: FederationNode) {
+    return node.get(BackupRepository).find(node.get(Database), this.sealed.manifest.id);
+  }
+
+  /**
+   * Opens a claim, which the last two guardians approve.
+   *
+   * @param executor - Whom the guardians take the claimant for; the owner recovers when left out.
+   */
+  async claim(executor?: string): Promise<Claim> {
+    const { life, sealed, backupId } = this;
+    const { current: config } = await this.#membership();
+    const identity = this.#identity;
+    const heir = executor === undefined ? {} : { heir: { identity: HEIR } };
+    const built = await buildClaim({ config, identity, contact: '+41 44', ...heir, now: life.clock.now() }, systemRng);
+    const { id: claimId, text } = built.claim;
+    await this.#onEach((node) => node.get(ClaimsService).open({ claim: text, parcels: [...built.parcels] }));
+    const approvers = life.guardians.slice(1);
+    const { death: _death, ...approval } = APPROVE;
+    const death = { ...DEATH, names: [identity], date: '2020-01-01' };
+    const vote = executor === undefined ? { ...approval, identity } : { ...approval, death };
+    for (const node of approvers) await node.get(VoteService).vote(claimId, vote, OPERATOR);
+    const standingOn = (node: FederationNode) => node.get(StandingService).get(node.get(Database), claimId);
+    await this.#onEach((node) =>
+      eventually(async () => {
+        const { claim, state } = await standingOn(node);
+        return claim.identity_status === 'matches' && state.approvedAt !== null;
+      }),
+    );
+    if (executor !== undefined) {
+      const seen = (['death', 'identity'] as const).map((kind) => ({ kind, digest: null }));
+      const backups = [{ backupId, persons: [{ personId: claimId, executorDigest: executorDigest(executor) }] }];
+      for (const node of approvers) await node.get(MatchService).match(claimId, { seen, backups }, OPERATOR);
+      await this.#onEach(async (node) => {
+        await eventually(async () => (await standingOn(node)).facts.matches.length === approvers.length);
+        // Heirs wait twice as long on a node that has not reached the owner.
+        const notices = node.get(OwnerNoticeRepository);
+        await node.get(Database).write((tx) => notices.insert(tx, claimId, backupId, life.clock.now()));
+      });
+    }
+    const path = executor === undefined ? 'recovery' : 'inheritance';
+    const keys = { session: built.session.signing, claimKey: await this.#claimKey(path, config.epoch) };
+    const wanted = { claimId, manifestId: sealed.manifest.id, path } as const;
+    return {
+      release: () =>
+        this.#onEach(async (node) => {
+          const fields = { ...wanted, attempt: 1, guardianIndex: await indexOf(node) };
+          const request = buildReleaseRequest(fields, config, keys, life.clock.now(), systemRng);
+          return codeOf(() => node.get(ReleaseService).release(request.text, false));
+        }),
+      takeOver: async () => {
+        this.key = keyOf(`${this.name} after ${claimId}`);
+        const fields = { ...wanted, backupId, newOwnerKey: signingKeyField.parse(textOf(this.key)) };
+        await this.#submit({ text: buildOwnerKey(fields, config, keys, life.clock.now()).text });
+      },
+    };
+  }
+
+  /** From the shares of the last two guardians: a release request verifies only if the reshare gave them the right ones. */
+  async #claimKey(path: Path, epoch: number): Promise<SigningKey> {
+    const { id, body } = this.sealed.manifest;
+    const parts = await Promise.all(
+      this.life.guardians.slice(1).map(async (node) => {
+        const { oprfPart } = await node.get(HeldPartsReader).get(id, path, epoch);
+        return { index: await indexOf(node), part: oprfPart };
+      }),
+    );
+    const salt = decodeBase64url(body.header.paths[path]!.salt);
+    const stretched = await stretchMemorable(memorableOf(path), salt);
+    const rwd = evaluateWhole(combineParts(parts), stretched.input.reveal());
+    return derivePathKeys(stretched, rwd, salt, path).claimKey;
+  }
+
+  #nextPolicy(will: InheritancePolicy | undefined): PolicyToSign {
+    const number = ++this.#policy;
+    const paths = { recovery: { delaySeconds: 3600 }, ...(will === undefined ? {} : { inheritance: will }) };
+    return { number, paths, plan: { ...EMPTY_PLAN, instruction: `plan ${String(number)}` } };
+  }
+
+  async #submit(carried: CarriedStatement): Promise<void> {
+    const { first } = this.life;
+    const relayed = `peer/${await indexOf(first)}` as const;
+    await this.#onEach((node) => node.get(StatementService).accept(carried, node === first ? 'client' : relayed));
+  }
+
+  async #onEach<T>(work: (node: FederationNode) => Promise<T>): Promise<T[]> {
+    const results: T[] = [];
+    for (const node of this.life.guardians) results.push(await work(node));
+    return results;
+  }
+}
