@@ -312,6 +312,7 @@ describe('when the others agree', () => {
     const former = await pageOf(federation.at(4), '/renewal');
     await says('This guardian has left the federation', former);
     await says('It has destroyed its old keys.', former);
+    await says('Destroy yours with all copies', former);
     await lookTwice('reshare-left', former);
     await former.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
     await expect(former.getByText('This node is no guardian any more')).toBeVisible();
@@ -324,7 +325,7 @@ describe('when the others agree', () => {
 describe('when the share file is one of before', () => {
   it('says so on every screen until there is a new one', async () => {
     const alert = page.getByRole('alert', { name: 'The guardians have new keys' });
-    await expect(alert.getByText('Old share files are worth nothing any more')).toBeVisible();
+    await expect(alert.getByText('Old share files still open the backups of that time')).toBeVisible();
     await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
     await alert.getByRole('link', { name: 'Make a share file' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();

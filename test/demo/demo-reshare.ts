@@ -89,11 +89,14 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
     'With Chen, Dara and the three new guardians: Ada and Bruno, who had approved, are switched off.',
   );
 
-  story.chapter('The old share files are worth nothing any more');
+  story.chapter('The old share files must be destroyed');
   const { folder } = federation.first.plan;
   const stale = await wardkeep(['guardian', 'restore', share, '--dir', folder, '--unencrypted']);
   if (stale.json.code !== 'SHARE_STALE') throw new Error(`an old share file ended with ${JSON.stringify(stale.json)}`);
-  story.tell('Ada’s machine takes its own file of yesterday no more: it fits none of the new parts.');
+  story.tell(
+    'Ada’s machine refuses its own file of yesterday: it fits none of the new parts.',
+    'Enough old files together still open Anna’s backup, so every guardian destroys theirs.',
+  );
   await Promise.all([...federation.nodes, ...newcomers].map((node) => node.stop()));
 }
 

@@ -63,7 +63,7 @@ describe('Feldman sharing', () => {
     expect(verifyPart(part, 200, sharing.commitments)).toBe(false);
     expect(verifyPart(scalarFromNumber(0), 2, sharing.commitments)).toBe(false);
     expect(verifyPart(other.parts.get(2)!, 2, sharing.commitments)).toBe(false);
-    // Parts of two sharings of one secret do not combine: what a former guardian keeps is of no use.
+    // Parts of two sharings of one secret do not combine: a former guardian's part adds nothing to new ones.
     const mixed = [...pick(sharing, [1]), ...pick(other, [2])];
     expect(combineParts(mixed)).not.toEqual(secret);
   });

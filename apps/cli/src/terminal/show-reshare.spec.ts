@@ -128,13 +128,30 @@ describe('when a reshare is over', () => {
     const text = textOf(done);
     expect(text).toContain('Act in epoch 2: 1 Ada, 2 Bruno, 3 Chen, 4 Dora, 6 Fay\n');
     expect(text).toContain('Have destroyed their old keys: 1 Ada; missing: 2 Bruno, 3 Chen, 4 Dora, 5 Emil');
-    expect(text).toContain('wardkeep guardian backup');
+    expect(text).toMatch(
+      /First make a new share file: wardkeep guardian backup.*\nOld share files still open the backups/,
+    );
+    expect(text).toContain('Destroy yours with all copies, including scheduled files');
   });
 
-  it('tells who has left that there is nothing more to do', () => {
+  it('says which backups this node is waiting for, and why', () => {
+    const sources = [
+      { index: 1, cause: 'outdated', code: 'NOT_FOUND' },
+      { index: 2, cause: 'invalid', code: 'WRONG_SIGNER' },
+    ] as const;
+    const text = textOf({ ...done, transfer: { missing: 2, locked: 3, sources } });
+    expect(text).toContain('could not copy yet: 2.');
+    expect(text).toContain("supplies the owner's conditions: 3.");
+    expect(text).toContain('1 Ada runs an older release and has to upgrade (NOT_FOUND).');
+    expect(text).toContain('2 Bruno sends invalid data (WRONG_SIGNER).');
+    expect(textOf(done)).not.toContain('Backups that this node');
+  });
+
+  it('tells who has left to destroy the old share files, and to make no new one', () => {
     const { guardians, ...rest } = configWith([1, 2, 3, 4, 6], 2);
     const successor = { ...rest, guardians: guardians.map((each) => ({ ...each, self: false })) };
     expect(textOf({ ...done, successor })).toContain('This node is a guardian no more.');
+    expect(textOf({ ...done, successor })).toMatch(/still open the backups.*\nDestroy yours with all copies/);
     expect(textOf({ ...done, successor })).not.toContain('guardian backup');
   });
 

@@ -12,6 +12,7 @@ import { showTime } from './advice.js';
 import { configLines } from './show-config.js';
 import { disputeLines } from './show-dispute.js';
 import { misconductLines } from './show-misconduct.js';
+import { transferLines } from './show-transfer.js';
 
 /** Names of guardians by index, of those too who have left. */
 type Names = ReadonlyMap<number, string>;
@@ -166,6 +167,7 @@ export function reshareLines(view: ReshareView, names: Names, pace: Pace | null)
     ...agreementLines(view, called),
     ...view.troubles.map(({ index, trouble }) => `  ${called(index)} has not joined: ${TROUBLES[trouble]}.`),
     ...(stage === 'aborted' ? [] : reached).map(([, what, done, all]) => rollLine(what, done, all, called)),
+    ...transferLines(view, called),
     ...misconductLines(view, called),
     ...nextLines(view, called),
   ];
@@ -215,8 +217,12 @@ function nextLines(view: ReshareView, called: (index: number) => string): string
   }
   if (stage !== 'done') return [];
   const isMember = successor.guardians.some(({ self }) => self);
-  if (!isMember) return ['', 'This node is a guardian no more.'];
-  return ['', 'Old share files are worth nothing now. Make a new one: wardkeep guardian backup --dir DIR --out FILE'];
+  const risk = [
+    'Old share files still open the backups of that time, if as many come together as it took then to rebuild a key.',
+    'Destroy yours with all copies, including scheduled files: the node does not delete them.',
+  ];
+  if (!isMember) return ['', 'This node is a guardian no more.', ...risk];
+  return ['', 'First make a new share file: wardkeep guardian backup --dir DIR --out FILE', ...risk];
 }
 
 /** What only an operator can decide. */

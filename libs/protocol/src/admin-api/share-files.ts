@@ -56,7 +56,7 @@ export const shareFilesAnswer = z.object({
     .object({
       at: timestampField,
       to: z.string().nullable(),
-      /** Whether the guardians have new keys since: it is worth nothing any more. */
+      /** Whether the guardians have new keys since: it cannot restore this guardian, but t such files still open backups. */
       isOutdated: z.boolean(),
     })
     .nullable(),

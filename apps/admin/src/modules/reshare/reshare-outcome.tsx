@@ -22,6 +22,7 @@ export function ReshareOutcome({ reshare, self }: Props): React.JSX.Element {
     );
   }
   const hasLeft = reshare.leaving.some((index) => index === self);
+  const hasJoined = reshare.joining.some((index) => index === self);
   const isErased = reshare.erased.some((index) => index === self);
   return (
     <>
@@ -33,6 +34,11 @@ export function ReshareOutcome({ reshare, self }: Props): React.JSX.Element {
           <Text size="sm">{t(isErased ? 'reshare.leftDone' : 'reshare.leftText')}</Text>
         </Alert>
       ) : null}
+      {hasJoined ? null : (
+        <Alert color="yellow" icon={<Icon name="shield" />} title={t('reshare.oldFiles.title')} role="status">
+          {t('reshare.oldFiles.risk')} {t(hasLeft ? 'reshare.oldFiles.leaving' : 'reshare.oldFiles.staying')}
+        </Alert>
+      )}
       <ReshareMisconduct reshare={reshare} />
       <ReshareSteps reshare={reshare} />
     </>

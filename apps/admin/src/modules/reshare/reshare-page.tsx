@@ -8,6 +8,7 @@ import { ProposeReshare } from './propose-reshare.js';
 import { ReshareOutcome } from './reshare-outcome.js';
 import { ResharePanel } from './reshare-panel.js';
 import { hasSay, isUnderWay } from './reshare-progress.js';
+import { ReshareTransfer } from './reshare-transfer.js';
 
 /** How often progress is asked for, where another node's step raises no event here. */
 const EVERY_MS = 4000;
@@ -28,6 +29,7 @@ export default function ResharePage(): React.JSX.Element {
     <Page title={t('reshare.title')} text={t('reshare.text')}>
       <ErrorNotice error={answer.error ?? federation.error} />
       {answer.isPending || federation.isPending ? <Loader role="status" aria-label={t('common.loading')} /> : null}
+      {reshares[0] === undefined ? null : <ReshareTransfer reshare={reshares[0]} />}
       {running.map((reshare) => (
         <ResharePanel
           key={reshare.reshareId}
