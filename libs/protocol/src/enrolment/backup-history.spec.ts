@@ -11,7 +11,11 @@ const idOf = (name: string): never => encodeBase64url(sha256(utf8(name))) as nev
 describe('what a commit proves', () => {
   const federation = buildFederation();
   const receipt = (index: number, policy: string, issuedAt: number): never => {
-    const ids = { backupId: idOf('backup'), manifestId: idOf('manifest'), epochPartId: idOf('part') };
+    const ids = {
+      backupId: encodeBase64url(new Uint8Array(16)) as never,
+      manifestId: idOf('manifest'),
+      epochPartId: idOf('part'),
+    };
     const fields = { ...ids, backupVersion: 2, policyId: idOf(policy), issuedAt };
     return signAsGuardian(federation, index, 'receipt', fields).text as never;
   };
