@@ -124,9 +124,9 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect(await factsOf(sealed)).toBeUndefined();
     expect(await keys().sealFor(sealed.policy.id, recipient)).toBeNull();
     const madeUp = await copyPlanKey(sealed.policy, recipient, SecretBytes.random(systemRng, 32));
-    expect(await keys().take(sealed.policy.id, madeUp, later, 2)).toBeNull();
-    expect(await keys().take(sealed.manifest.id, copy, later, 2)).toBeNull();
-    const row = (await keys().take(sealed.policy.id, copy, later, 2))!;
+    expect(await keys().take(sealed.policy, [madeUp], later, 2)).toBeNull();
+    expect(await keys().take(sealed.policy, [copy], generateSealingKeyPair(systemRng), 2)).toBeNull();
+    const row = (await keys().take(sealed.policy, [madeUp, copy], later, 2))!;
     await node.db.write((tx) => keys().keep(tx, row));
     expect(await factsOf(sealed)).toBe(PLAN.facts);
   });
