@@ -1,10 +1,10 @@
 /** One backup's warning address through everything that can happen to a backup. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { readPolicy, recover, rotate } from '@wardkeep/client';
+import { changeOwnerContact, checkUp, readPolicy, recover, rotate } from '@wardkeep/client';
 import type { BackupId } from '@wardkeep/protocol';
 import { writeFileSync } from 'node:fs';
 import { approveOn, claimAs, newIdentity, untilReleasable, type TestClaim } from './claims/index.js';
-import { RunningFederation, waitFor } from './harness/index.js';
+import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from './harness/index.js';
 import { MailInbox } from './mail-inbox.js';
 import { mustDo, restoreElsewhere, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
@@ -88,4 +88,21 @@ it('survives a recovery on a new device, even if the renewal comes later', async
   expect(await mail()).toBe('first@example.org');
   await rotate(device, { backupId, identity, memorable, secrets, inheritance: null });
   expect(await mail()).toBe('first@example.org');
+});
+
+it('is warned, beside the address that has just replaced it, by a guardian that joined in a reshare', async () => {
+  const { device } = recovery;
+  await changeOwnerContact(device, { backupId, mail: 'second@example.org' });
+  const { nodes, cards } = await startNewcomers(federation.world, ['Dora']);
+  const reshareId = await agreeAll(federation.nodes, { reason: 'retirement', leaving: [3], joining: cards });
+  await acceptAll(nodes, reshareId);
+  const guardians = [federation.at(1), federation.at(2), ...nodes];
+  await untilStage(guardians, reshareId, 'done');
+  await federation.at(3).stop();
+  await inbox.serve(nodes[0]!);
+  expect((await checkUp(device)).backups[0]?.mail).toEqual({ senders: [4], nonSenders: [1, 2] });
+  inbox.mails.length = 0;
+  await approveOn([federation.at(1)], await claimAs(federation, identity), identity);
+  await waitFor('both warnings', () => inbox.warned().length >= 2);
+  expect(inbox.warned()).toEqual(['first@example.org', 'second@example.org']);
 });
