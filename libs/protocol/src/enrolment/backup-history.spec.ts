@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
-import { buildFederation, signAsGuardian } from '@wardkeep/testing';
+import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto';
 import { FederationSize, parseGuardianIndex } from '../federation-size.js';
+import { signStatement } from '../statements/envelope.js';
 import { deletionCovers, type HistoryReport, mergeReports, readCommit } from './backup-history.js';
 
 const HOUR = 3_600_000;
@@ -9,7 +9,6 @@ const T = Date.UTC(2031, 0, 1);
 const idOf = (name: string): never => encodeBase64url(sha256(utf8(name))) as never;
 
 describe('what a commit proves', () => {
-  const federation = buildFederation();
   const receipt = (index: number, policy: string, issuedAt: number): never => {
     const ids = {
       backupId: encodeBase64url(new Uint8Array(16)) as never,
@@ -17,7 +16,10 @@ describe('what a commit proves', () => {
       epochPartId: idOf('part'),
     };
     const fields = { ...ids, backupVersion: 2, policyId: idOf(policy), issuedAt };
-    return signAsGuardian(federation, index, 'receipt', fields).text as never;
+    const key = signingKeyPairFromSeed(sha256(utf8(String(index))));
+    const signer = { role: 'guardian', index, key: encodeBase64url(key.publicKey) };
+    const common = { type: 'receipt', version: 1, federationId: idOf('federation'), epoch: 1, generation: 1, signer };
+    return signStatement<'receipt'>({ ...common, ...fields } as never, key).text as never;
   };
 
   it('is not changed by one receipt with another policy and time, however often it is repeated', () => {

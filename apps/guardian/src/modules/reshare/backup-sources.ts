@@ -187,7 +187,10 @@ export class BackupSources {
   ): AsyncGenerator<[BackupId, Pick<HistoryReport, 'ownerKey' | 'entries'>]> {
     let entries: HistoryEntry[] = [];
     for (let pages = backupIds.length + MAX_EXTRA_PAGES; backupIds.length > 0; pages--) {
-      if (pages === 0) return this.fail(index, 'histories', 'invalid', 'ANSWER_TOO_LARGE');
+      if (pages === 0) {
+        this.fail(index, 'histories', 'invalid', 'ANSWER_TOO_LARGE');
+        return;
+      }
       const answer = await this.post(index, 'histories', { backupIds, skip: entries.length }, historiesAnswer, signal);
       if (answer === null) return;
       for (const [at, { ownerKey, entries: more }] of answer.histories.entries()) {
