@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, newIdentity } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
@@ -47,6 +47,9 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when operators sign in and vote', () => {
+  // An open page reloads its data at every event of its node.
+  afterEach(() => Promise.all(people.map(({ context }) => context.close())));
+
   it('registers a passkey and logs in with it', async () => {
     const person = await newPerson();
     // Passkeys need a name: addresses have none.

@@ -17,6 +17,8 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   BrowserTime,
   englishOn,
+  goHome,
+  goToPath,
   hold,
   launchChromium,
   Person,
@@ -36,15 +38,16 @@ const reviewer = new Reviewer();
 /** The device that has opened all claims; a browser takes it over. */
 let device: ClientContext;
 let claimant: Person;
+let claimantPage: Page;
 /** The page that the tests go on with. */
 let page: Page;
 
-/** A browser that has taken over what a device remembers. */
+/** A browser that has taken over what a device remembers. The tests go on with its page. */
 async function browserOf(context: ClientContext): Promise<Person> {
   const person = await Person.with(browser);
   people.push(person);
-  time.follow(person);
-  await takeOver(person, federation.at(1).url, context);
+  await time.follow(person);
+  page = await takeOver(person, federation.at(1).url, context);
   return person;
 }
 
@@ -56,10 +59,18 @@ const look = (name: string): Promise<void> => reviewer.look(page, name);
 const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
+/** Goes to a claim in the claimant's tab. */
 async function show(claimId: string): Promise<void> {
-  const url = `${federation.at(1).url}/#/claims/${claimId}`;
-  await page?.close();
-  page = await claimant.open(url);
+  page = claimantPage;
+  await goHome(page);
+  await goToPath(page, `/claims/${claimId}`);
+}
+
+/** Opens a claim in a new tab, which has the present time and remembers no earlier answer. */
+async function showAnew(claimId: string): Promise<void> {
+  await claimantPage.close();
+  claimantPage = await claimant.open(`${federation.at(1).url}/#/claims/${claimId}`);
+  page = claimantPage;
 }
 
 async function guess(memorable: string): Promise<void> {
@@ -105,6 +116,7 @@ describe('when somebody waits for a claim', () => {
     await untilKnown(federation, rejected, QUORUM);
     for (const index of QUORUM) await reject(federation, index, rejected);
     claimant = await browserOf(device);
+    claimantPage = page;
     await show(open);
     await says('1 of 2 approvals');
     await says('Never tell anyone your memorable information.');
@@ -205,16 +217,18 @@ describe('when somebody waits for a claim', () => {
     await untilKnown(federation, claimId, [1, 2, 3]);
     const [first, ...others] = QUORUM;
     await approve(federation, first, claimId, victim.identity);
-    const owner = await browserOf(victim.device);
-    page = await owner.open(`${federation.at(1).url}/#/backups`);
+    await browserOf(victim.device);
+    await goToPath(page, '/backups');
     await hold(page.getByRole('alert', { name: 'Somebody is claiming to be you' }), 'Stop this claim');
     await says('The claim is stopped');
     for (const index of others) await approve(federation, index, claimId, victim.identity);
-    const theirs = await browserOf(thief);
-    page = await theirs.open(`${federation.at(1).url}/#/claims/${claimId}`);
+    await page.close();
+    await browserOf(thief);
+    await goToPath(page, `/claims/${claimId}`);
     await heading("The owner's device has stopped this");
     await says('after meeting you again they can take that right from the device');
     await look('claim-vetoed');
+    await page.close();
   });
 
   it('counts the delay down', async () => {
@@ -228,7 +242,7 @@ describe('when somebody waits for a claim', () => {
 
   it('says when no backup was found', async () => {
     await time.pass(25 * HOUR);
-    await show(unknown);
+    await showAnew(unknown);
     await heading('No backup was found');
     await says('Open a new claim, with the name as it was.');
     await look('claim-nothing-found');
@@ -247,7 +261,7 @@ describe('when somebody waits for a claim', () => {
     for (let attempt = 2; attempt < 10; attempt++) {
       await raw.ticketsOf(QUORUM, raw.attempt(other.manifestId, attempt, RawClaimant.guess().alpha));
     }
-    await show(guessed);
+    await showAnew(guessed);
     await says('1 try left');
     await guess('the green boat');
     await says('No tries left');
@@ -281,7 +295,7 @@ describe('when somebody waits for a claim', () => {
 
   it('says that it has ended after 30 days', async () => {
     await time.pass(31 * 24 * HOUR);
-    await show(open);
+    await showAnew(open);
     await heading('This claim has ended');
     await says('Claims live 30 days.');
     await look('claim-expired');
@@ -294,7 +308,7 @@ describe('when somebody waits for a claim', () => {
       [approved, 'Lo que solo usted sabe'],
       [guessed, 'Esta solicitud ha terminado'],
     ] as const) {
-      await show(claimId);
+      await showAnew(claimId);
       await heading(title);
       expect(await englishOn(page)).toEqual([]);
     }

@@ -5,6 +5,7 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   englishOn,
   EXECUTOR_PHRASE,
+  goToPath,
   launchChromium,
   ownerWithHeirs,
   type Person,
@@ -45,9 +46,10 @@ afterAll(async () => {
 
 describe('when an owner says who gets a backup one day', () => {
   it('shows what holds, and that silence alone opens nothing', async () => {
-    const owner = await ownerWithHeirs(browser, federation, newIdentity());
-    people.push(owner);
-    page = await owner.open(`${federation.at(1).url}/#/backups`);
+    const home = await ownerWithHeirs(browser, federation, newIdentity());
+    people.push(home.owner);
+    ({ page } = home);
+    await goToPath(page, '/backups');
     await says('Your guardians heard from you last');
     await follow('Who gets it');
     await heading('What becomes of “wallet” one day');

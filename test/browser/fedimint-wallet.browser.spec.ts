@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { ROOT, runTool } from '#scripts/processes.mjs';
-import { launchChromium } from './harness/chromium.js';
+import { launchFullChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
 import { qrFilm } from './harness/qr-film.js';
 import { serveFolder, type ServedFolder } from './harness/serve-folder.js';
@@ -41,7 +41,10 @@ beforeAll(async () => {
   const agreed = { ...founded, 'wardkeep:invite': code };
   filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
   await writeFile(film, qrFilm(filmed.invite));
-  browser = await launchChromium(['--use-fake-device-for-media-stream', `--use-file-for-fake-video-capture=${film}`]);
+  browser = await launchFullChromium([
+    '--use-fake-device-for-media-stream',
+    `--use-file-for-fake-video-capture=${film}`,
+  ]);
 }, 120_000);
 afterAll(async () => {
   await browser?.close();
@@ -72,7 +75,7 @@ describe('when a new user shows the camera the invite of a Fedimint federation',
     await page.getByRole('button', { name: 'Protect' }).click();
     await expect(result().getByText('3 guardians hold their parts.')).toBeVisible();
     expect(person.complaints).toEqual([]);
-  }, 60_000);
+  });
 });
 
 describe('when the user has no camera, or refuses it', () => {

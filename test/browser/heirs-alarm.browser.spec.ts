@@ -7,6 +7,7 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   englishOn,
   EXECUTOR_PHRASE,
+  goToPath,
   holdSpaceOn,
   launchChromium,
   ownerWithHeirs,
@@ -38,10 +39,12 @@ afterAll(async () => {
 describe('when somebody says that a living owner has died', () => {
   const HEIR = { surname: 'Example', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
 
-  async function newOwner(identity: IdentityInput): Promise<Person> {
-    const owner = await ownerWithHeirs(browser, federation, identity);
-    people.push(owner);
-    return owner;
+  /** The tests go on with this owner's page. */
+  async function newOwner(identity: IdentityInput): Promise<void> {
+    await page?.close();
+    const home = await ownerWithHeirs(browser, federation, identity);
+    people.push(home.owner);
+    ({ page } = home);
   }
 
   /** Two of three guardians believe it. */
@@ -58,9 +61,9 @@ describe('when somebody says that a living owner has died', () => {
 
   it('warns in words of its own, and lets the owner stop it', async () => {
     const identity = newIdentity();
-    const owner = await newOwner(identity);
+    await newOwner(identity);
     await claimOf(identity);
-    page = await owner.open(`${federation.at(1).url}/#/backups`);
+    await goToPath(page, '/backups');
     await expect(page.getByRole('alert', { name: 'Somebody says that you have died' })).toBeVisible();
     await look('alarm-of-heirs');
     await holdSpaceOn(page, 'Stop this claim');
@@ -70,9 +73,9 @@ describe('when somebody says that a living owner has died', () => {
 
   it('says for good that heirs have got it', async () => {
     const identity = newIdentity();
-    const owner = await newOwner(identity);
+    await newOwner(identity);
     const claim = await claimOf(identity);
-    page = await owner.open(`${federation.at(1).url}/#/backups`);
+    await goToPath(page, '/backups');
     const family = await page.getByRole('link', { name: 'Who gets it' }).getAttribute('href');
     const backupId = family?.split('/').at(-2);
     const seen = ['death', 'identity'].map((kind) => ({ kind, digest: null }));
@@ -95,9 +98,9 @@ describe('when somebody says that a living owner has died', () => {
 
   it('asks for a sign of life where a guardian has only heard it', async () => {
     const identity = newIdentity();
-    const owner = await newOwner(identity);
+    await newOwner(identity);
     await federation.at(2).post('/admin/v1/death-notices', { identity });
-    page = await owner.open(`${federation.at(1).url}/#/backups`);
+    await goToPath(page, '/backups');
     const alert = page.getByRole('alert', { name: 'A guardian has heard that you have died' });
     // Nodes look for the person in the background.
     while ((await alert.count()) === 0) {

@@ -54,12 +54,11 @@ async function serveChanged(listed: string, mark = listed): Promise<string> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchFullChromium(),
-    RunningFederation.found({ guardians: 3, proxied: [1] }),
+    RunningFederation.found({ guardians: 3, proxied: [1, 2] }),
   ]);
   const { device } = await enrolPerson(federation);
   owner = await Person.with(browser);
-  await takeOver(owner, federation.at(1).url, device);
-  page = await owner.open(start());
+  page = await takeOver(owner, federation.at(1).url, device);
 });
 afterAll(async () => {
   await browser?.close();
@@ -148,20 +147,21 @@ describe('when the portal is installed as an app', () => {
       const real = window.matchMedia.bind(window);
       window.matchMedia = (query) => real(query.includes('standalone') ? 'all' : query);
     });
-    const app = await person.open(start());
+    // At another guardian: the owner's browser may look for a new worker at any time, and must not find the thief.
+    const app = await person.open(`${federation.at(2).url}/`);
     await app.evaluate(async () => {
       await navigator.serviceWorker.ready;
     });
     await waitFor('the copy', () => app.evaluate(async () => (await caches.match('./')) !== undefined));
     const type = { 'content-type': 'text/javascript' };
     const stolen = { status: 200, headers: type, body: Buffer.from(THIEF) };
-    federation.proxyAt(1).on('/worker.js', async () => stolen);
+    federation.proxyAt(2).on('/worker.js', async () => stolen);
     await app.reload();
     await expect(app.getByRole('alert', { name: /changes how your copy of this portal is kept/ })).toBeVisible();
     // Time enough for the thief, if anything let it.
     await app.waitForTimeout(2000);
     expect(await app.getByRole('alert').count()).toBe(1);
-    federation.proxyAt(1).reset();
+    federation.proxyAt(2).reset();
     expect(person.complaints).toEqual([]);
     await person.context.close();
   });

@@ -16,7 +16,7 @@ const HOLD = '3 of 3 guardians have proven that they hold their part';
 
 /** Opens the owner's backups in a tab whose first check-up ends so. */
 async function backupsWhere(instead: ToldInstead): Promise<void> {
-  await page?.close();
+  await page.close();
   page = await owner.context.newPage();
   await tellOnce(page, 'checkUp', instead);
   await page.goto(`${federation.at(1).url}/#/backups`);
@@ -35,7 +35,7 @@ beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
   const { device } = await enrolPerson(federation);
   owner = await Person.with(browser);
-  await takeOver(owner, federation.at(1).url, device);
+  page = await takeOver(owner, federation.at(1).url, device);
 });
 afterAll(async () => {
   await browser?.close();

@@ -13,21 +13,12 @@ import {
   type Person as Owner,
   RawClaimant,
   reject,
+  SharedTime,
   type TestClaim,
   untilKnown,
 } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import {
-  addOperator,
-  BrowserTime,
-  fillApproval,
-  hold,
-  launchChromium,
-  Person,
-  Reviewer,
-  signIn,
-  stepUp,
-} from './harness/index.js';
+import { addOperator, fillApproval, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
 
 /** Longer than the tests that look at the delay may take, and shorter than a login. */
 const DELAY_SECONDS = 600;
@@ -37,7 +28,7 @@ const DRAWING = `<svg xmlns="http://www.w3.org/2000/svg"><script>${RUN}</script>
 
 let browser: Browser;
 let federation: RunningFederation;
-let time: BrowserTime;
+let time: SharedTime;
 const people: Person[] = [];
 const reviewer = new Reviewer();
 /** Of a case officer of guardian 1. */
@@ -75,7 +66,7 @@ beforeAll(async () => {
     RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: DELAY_SECONDS } }),
     cryptoReady(),
   ]);
-  time = new BrowserTime(federation);
+  time = new SharedTime(federation);
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(1), 'vera', 'viewer');
   page = await pageOf('paul', '/cases');

@@ -7,7 +7,9 @@ import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/c
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   englishOn,
+  goHome,
   goOn,
+  goToPath,
   hold,
   holdSpaceOn,
   launchChromium,
@@ -33,6 +35,8 @@ const reviewer = new Reviewer();
 const look = (name: string): Promise<void> => reviewer.look(page, name);
 /** The page that the tests go on with. */
 let page: Page;
+/** The tab of an owner whose backup no test changes. */
+let resident: Page;
 
 async function newPerson(): Promise<Person> {
   const person = await Person.with(browser);
@@ -45,28 +49,29 @@ const heading = (name: string): Promise<void> => expect(page.getByRole('heading'
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  resident = await newOwner();
 });
 afterAll(async () => {
   await browser?.close();
   await federation?.close();
 }, 30_000);
 
-/** An owner of a backup, at home in a browser of her own. */
-async function newOwner(identity = newIdentity()): Promise<Person> {
+/** The tab of a new owner of a backup, at home in a browser of her own. */
+async function newOwner(identity = newIdentity()): Promise<Page> {
   const { device } = await enrolPerson(federation, { identity, memorable: MEMORABLE });
-  const owner = await newPerson();
-  await takeOver(owner, federation.at(1).url, device);
-  return owner;
+  return takeOver(await newPerson(), federation.at(1).url, device);
 }
 
-async function openBackups(owner: Person): Promise<void> {
-  page = await owner.open(`${federation.at(1).url}/#/backups`);
+async function openBackups(owner: Page): Promise<void> {
+  page = owner;
+  await goHome(page);
+  await goToPath(page, '/backups');
   // Until then what stands below still moves.
   await says('3 of 3 guardians have proven that they hold their part');
 }
 
 /** What the device of an owner remembers, saved under {@link PASSPHRASE}. */
-async function savedBy(owner: Person): Promise<string> {
+async function savedBy(owner: Page): Promise<string> {
   await openBackups(owner);
   await page.getByRole('link', { name: 'Move to a new phone' }).click();
   await page.getByLabel('Passphrase for the file').fill(PASSPHRASE);
@@ -77,15 +82,15 @@ async function savedBy(owner: Person): Promise<string> {
 
 describe('when the owner looks after it', () => {
   it('shows how every guardian stands', async () => {
-    await openBackups(await newOwner());
+    await openBackups(resident);
     for (const { name } of federation.nodes) await says(name);
     await look('backups');
   });
 
   it('tells a claim of this device from one of somebody else, which the space bar stops', async () => {
-    const owner = await newOwner(IDENTITY);
+    page = await newOwner(IDENTITY);
     const { claimId } = await claimAs(federation, IDENTITY);
-    page = await owner.open(`${federation.at(1).url}/#/recover`);
+    await goToPath(page, '/recover');
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await typeIdentity(page, IDENTITY);
     await page.getByRole('button', { name: 'Ask the guardians' }).click();
@@ -96,7 +101,7 @@ describe('when the owner looks after it', () => {
       await untilKnown(federation, each, [1, 2, 3]);
       await approve(federation, 1, each, IDENTITY);
     }
-    page = await owner.open(`${federation.at(1).url}/#/backups`);
+    await goToPath(page, '/backups');
     await expect(page.getByRole('alert', { name: 'Somebody is claiming to be you' })).toBeVisible();
     await says('If this was not you, stop it now, then call your guardians.');
     await says('Your own recovery is open');
@@ -128,7 +133,7 @@ describe('when the owner looks after it', () => {
 
 describe('when the owner moves to a new phone', () => {
   it('saves what the old one remembers, and takes it over with the right passphrase only', async () => {
-    const text = await savedBy(await newOwner());
+    const text = await savedBy(resident);
     await look('move-saved');
     page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
     await says('No backup on this device');
@@ -149,7 +154,7 @@ describe('when the owner moves to a new phone', () => {
   });
 
   it('asks before it gives up what the new one remembers', async () => {
-    const text = await savedBy(await newOwner());
+    const text = await savedBy(resident);
     await page.getByLabel('Or paste what is in it').fill(text);
     await page.getByLabel('Its passphrase').fill(PASSPHRASE);
     await page.getByRole('button', { name: 'Take it over' }).click();
@@ -196,7 +201,7 @@ describe('when the owner gives it up', () => {
   });
 
   it('does nothing when the button is let go too early', async () => {
-    await openBackups(await newOwner());
+    await openBackups(resident);
     await page.getByRole('link', { name: 'Give up' }).click();
     await pressBriefly(page, 'Give up this backup', 700);
     await sleep(1500);
@@ -207,7 +212,7 @@ describe('when the owner gives it up', () => {
 
 describe('when somebody shows a code', () => {
   it('finds the guardians by the picture of the code on the owner\u2019s kit', async () => {
-    await openBackups(await newOwner());
+    await openBackups(resident);
     await page.getByRole('link', { name: "Owner's kit" }).click();
     await page.setViewportSize(SIZES.phone);
     const code = await page.locator('.ward-qr').screenshot();
@@ -218,7 +223,7 @@ describe('when somebody shows a code', () => {
   });
 
   it('says that there is no code in another picture', async () => {
-    await openProtect();
+    page = await (await newPerson()).open(`${federation.at(3).url}/#/protect`);
     await takePicture(await page.screenshot());
     await says('No QR code could be read in this picture.');
     await look('picture-without-code');
@@ -231,7 +236,8 @@ describe('when somebody shows a code', () => {
       configHash: systemRng.bytes(32),
       guardianUrls: federation.nodes.map(({ url }) => url),
     });
-    await openProtect();
+    await goHome(page);
+    await goToPath(page, '/protect');
     await page.getByLabel('Invite code').fill(foreign);
     await goOn(page);
     await says('This invite leads to other guardians than it names');
@@ -239,9 +245,6 @@ describe('when somebody shows a code', () => {
     await look('invite-of-others');
   });
 
-  const openProtect = async (): Promise<void> => {
-    page = await (await newPerson()).open(`${federation.at(3).url}/#/protect`);
-  };
   const takePicture = (buffer: Buffer): Promise<void> =>
     page.locator('input[type=file]').setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer });
 });

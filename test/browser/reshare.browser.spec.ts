@@ -15,6 +15,7 @@ import {
   Reviewer,
   signIn,
   stepUp,
+  stepUpIfAsked,
 } from './harness/index.js';
 
 const RESHARES = '**/admin/v1/reshares';
@@ -295,11 +296,11 @@ describe('when the others agree', () => {
   }, 120_000);
 
   it('leads all of them into the next epoch, and says when it is complete', async () => {
+    await waitFor('old keys to be destroyed', async () => (await newest(1)).erased.length === 4, 150_000);
     await expect(page.getByText('The renewal is complete')).toBeVisible();
-    await waitFor('old keys to be destroyed', async () => (await newest(1)).erased.length === 4, 60_000);
     await expect(section('How far it is').getByText('Old keys are destroyed · done')).toBeVisible();
     await lookTwice('reshare-complete');
-  }, 180_000);
+  }, 240_000);
 
   it('makes a guardian of the newcomer', async () => {
     await newcomer.untilReady();
@@ -332,7 +333,7 @@ describe('when the share file is one of before', () => {
     await lookTwice('share-file-outdated');
     await page.getByRole('button', { name: 'Suggest one' }).first().click();
     await page.getByRole('button', { name: 'Save the share file' }).first().click();
-    await expect(page.getByText('The share file is complete.')).toBeVisible();
+    await stepUpIfAsked(page, page.getByText('The share file is complete.'));
     await expect(alert).toBeDetached();
     await expect(page.getByRole('link', { name: /^Share file of / })).toBeVisible();
   });

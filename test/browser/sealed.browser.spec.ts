@@ -1,7 +1,16 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { addOperator, englishOn, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
+import {
+  addOperator,
+  englishOn,
+  hold,
+  launchChromium,
+  Person,
+  Reviewer,
+  signIn,
+  stepUpIfAsked,
+} from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -31,14 +40,6 @@ async function give(of: Page, key: string): Promise<void> {
   await of.getByRole('button', { name: 'Give this key' }).click();
 }
 
-/** Waits for what an act leads to. Who sits there is asked for once in five minutes, so perhaps before it. */
-async function until(shown: Locator): Promise<void> {
-  const dialog = page.getByRole('dialog', { name: 'Is it still you?' });
-  await expect(dialog.or(shown).first()).toBeVisible();
-  if (await dialog.isVisible()) await stepUp(page);
-  await expect(shown).toBeVisible();
-}
-
 beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
@@ -62,7 +63,7 @@ describe('when the key of a node is split among its operators', () => {
 
   it('shows the new keys once, a sheet for each', async () => {
     await page.getByRole('button', { name: 'Make the keys' }).click();
-    await until(page.getByRole('heading', { level: 1, name: 'New unseal keys' }));
+    await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'New unseal keys' }));
     keys = await page.locator('.admin-key-sheet .ward-mono').allInnerTexts();
     expect(keys).toEqual([1, 2, 3].map(() => expect.stringMatching(/^wu1[a-z0-9]{59}$/)));
     await lookTwice(page, 'node-key-sheets');
@@ -90,7 +91,7 @@ describe('when the key of a node is split among its operators', () => {
 describe('when the node is sealed from its page', () => {
   it('shows at once how it is opened, and other guardians that it is sealed', async () => {
     await hold(page, 'Hold to seal the node');
-    await until(page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
+    await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
     await expect(page.getByText('0 of 3 keys are there')).toBeVisible();
     const other = await signIn(await personWith(), federation.at(2), '/federation');
     await expect(
@@ -122,7 +123,7 @@ describe('when the keys are to be replaced by a passphrase', () => {
     for (const [at, key] of keys.entries()) await page.getByLabel(`Key in use, ${String(at + 1)} of 3`).fill(key);
     await reviewer.look(page, 'node-key-passphrase');
     await page.getByRole('button', { name: 'Go on' }).click();
-    await until(page.getByLabel('New passphrase once more'));
+    await stepUpIfAsked(page, page.getByLabel('New passphrase once more'));
     await page.getByRole('button', { name: 'Give the change up' }).click();
     await page.getByRole('button', { name: 'Yes, give it up' }).click();
     await expect(page.getByRole('button', { name: 'Change this' })).toBeVisible();

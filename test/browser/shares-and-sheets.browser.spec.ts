@@ -9,6 +9,7 @@ import { describeWithVultisigFiles, lockedVultisigFile, vultisigFile } from '../
 import {
   englishOn,
   goOn,
+  goToPath,
   launchChromium,
   Person,
   Reviewer,
@@ -58,8 +59,8 @@ describeWithVultisigFiles('when an owner protects a vault share', () => {
     const secrets = [{ label: 'Wallet', kind: 'file', bytes }];
     await enrol(device, { identity: IDENTITY, memorable: MEMORABLE, secrets });
     const { url } = federation.at(1);
-    await takeOver(people[0]!, url, device);
-    page = await people[0]!.open(`${url}/#/protect`);
+    page = await takeOver(people[0]!, url, device);
+    await goToPath(page, '/protect');
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await page.getByRole('checkbox').check();
     await goOn(page);
@@ -110,8 +111,8 @@ describe('when an owner splits the kit', () => {
 
   it('makes sheets to print, with codes and lines', async () => {
     const { url } = federation.at(1);
-    await takeOver(people[1]!, url, (await enrolPerson(federation)).device);
-    page = await people[1]!.open(`${url}/#/backups`);
+    page = await takeOver(people[1]!, url, (await enrolPerson(federation)).device);
+    await goToPath(page, '/backups');
     await page.getByRole('link', { name: "Owner's kit" }).click();
     await page.getByRole('link', { name: 'Split it over several sheets' }).click();
     await page.getByLabel('What else is to come back?').fill(`What I remember: ${MEMORABLE}`);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { englishOn, launchChromium, Person, Reviewer, SIZES, takeOver } from './harness/index.js';
+import { englishOn, goToPath, launchChromium, Person, Reviewer, SIZES, takeOver } from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -42,8 +42,8 @@ beforeAll(async () => {
     Person.with(browser),
   ]);
   people = [owner, other];
-  await takeOver(owner, url, device);
-  [old, fresh] = await Promise.all([owner.open(`${url}/#/move`), other.open(`${url}/#/move`)]);
+  [old, fresh] = await Promise.all([takeOver(owner, url, device), other.open(`${url}/#/move`)]);
+  await goToPath(old, '/move');
 }, 120_000);
 afterAll(async () => {
   await browser?.close();

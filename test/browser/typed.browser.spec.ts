@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { goOn, launchChromium, Person, Reviewer } from './harness/index.js';
+import { goHome, goOn, goToPath, launchChromium, Person, Reviewer } from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -13,9 +13,16 @@ const look = (name: string): Promise<void> => reviewer.look(page, name);
 const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
+/** Starts a flow from its first step. */
+async function start(path: string): Promise<void> {
+  await goHome(page);
+  await goToPath(page, path);
+}
+
 beforeAll(async () => {
   [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
   person = await Person.with(browser);
+  page = await person.open(federation.at(1).url);
 });
 afterAll(async () => {
   await browser?.close();
@@ -31,7 +38,7 @@ describe('when somebody looks for their guardians', () => {
     ['legal winner thank year wave sausage', 'These are words, not an invite'],
     ['wardkeep-card:["{}","{}"]', 'This is the card of a guardian'],
   ])('says what is wrong with %s, and leaves it in the field', async (text, answer) => {
-    page = await person.open(`${federation.at(1).url}/#/recover`);
+    await start('/recover');
     await field().fill(text);
     await goOn(page);
     await says(answer);
@@ -53,7 +60,7 @@ describe('when somebody looks for their guardians', () => {
   });
 
   it("takes a whole owner's kit", async () => {
-    page = await person.open(`${federation.at(1).url}/#/recover`);
+    await start('/recover');
     const code = federation.plainInvite();
     await field().fill(
       `Guardians of Valley mint\nhttps://a.example\nCode that finds your guardians\n${code}\nDigest\nabab`,
@@ -63,7 +70,7 @@ describe('when somebody looks for their guardians', () => {
   });
 
   it('says that an address is no invite where an invite belongs', async () => {
-    page = await person.open(`${federation.at(1).url}/#/protect`);
+    await start('/protect');
     await field().fill('G3.example:8443');
     await goOn(page);
     await says('This is an address, not an invite');
@@ -77,7 +84,7 @@ describe('when somebody types a seed phrase', () => {
   const grid = () => page.getByRole('list', { name: 'Your words as they were understood' }).getByRole('listitem');
 
   it('reads a numbered list, and shows it back', async () => {
-    page = await person.open(`${federation.at(1).url}/#/protect`);
+    await start('/protect');
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await goOn(page);
     await page.getByRole('checkbox').check();

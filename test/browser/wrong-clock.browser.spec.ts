@@ -2,7 +2,16 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { enrolPerson, newIdentity } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { BrowserTime, launchChromium, openClaim, Person, Reviewer, takeOver, typeIdentity } from './harness/index.js';
+import {
+  BrowserTime,
+  goToPath,
+  launchChromium,
+  openClaim,
+  Person,
+  Reviewer,
+  takeOver,
+  typeIdentity,
+} from './harness/index.js';
 
 const DAY = 86_400_000;
 
@@ -22,9 +31,9 @@ describe('when the clock of a phone is a day behind', () => {
   it('says so, and that nobody can tell whether anybody claims', async () => {
     const reviewer = new Reviewer();
     const owner = await Person.with(browser);
-    await takeOver(owner, federation.at(1).url, (await enrolPerson(federation)).device);
+    const page = await takeOver(owner, federation.at(1).url, (await enrolPerson(federation)).device);
     await time.pass(DAY);
-    const page = await owner.open(`${federation.at(1).url}/#/backups`);
+    await goToPath(page, '/backups');
     const notice = page.getByRole('alert', { name: 'The clock of this device is wrong' });
     await expect(notice).toBeVisible();
     expect(await notice.innerText()).toMatch(/nobody can tell whether somebody claims your backup/);
@@ -35,7 +44,7 @@ describe('when the clock of a phone is a day behind', () => {
 
   it('says so to a claimant, before the claim and while it is open', async () => {
     const claimant = await Person.with(browser);
-    time.follow(claimant);
+    await time.follow(claimant);
     const page = await claimant.open(federation.at(1).url);
     await openClaim(page, federation.at(1).url, newIdentity());
     await expect(page.getByText('0 of 2 approvals')).toBeVisible();

@@ -43,6 +43,14 @@ export async function stepUp(page: Page): Promise<void> {
   await dialog.waitFor({ state: 'hidden' });
 }
 
+/** Waits for the outcome of an action. The password is asked for once in five minutes, so perhaps before it. */
+export async function stepUpIfAsked(page: Page, outcome: Locator): Promise<void> {
+  const dialog = page.getByRole('dialog', { name: 'Is it still you?' });
+  await dialog.or(outcome).first().waitFor();
+  if (await dialog.isVisible()) await stepUp(page);
+  await outcome.waitFor();
+}
+
 /** Fills in everything that an approval needs, but does not send it. */
 export async function fillApproval(page: Page, identity: IdentityInput): Promise<void> {
   await page

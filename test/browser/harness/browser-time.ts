@@ -1,28 +1,55 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Page } from 'playwright-core';
+import type { BrowserContext, Page } from 'playwright-core';
 import { SharedTime } from '../../e2e/claims/index.js';
 import type { Person } from './tab.js';
 
-/** Runs in a page or its worker, however often. */
+/** Runs in a page or its worker. Shifts add up. */
 function shiftNow(shiftMs: number): void {
-  const clock = globalThis as { realNow?: () => number };
-  const realNow = (clock.realNow ??= Date.now.bind(Date));
-  Date.now = () => realNow() + shiftMs;
+  const now = Date.now.bind(Date);
+  Date.now = () => now() + shiftMs;
+}
+
+/** Runs in a page before its own scripts. */
+function holdWorkerCalls(): void {
+  const { postMessage } = Worker.prototype;
+  const held: (() => void)[] = [];
+  Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]): void {
+    held.push(() => void Reflect.apply(postMessage, this, args));
+  };
+  addEventListener('worker-shifted', () => {
+    Worker.prototype.postMessage = postMessage;
+    for (const post of held.splice(0)) post();
+  });
 }
 
 /** Lets time pass for nodes, devices and browsers at once, without waiting for it. */
 export class BrowserTime extends SharedTime {
+  readonly #contexts: BrowserContext[] = [];
+
   /**
    * Gives the pages that somebody opens from now on this time. Pages that are open when time passes must be opened again.
    *
    * @param person - whose browser
    */
-  follow(person: Person): void {
-    person.context.on('page', (page) => {
-      // One that is closed already needs no time.
-      page.on('worker', (worker) => void worker.evaluate(shiftNow, this.shiftMs).catch(() => undefined));
-      page.on('domcontentloaded', () => void page.evaluate(shiftNow, this.shiftMs).catch(() => undefined));
-    });
+  async follow({ context }: Person): Promise<void> {
+    this.#contexts.push(context);
+    await context.addInitScript(shiftNow, this.shiftMs);
+    // Workers get no init scripts, so a page's calls wait until its worker has the time.
+    await context.addInitScript(holdWorkerCalls);
+    context.on('page', (page) =>
+      page.on('worker', (worker) => {
+        const shift = async (): Promise<void> => {
+          await worker.evaluate(shiftNow, this.shiftMs);
+          await page.evaluate(() => dispatchEvent(new Event('worker-shifted')));
+        };
+        // Fails when the page is closed or reloaded meanwhile; any other failure leaves the page waiting, which fails the test.
+        shift().catch(() => undefined);
+      }),
+    );
+  }
+
+  override async pass(ms: number): Promise<void> {
+    await Promise.all([super.pass(ms), ...this.#contexts.map((context) => context.addInitScript(shiftNow, ms))]);
   }
 }
 

@@ -28,5 +28,5 @@ export function launchChromium(flags: readonly string[] = []): Promise<Browser> 
   return launch(shell ?? findChromium(), flags);
 }
 
-/** Starts the full browser without a window, for what the headless shell lacks, such as installing a web app. */
-export const launchFullChromium = (): Promise<Browser> => launch(findChromium(), []);
+/** Starts the full browser without a window, for what the headless shell lacks: a camera, error pages, installing a web app. */
+export const launchFullChromium = (flags: readonly string[] = []): Promise<Browser> => launch(findChromium(), flags);

@@ -2,7 +2,6 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
-import preloadLightArgon2 from '../../support/argon2-light-everywhere.mjs';
 
 /** Where the crypto package passes the cost to hash-wasm, after minification. */
 const COST = /iterations:([\w$]+)\.passes,parallelism:\1\.parallelism,memorySize:\1\.memoryKib/;
@@ -22,10 +21,9 @@ function copyLightPortal() {
   return folder;
 }
 
-/** Gives the tests, their guardians and the portal the same cheap Argon2id. `useRealArgon2` undoes this for one file. */
+/** Gives guardians and their portal the cheap Argon2id that the tests have. `useRealArgon2` undoes this for one file. */
 export default function setUpBrowserTests() {
-  preloadLightArgon2();
-  const preload = new URL('light-portal.mjs', import.meta.url);
-  preload.searchParams.set('folder', copyLightPortal());
-  process.env['NODE_OPTIONS'] += ` --import=${preload.href}`;
+  const preload = new URL('light-guardian.mjs', import.meta.url);
+  preload.searchParams.set('portal', copyLightPortal());
+  process.env['NODE_OPTIONS'] = `${process.env['NODE_OPTIONS'] ?? ''} --import=${preload.href}`.trim();
 }

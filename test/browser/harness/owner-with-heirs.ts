@@ -1,7 +1,7 @@
 import { enrol } from '@wardkeep/client';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, type IdentityInput } from '@wardkeep/protocol';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { joinedDevice } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { takeOver } from './portal-steps.js';
@@ -15,12 +15,11 @@ export async function ownerWithHeirs(
   browser: Browser,
   federation: RunningFederation,
   identity: IdentityInput,
-): Promise<Person> {
+): Promise<{ readonly owner: Person; readonly page: Page }> {
   const device = await joinedDevice(federation);
   const secrets = [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }];
   const inheritance = { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, waitingSeconds: 0 } };
   await enrol(device, { identity, memorable: 'the blue boat at Arosa', secrets, inheritance });
   const owner = await Person.with(browser);
-  await takeOver(owner, federation.at(1).url, device);
-  return owner;
+  return { owner, page: await takeOver(owner, federation.at(1).url, device) };
 }

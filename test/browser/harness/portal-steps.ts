@@ -6,6 +6,17 @@ import type { Person } from './tab.js';
 /** Goes on to the next step. */
 export const goOn = (page: Page): Promise<void> => page.getByRole('button', { name: 'Continue' }).click();
 
+/** Goes to a screen of the portal without loading the page again. */
+export async function goToPath(page: Page, path: string): Promise<void> {
+  await page.goto(new URL(`#${path}`, page.url()).href);
+}
+
+/** Goes to the start page, so that the next screen starts afresh. */
+export async function goHome(page: Page): Promise<void> {
+  await goToPath(page, '/');
+  await page.getByRole('heading', { name: 'What do you want to do?' }).waitFor();
+}
+
 /** Takes in an invite, or the address of a guardian, and says that the words were compared. */
 async function takeInvite(page: Page, text: string): Promise<void> {
   await page.getByLabel(/^Invite code/).fill(text);
@@ -71,11 +82,13 @@ export async function openClaim(page: Page, invite: string, identity: IdentityIn
  *
  * @param person - whose browser
  * @param url - of the guardian whose portal is used
+ * @returns the tab, on the start page; going on in it is much cheaper than loading another
  */
-export async function takeOver(person: Person, url: string, device: Pick<ClientContext, 'store'>): Promise<void> {
+export async function takeOver(person: Person, url: string, device: Pick<ClientContext, 'store'>): Promise<Page> {
   const page = await person.open(`${url}/#/move`);
   await page.getByLabel('Or paste what is in it').fill(await exportPlainState(device));
   await page.getByRole('button', { name: 'Take it over' }).click();
   await page.getByText('This device has taken over').waitFor();
-  await page.close();
+  await goHome(page);
+  return page;
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll } from '@jest/globals';
 import { createRequire } from 'node:module';
 import argon2 from 'argon2';
 
-const LIGHT_PRELOADS = /--import=\S*\/(argon2-light|light-portal)\.mjs\S*/g;
+const LIGHT_PRELOAD = /--import=\S*\/light-guardian\.mjs\S*/;
 
 /** A second instance of the package, which `argon2-light.mjs` has not patched. */
 function loadUnpatched(): typeof argon2 {
@@ -21,7 +21,7 @@ export function useRealArgon2(): void {
   const { NODE_OPTIONS = '' } = process.env;
   beforeAll(() => {
     Object.assign(argon2, { hash: loadUnpatched().hash });
-    process.env.NODE_OPTIONS = NODE_OPTIONS.replaceAll(LIGHT_PRELOADS, '');
+    process.env.NODE_OPTIONS = NODE_OPTIONS.replace(LIGHT_PRELOAD, '');
   });
   afterAll(() => {
     Object.assign(argon2, { hash });

@@ -111,11 +111,21 @@ export async function seriousFaults(page: Page): Promise<string[]> {
   await untilStill(page);
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   return page.evaluate(async () => {
-    const { axe } = globalThis as unknown as { axe: typeof Axe };
+    const { axe } = globalThis as unknown as { axe: typeof Axe & { _audit: { rules: Axe.Rule[] } } };
+    const isSerious = ({ impact }: { readonly impact?: Axe.ImpactValue }): boolean =>
+      impact === 'serious' || impact === 'critical';
+    // A violation has the impact of its rule, so lesser rules need not run. `getRules()` does not tell the impact.
+    const lesser = axe._audit.rules.filter((rule) => rule.impact !== undefined && !isSerious(rule));
+    const rules = Object.fromEntries(lesser.map(({ id }) => [id, { enabled: false }]));
     // Faults are reported by their HTML, and no serious rule needs preloaded style sheets or media.
-    const { violations } = await axe.run(document, { resultTypes: ['violations'], selectors: false, preload: false });
+    const { violations } = await axe.run(document, {
+      rules,
+      resultTypes: ['violations'],
+      selectors: false,
+      preload: false,
+    });
     return violations
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+      .filter(isSerious)
       .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
   });
 }

@@ -15,6 +15,16 @@ export const SIZES = Object.freeze({
   desktop: Object.freeze({ width: 1280, height: 900 }),
 });
 
+/** Runs in a page. Spinners, progress fills and carets move even under reduced motion. */
+function stopAnimations(): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(`
+    .mantine-Loader-root::after { animation: none !important }
+    .ward-hold-fill { transition: none !important }
+    :root { caret-animation: manual }`);
+  document.adoptedStyleSheets.push(sheet);
+}
+
 /** A browser of one person, in which every page is watched: what it complains about fails the test. */
 export class Person {
   /** Errors of console and scripts, and violations of the content security policy. */
@@ -35,6 +45,7 @@ export class Person {
     const defaults = { viewport: SIZES.desktop, locale: 'en-GB', reducedMotion: 'reduce' } as const;
     const context = await browser.newContext({ ...defaults, ...options });
     context.setDefaultTimeout(TIMEOUT_MS);
+    await context.addInitScript(stopAnimations);
     const person = new Person(context);
     context.on('console', (message) => {
       if (message.type() === 'error' && !message.text().startsWith(NETWORK)) {
