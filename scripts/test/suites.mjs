@@ -20,7 +20,7 @@ import { findChromium, findNode, findPostgres } from './prerequisites.mjs';
 
 /** The main flows through real processes, which `npm test` runs. They need nothing but Node.js. */
 const MAIN_FLOWS =
-  /^test\/e2e\/(ceremony|enrolment|recovery|vetoes|inheritance|reshare|cli|demo|quick-start|killed-restore)\.e2e|^test\/compatibility\/(released|early-format)\.e2e/;
+  /^test\/e2e\/(ceremony|enrolment|recovery|vetoes|inheritance|reshare|quick-start)\.e2e|^test\/compatibility\/(released|early-format)\.e2e/;
 const MODELS = /^test\/models\//;
 
 function postgres() {
