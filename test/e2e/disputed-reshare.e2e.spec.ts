@@ -3,7 +3,8 @@ import { checkUp, openFederation } from '@wardkeep/client';
 import { membershipOf, parseEnvelope, type SealedConfig, verifyGuardianStatement } from '@wardkeep/protocol';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import { stealFiles, tryToOpen } from '../faults/thief.js';
-import { enrolPerson, giveBack, type Person } from './claims/index.js';
+import { giveBack } from './claims/give-back.js';
+import { enrolPerson, type Person } from './claims/index.js';
 import { isBy, RunningFederation, shownBy, statementsOn, waitFor, type GuardianNode } from './harness/index.js';
 import { mustDo, restoreElsewhere } from './wardkeep.js';
 

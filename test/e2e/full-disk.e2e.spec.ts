@@ -182,6 +182,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     it('is given what it refused', async () => {
       await untilKnown(federation, waiting, [FULL]);
       await waitFor('the parcel to be delivered', async () => (await holdingOf(during)) === 'healthy', 60_000);
+      expect(await holdingOf(during)).toBe('healthy');
     });
   });
 });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import '@wardkeep/testing';
 import { Besieged } from './hostile/besieged.js';
 import { attacksByAsking } from './hostile/curious.js';
@@ -28,5 +28,5 @@ describe('when a federation is attacked', () => {
 
   describe('by who claims', () => floodOfClaims(siege));
 
-  it('is used as before afterwards', () => siege().use());
+  it('is used as before afterwards', () => expect(siege().use()).resolves.toBeUndefined());
 });

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp } from '@wardkeep/client';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { enrolPerson, giveBack, type Person } from './claims/index.js';
+import { giveBack } from './claims/give-back.js';
+import { enrolPerson, type Person } from './claims/index.js';
 import { RunningFederation, shownBy, STEPS_OF_ALL, waitFor, type Answer, type GuardianNode } from './harness/index.js';
 
 const ALL = [1, 2, 3];

@@ -171,10 +171,9 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     await join(device, federation.plainInvite());
     const { claimId } = await openClaim(device, { identity: person.identity });
     await first.kill9();
-    await waitFor('the claim to be looked at', async () => {
-      const { identityStatus, holdsBackup } = await twin.get(`/admin/v1/cases/${claimId}`);
-      return identityStatus === 'matches' && holdsBackup === true;
-    });
+    const shown = () => twin.get(`/admin/v1/cases/${claimId}`);
+    await waitFor('the claim to be looked at', async () => (await shown()).identityStatus === 'matches');
+    expect(await shown()).toMatchObject({ identityStatus: 'matches', holdsBackup: true });
     await first.start();
     await first.untilReady();
   });
@@ -212,6 +211,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       );
       await approve(federation, 2, next.claimId, identity);
       await untilReleasable(next);
+      expect((await caseOn(federation, 2, next.claimId)).approvals).toBe(2);
     });
 
     it('recovers with the other', async () => {

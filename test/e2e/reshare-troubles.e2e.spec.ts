@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, fetchTransport, recover, type GuardianTransport } from '@wardkeep/client';
 import type { IdentityInput } from '@wardkeep/protocol';
+import { giveBack } from './claims/give-back.js';
 import {
   approveOn,
   claimAs,
   enrolPerson,
   failureOf,
-  giveBack,
   joinedDevice,
   RawClaimant,
   textOf,

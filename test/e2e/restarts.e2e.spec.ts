@@ -58,10 +58,11 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
       device: await joinedDevice(federation, { transport, patience }),
     });
     await transport.settled();
-    await waitFor('all guardians to hold their parts', async () => {
+    const healthy = await waitFor('all guardians to hold their parts', async () => {
       const { backups } = await checkUp(person.device);
-      return backups[0]?.healthy === ALL.length;
+      return backups[0]?.healthy === ALL.length && backups;
     });
+    expect(healthy).toMatchObject([{ isRecoverable: true }]);
     await transport.settled();
   });
 

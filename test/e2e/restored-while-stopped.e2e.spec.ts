@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp } from '@wardkeep/client';
-import { enrolPerson, giveBack, type Person } from './claims/index.js';
+import { giveBack } from './claims/give-back.js';
+import { enrolPerson, type Person } from './claims/index.js';
 import { agreeAll, type GuardianNode, RunningFederation, shownBy, untilStage, waitFor } from './harness/index.js';
 import { restoreElsewhere } from './wardkeep.js';
 

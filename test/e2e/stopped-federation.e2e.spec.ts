@@ -14,10 +14,10 @@ import {
 } from '@wardkeep/client';
 import { EMPTY_PLAN } from '@wardkeep/protocol';
 import { queryNode } from '../faults/corrupt-guardian.js';
+import { giveBack } from './claims/give-back.js';
 import {
   claimAs,
   enrolPerson,
-  giveBack,
   joinedDevice,
   textOf,
   untilReleasable,

@@ -2,7 +2,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, openFederation } from '@wardkeep/client';
 import { parseEnvelope, type SealedConfig } from '@wardkeep/protocol';
 import type { CorruptGuardian } from '../faults/corrupt-guardian.js';
-import { enrolPerson, giveBack, type Person } from './claims/index.js';
+import { giveBack } from './claims/give-back.js';
+import { enrolPerson, type Person } from './claims/index.js';
 import { isBy, RunningFederation, shownBy, statementsOn, stopAll, untilStage, waitFor } from './harness/index.js';
 
 const MINUTE = 60_000;

@@ -3,7 +3,6 @@ import {
   enrol,
   join,
   openClaim,
-  recover,
   type ClientContext,
   type EnrolRequest,
   type OpenClaimInput,
@@ -149,18 +148,6 @@ export async function untilReleasable({ device, claimId }: TestClaim): Promise<v
     const { backups } = await claimStatus(device, claimId);
     return backups.some(({ status }) => status === 'releasable');
   });
-}
-
-/** Has somebody lose the device and claim, and compares what comes back with what was enrolled. */
-export async function giveBack(
-  federation: RunningFederation,
-  { identity, memorable, seed }: Person,
-  approvedBy: readonly number[],
-): Promise<void> {
-  const claim = await claimAs(federation, identity, { approvedBy });
-  await untilReleasable(claim);
-  const { secrets } = await recover(claim.device, { memorable, afterwards: 'nothing' });
-  if (textOf(secrets) !== seed) throw new Error('another secret has come back');
 }
 
 /** Waits until every guardian named counts so many standing approvals. */
