@@ -44,7 +44,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
       for (const index of EVERYBODY) {
         for (let many = 0; many < 40; many += 1) sockets.push(holdOpen(siege().federation.at(index).url));
       }
-      await siege().use();
+      await expect(siege().use()).resolves.toBeUndefined();
     });
   });
 
