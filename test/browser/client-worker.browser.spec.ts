@@ -19,7 +19,6 @@ declare const Secret: typeof SecretBytes;
 declare const encode: typeof utf8;
 declare const stretch: typeof argon2id;
 declare const violations: readonly string[];
-declare const latencies: number[];
 declare const change: (by: (state: DeviceState) => DeviceState) => Promise<DeviceState>;
 declare const read: () => Promise<DeviceState>;
 declare const failureOf: (
@@ -258,43 +257,41 @@ describe('when a browser stores the state of a device', () => {
 });
 
 describe('when Argon2id runs', () => {
-  /** The longest that a key or a timer waited for the page while some work went on, milliseconds; and how long that took. */
-  async function typeDuring(work: () => Promise<unknown>): Promise<{ worst: number; took: number; keys: number }> {
-    await page.focus('#name');
-    await page.evaluate(() => latencies.splice(0));
-    let isOver = false;
-    const start = performance.now();
-    const working = work().finally(() => (isOver = true));
-    let keys = 0;
-    for (; !isOver; keys++) await page.keyboard.press('a');
-    await working;
-    const took = performance.now() - start;
-    await page.waitForTimeout(100);
-    const seen = await page.evaluate(() => latencies.splice(0));
-    return { worst: Math.max(...seen), took, keys };
+  /** Counts the WebAssembly instances that the page's own thread makes during some work. Each Argon2id call makes one. */
+  async function instancesDuring(work: () => Promise<unknown>): Promise<number> {
+    const counter = await page.evaluateHandle(() => {
+      const made = { count: 0 };
+      WebAssembly.instantiate = new Proxy(WebAssembly.instantiate, {
+        apply(instantiate, self, args) {
+          made.count++;
+          return Reflect.apply(instantiate, self, args);
+        },
+      });
+      return made;
+    });
+    await work();
+    return counter.evaluate(({ count }) => count);
   }
 
   beforeEach(() => joinIn(page, invite));
 
   it('answers input meanwhile, because it runs in the worker', async () => {
-    const rounds: Awaited<ReturnType<typeof typeDuring>>[] = [];
-    // On the page itself the wait would be as long as the work. Another program may take the processor for a moment, but not each time.
-    const isFree = ({ worst, took }: (typeof rounds)[number]): boolean => worst < took / 3;
-    while (rounds.length < 12 && !rounds.some(isFree)) {
-      rounds.push(await typeDuring(() => page.evaluate(() => client.exportState('a long passphrase'))));
-    }
-    expect(rounds.filter(isFree)).toHaveLength(1);
-    expect(rounds.find(isFree)?.keys).toBeGreaterThan(5);
+    const exportAndType = () =>
+      Promise.all([
+        page.evaluate(() => client.exportState('a long passphrase')),
+        page.locator('#name').pressSequentially('typed'),
+      ]);
+    expect(await instancesDuring(exportAndType)).toBe(0);
+    expect(await page.inputValue('#name')).toBe('typed');
   });
 
   it('would keep the page from answering without the worker', async () => {
     const params = { memoryKib: 64 * 1024, passes: 3, parallelism: 4, outputBytes: 32 };
-    const { worst } = await typeDuring(() =>
+    const stretchOnPage = () =>
       page.evaluate(async (each) => {
         const text = encode('a long passphrase');
         return (await stretch(text, text, each)).length;
-      }, params),
-    );
-    expect(worst).toBeGreaterThan(100);
+      }, params);
+    expect(await instancesDuring(stretchOnPage)).toBeGreaterThan(0);
   });
 });

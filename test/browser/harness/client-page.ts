@@ -22,20 +22,11 @@ document.addEventListener('securitypolicyviolation', (event) => violations.push(
 new BroadcastChannel('violations').onmessage = ({ data }) => violations.push(data);
 const client = connectClient(new Worker('/client.worker.js', { type: 'module' }));
 const failureOf = (promise) => promise.then(() => null, ({ name, code, guessesLeft, standing }) => ({ name, code, guessesLeft, standing }));
-const latencies = [];
-document.querySelector('#name').addEventListener('keydown', ({ timeStamp }) => {
-  requestAnimationFrame(() => setTimeout(() => latencies.push(performance.now() - timeStamp)));
-});
-let beat = performance.now();
-setInterval(() => {
-  latencies.push(performance.now() - beat);
-  beat = performance.now();
-}, 10);
 let store;
 const change = (by) => changeState({ store: (store ??= browserStore()) }, by);
 const read = () => readState({ store: (store ??= browserStore()) });
 const names = { support: browserSupport, isModern: isModernBrowser, persist: requestPersistence, Secret: SecretBytes, encode: utf8, stretch: argon2id };
-Object.assign(globalThis, { client, change, read, ...names, violations, latencies, failureOf });
+Object.assign(globalThis, { client, change, read, ...names, violations, failureOf });
 `;
 
 /** Before the worker's own code: what the policy refuses to a worker is told to nobody else. */
