@@ -16,8 +16,8 @@ import { StartError } from '../platform/start-error.js';
  * @throws StartError DATABASE_EARLY_FORMAT.
  */
 export async function protectEarlyFolder(config: NodeConfig, incoming: SecretBytes): Promise<void> {
-  const isEmpty = await isEmptyDatabase(config.database);
   if (config.file.database !== undefined) return;
+  const isEmpty = await isEmptyDatabase(config.database);
   if ((await holdsRootKey(config.keyFile, new RootKey(incoming))) !== false) return;
   if (!isEmpty && (await readDatabase(config.database, hasNodeKeys))) return;
   throw new StartError(
