@@ -18,8 +18,16 @@ const SLOWEST_LISTED = 10;
 const say = (text) => process.stderr.write(text);
 const failedSteps = [];
 
+// The running step gets the signal too. The steps after it are left out.
+let isInterrupted = false;
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => (isInterrupted = true));
+
 /** Runs a step and reports its time. `work` tells whether it passed. */
 async function timed(name, work) {
+  if (isInterrupted) {
+    failedSteps.push(`${name} (interrupted)`);
+    return;
+  }
   say(`\n── ${name}\n`);
   const start = performance.now();
   if (!(await work())) failedSteps.push(name);
@@ -75,7 +83,7 @@ async function runSteps(name, given) {
   await Promise.all([runChecks(), runSuites()]);
   const { passed, failed } = sumTallies(results);
   if (given.length > 0 && passed + failed === 0) failedSteps.push(`no test matches ${given.join(' ')}`);
-  record?.end(failed === 0);
+  record?.end(failed === 0 && !isInterrupted);
   if (steps.some((step) => step in SUITES)) report(results);
 }
 
