@@ -140,6 +140,8 @@ export default defineConfig(
       ],
       // An async function that does not await still turns a throw into a rejection, which callers of a port rely on.
       '@typescript-eslint/require-await': 'off',
+      // Expensive, and there are no enums.
+      '@typescript-eslint/no-unsafe-enum-assignment': 'off',
       // Its cure is the `!` that no-non-null-assertion forbids.
       '@typescript-eslint/non-nullable-type-assertion-style': 'off',
     },
@@ -156,18 +158,12 @@ export default defineConfig(
   },
   {
     files: TESTS,
+    // The compiler checks their types. Rules that need type information would double the time of a lint.
+    extends: [tseslint.configs.disableTypeChecked],
     rules: {
       'max-lines': ['error', { max: 500 }],
       '@typescript-eslint/no-empty-function': 'off',
       '@typescript-eslint/no-non-null-assertion': 'off',
-      '@typescript-eslint/no-unsafe-argument': 'off',
-      '@typescript-eslint/no-unsafe-assignment': 'off',
-      '@typescript-eslint/no-unsafe-call': 'off',
-      '@typescript-eslint/no-unsafe-member-access': 'off',
-      '@typescript-eslint/no-unsafe-return': 'off',
-      '@typescript-eslint/no-unnecessary-condition': 'off',
-      '@typescript-eslint/restrict-template-expressions': 'off',
-      '@typescript-eslint/unbound-method': 'off',
     },
   },
   prettier,

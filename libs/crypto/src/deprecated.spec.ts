@@ -1,4 +1,3 @@
-/* eslint-disable @typescript-eslint/no-deprecated -- these tests call the package as programs of the early format do */
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import * as crypto from './index.js';
 
