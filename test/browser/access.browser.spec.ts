@@ -36,7 +36,10 @@ async function newPerson(): Promise<Person> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   await addOperator(federation.at(1));
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(2));

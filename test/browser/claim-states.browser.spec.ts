@@ -80,7 +80,10 @@ async function guess(memorable: string): Promise<void> {
 
 beforeAll(async () => {
   const policies = { recoveryDelaySeconds: 24 * 3600 };
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3, policies })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies }),
+  ]);
   time = new BrowserTime(federation);
   device = await time.device();
 });

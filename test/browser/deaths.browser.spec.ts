@@ -50,7 +50,7 @@ async function pageOf(name: string, path: string): Promise<Page> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { trial: true } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(1), 'vera', 'viewer');

@@ -36,7 +36,7 @@ const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { trial: true } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
 });
 afterAll(async () => {

@@ -36,7 +36,7 @@ beforeAll(async () => {
   const options = ['--outDir', built, '--emptyOutDir', '--logLevel', 'warn'];
   expect(await runTool('vite/bin/vite.js', ['build', example, ...options], { stdio: ['ignore', 2, 2] })).toBe(0);
   site = await serveFolder(built, ['ws://127.0.0.1:*']);
-  federation = await RunningFederation.found({ guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
   ({ code } = await federation.createInvite({ uses: 100 }));
   const agreed = { ...founded, 'wardkeep:invite': code };
   filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });

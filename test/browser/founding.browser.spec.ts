@@ -7,7 +7,7 @@ const INDEXES = [1, 2, 3, 4, 5];
 
 let browser: Browser;
 let person: Person;
-const world = new World();
+const world = new World({ inProcess: true });
 let nodes: GuardianNode[];
 let tabs: Page[];
 

@@ -28,7 +28,7 @@ const says = (text: string | RegExp): Promise<void> => expect(page.getByText(tex
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { trial: true } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
 });
 afterAll(async () => {

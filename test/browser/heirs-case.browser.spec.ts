@@ -35,7 +35,7 @@ async function signed(route: string, act: () => Promise<void>): Promise<void> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { trial: true } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await enrolEstate(federation);

@@ -53,7 +53,10 @@ async function newPerson(options: Parameters<typeof Person.with>[1] = {}): Promi
 
 beforeAll(async () => {
   const policies = { trial: true, inheritanceWaitingSeconds: 1 } as const;
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3, policies })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies }),
+  ]);
   const executors = [HEIR, OTHER];
   alone = await leaveWill(federation, {
     dead: DEAD,

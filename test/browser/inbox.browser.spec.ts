@@ -29,7 +29,10 @@ async function claim(surname: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(1), 'nora', 'case-officer');
   await claim('Abel');

@@ -54,7 +54,7 @@ async function serveChanged(listed: string, mark = listed): Promise<string> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchFullChromium(),
-    RunningFederation.found({ guardians: 3, proxied: [1, 2] }),
+    RunningFederation.found({ inProcess: true, guardians: 3, proxied: [1, 2] }),
   ]);
   const { device } = await enrolPerson(federation);
   owner = await Person.with(browser);

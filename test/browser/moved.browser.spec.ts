@@ -32,7 +32,10 @@ async function lookTwice(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   const { device } = await enrolPerson(federation);
   owner = await Person.with(browser);
   page = await takeOver(owner, federation.at(1).url, device);

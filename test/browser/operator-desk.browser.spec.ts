@@ -37,7 +37,11 @@ async function goTo(name: string): Promise<void> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { openEnrolment: false, recoveryDelaySeconds: 3600 } }),
+    RunningFederation.found({
+      inProcess: true,
+      guardians: 3,
+      policies: { openEnrolment: false, recoveryDelaySeconds: 3600 },
+    }),
   ]);
   await addOperator(federation.at(1));
   await addOperator(federation.at(1), 'paul', 'case-officer');

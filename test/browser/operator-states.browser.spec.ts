@@ -63,7 +63,7 @@ async function pageOf(name: string, path: string): Promise<Page> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: DELAY_SECONDS } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: DELAY_SECONDS } }),
     cryptoReady(),
   ]);
   time = new SharedTime(federation);

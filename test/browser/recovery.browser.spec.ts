@@ -28,7 +28,10 @@ async function newPerson(): Promise<Person> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
 });
 afterAll(async () => {

@@ -10,7 +10,10 @@ let screens: readonly Screen[];
 let people: readonly Person[];
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   ({ screens, people } = await prepareScreens(browser, federation));
 });
 afterAll(async () => {

@@ -41,7 +41,10 @@ async function give(of: Page, key: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
   // Not where a login begins: what is clicked there could be overtaken by the way to the cases.
   page = await signIn(await personWith(), federation.at(1), '/cases');

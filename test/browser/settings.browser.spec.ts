@@ -46,7 +46,10 @@ async function lookTwice(of: Page, name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
   [page, other] = await Promise.all([pageOf(1, '/invites'), pageOf(2, '/federation')]);
 });

@@ -42,7 +42,10 @@ async function lookTwice(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   people = await Promise.all(
     [1, 2, 3].map(() => Person.with(browser, { viewport: SIZES.phone, deviceScaleFactor: 3 })),
   );

@@ -35,7 +35,7 @@ async function reloadAnyway(): Promise<void> {
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { payloadBytes: 1024 * KIB } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { payloadBytes: 1024 * KIB } }),
   ]);
   person = await Person.with(browser);
   page = await person.open(`${federation.at(1).url}/#/`);

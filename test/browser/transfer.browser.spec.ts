@@ -34,7 +34,10 @@ async function lookTwice(page: Page, name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   const { device } = await enrolPerson(federation);
   const { url } = federation.at(1);
   const [owner, other] = await Promise.all([

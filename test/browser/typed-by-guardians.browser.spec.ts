@@ -19,7 +19,10 @@ const choose = (name: string): Promise<void> =>
     .click();
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   person = await Person.with(browser);
 });
 afterAll(async () => {

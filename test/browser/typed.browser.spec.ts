@@ -20,7 +20,10 @@ async function start(path: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   person = await Person.with(browser);
   page = await person.open(federation.at(1).url);
 });

@@ -31,7 +31,7 @@ const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', 
 beforeAll(async () => {
   [browser, federation, inbox] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3 }),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
     MailInbox.start(),
   ]);
   page = await (await Person.with(browser)).open(federation.at(1).url);

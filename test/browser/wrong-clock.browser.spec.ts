@@ -20,7 +20,10 @@ describe('when the clock of a phone is a day behind', () => {
   let federation: RunningFederation;
   let time: BrowserTime;
   beforeAll(async () => {
-    [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+    [browser, federation] = await Promise.all([
+      launchChromium(),
+      RunningFederation.found({ inProcess: true, guardians: 3 }),
+    ]);
     time = new BrowserTime(federation);
   });
   afterAll(async () => {

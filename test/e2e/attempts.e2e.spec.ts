@@ -22,7 +22,7 @@ const QUORUM = 3;
 describe('when an impostor with an approved claim guesses', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true });
   });
   afterAll(() => federation?.close());
 

@@ -49,7 +49,12 @@ describe('when nodes are fed rubbish', () => {
 
   beforeAll(async () => {
     // Nothing is done without the guardian that is fed.
-    federation = await RunningFederation.found({ guardians: 3, recoverThreshold: 3, approvalThreshold: 3 });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      guardians: 3,
+      recoverThreshold: 3,
+      approvalThreshold: 3,
+    });
     const node = federation.at(1);
     // No more than sixty claims a minute are let in at all, wrong ones counted; so it is now one minute, now the next.
     let shift = 0;

@@ -49,7 +49,7 @@ describe('when three of five guardians who had approved leave, and one comes', (
   /** Keys and config of the epoch that is over. */
   let former: { readonly config: SealedConfig; readonly stayed: CorruptGuardian; readonly left: CorruptGuardian };
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 5 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 5 });
     time = new SharedTime(federation);
     newcomer = await federation.world.makeNode({ name: 'Dora' });
     await newcomer.start();

@@ -21,7 +21,7 @@ const write = (name: string, content: unknown): string => {
 };
 
 beforeAll(async () => {
-  federation = await RunningFederation.found({ guardians: 3, policies: { trial: true } });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } });
   mkdirSync(federation.world.path('family'));
   write('anna', ANNA);
   write('lars', LARS);

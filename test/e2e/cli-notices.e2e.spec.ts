@@ -30,7 +30,7 @@ const write = (name: string, content: unknown): string => {
 };
 
 beforeAll(async () => {
-  federation = await RunningFederation.found({ guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
   mkdirSync(federation.world.path('family'));
   const port = await findFreePort();
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));

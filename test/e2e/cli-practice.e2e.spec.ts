@@ -7,7 +7,7 @@ let federation: RunningFederation;
 const dir = (index: number): string[] => ['--dir', federation.at(index).folder];
 
 beforeAll(async () => {
-  federation = await RunningFederation.found({ guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
 });
 afterAll(() => federation?.close());
 

@@ -7,7 +7,7 @@ const dir = (index: number): string[] => ['--dir', federation.at(index).folder];
 const propose = (...more: string[]): string[] => ['reshare', 'propose', '--reason', 'routine', ...dir(1), ...more];
 
 beforeAll(async () => {
-  federation = await RunningFederation.found({ guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
 });
 afterAll(() => federation?.close());
 

@@ -14,6 +14,7 @@ const MET = ['--method', 'in-person', '--document', 'passport'];
 
 beforeAll(async () => {
   federation = await RunningFederation.found({
+    inProcess: true,
     guardians: 3,
     policies: { openEnrolment: false, recoveryDelaySeconds: 8 },
   });

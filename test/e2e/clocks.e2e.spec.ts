@@ -36,7 +36,7 @@ describe('when the clock of a node is 10 minutes off', () => {
   let federation: RunningFederation;
   let person: Person;
   beforeAll(async () => {
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true });
     person = await enrolPerson(federation);
   });
   afterAll(() => federation?.close());
@@ -81,7 +81,7 @@ describe('when a clock is 10 minutes off in the ceremony', () => {
   afterEach(() => world.close());
 
   it('signs nothing before it is right, with PREFLIGHT_FAILED', async () => {
-    world = new World();
+    world = new World({ inProcess: true });
     const nodes = await Promise.all(Array.from({ length: 3 }, () => world.makeNode()));
     const [first, second, third] = nodes as [GuardianNode, GuardianNode, GuardianNode];
     third.shiftClock(TEN_MINUTES);
@@ -103,7 +103,7 @@ describe('when a claim gets old', () => {
   let time: SharedTime;
   let person: Person;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 3600 } });
+    federation = await RunningFederation.found({ inProcess: true, policies: { recoveryDelaySeconds: 3600 } });
     time = new SharedTime(federation);
     person = await enrolPerson(federation, { device: await time.device() });
   });

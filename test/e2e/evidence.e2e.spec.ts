@@ -23,7 +23,7 @@ const JPEG = { mediaType: 'image/jpeg', bytes: bytesOf(70_000, [0xff, 0xd8, 0xff
 describe('when strangers open claims', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
   });
   afterAll(() => federation?.close());
 

@@ -20,7 +20,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
   let federation: RunningFederation;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true });
   });
   afterAll(() => federation?.close());
 

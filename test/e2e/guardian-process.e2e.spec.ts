@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 
-const MAIN = fileURLToPath(new URL('../../apps/guardian/dist/main.js', import.meta.url));
+const MAIN = fileURLToPath(new URL('../../apps/guardian/dist/bundle/wardkeep-guardian.js', import.meta.url));
 const run = promisify(execFile);
 
 type Running = { readonly child: ChildProcess; readonly ports: { public: number; admin: number }; output(): string };

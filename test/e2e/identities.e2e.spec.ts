@@ -35,7 +35,7 @@ describe('when people write names in their own ways', () => {
   let federation: RunningFederation;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
   });
   afterAll(() => federation?.close());
 
@@ -163,7 +163,7 @@ describe("when others plant backups under a victim's name", () => {
   let victim: Person;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     victim = await enrolPerson(federation, { identity });
   });
   afterAll(() => federation?.close());

@@ -16,6 +16,7 @@ describe('when a federation enrols only by invite', () => {
 
   beforeAll(async () => {
     federation = await RunningFederation.found({
+      inProcess: true,
       guardians: 3,
       policies: { openEnrolment: false, payloadBytes: 16_384 },
     });

@@ -27,7 +27,7 @@ describe('when the claimant’s program is killed again and again', () => {
   let runs = 0;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3, proxied: [1] });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3, proxied: [1] });
     person = await enrolPerson(federation);
     state = federation.world.path('claimant');
     writeFileSync(federation.world.path('memorable'), person.memorable);

@@ -27,7 +27,7 @@ describe('when all guesses are used up', () => {
   let folder: string;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     person = await enrolPerson(federation);
     folder = federation.world.path('claimant');
     const store = await fileStore(folder);

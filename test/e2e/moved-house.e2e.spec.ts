@@ -7,7 +7,11 @@ import { RunningFederation, waitFor } from './harness/index.js';
 describe('when two of three nodes get other addresses while devices are away', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      guardians: 3,
+      policies: { recoveryDelaySeconds: 0 },
+    });
   });
   afterAll(() => federation?.close());
 

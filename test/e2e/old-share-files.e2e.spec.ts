@@ -25,7 +25,7 @@ describe('when all guardians have destroyed their old keys after a reshare', () 
   }
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     person = await enrolPerson(federation);
     oldFiles = [await shareFileOf(1, 'old'), await shareFileOf(2, 'old')];
     const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });

@@ -63,7 +63,7 @@ describe('when a wallet maker installs the packages in an empty project', () => 
   }, 600_000);
 
   it('joins and enrols by the ten lines of the README', async () => {
-    const federation = await RunningFederation.found({ guardians: 3 });
+    const federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     try {
       await writeFile(join(project, 'protect.js'), await codeOfReadme('node'));
       const env = { ...process.env, INVITE: federation.plainInvite() };

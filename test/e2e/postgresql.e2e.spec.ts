@@ -225,7 +225,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
 
   it('migrates an empty database once, when several processes start on it at once', async () => {
     const DATABASE_URL = await federation.world.createDatabase('empty');
-    const main = joinPath(ROOT, 'apps/guardian/dist/main.js');
+    const main = joinPath(ROOT, 'apps/guardian/dist/bundle/wardkeep-guardian.js');
     const run = promisify(execFile);
     const migrate = (folder: string): Promise<unknown> =>
       run(process.execPath, [main, 'migrate', '--dir', folder], { env: { ...process.env, DATABASE_URL } });

@@ -56,7 +56,11 @@ describe('when rubbish is signed with the right keys', () => {
   let ownerKey: SigningKey;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3, policies: { payloadBytes: PAYLOAD_BYTES } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      guardians: 3,
+      policies: { payloadBytes: PAYLOAD_BYTES },
+    });
     const transport = new KeepingTransport((path) => path === STAGE);
     person = await enrolPerson(federation, { device: await joinedDevice(federation, { transport }) });
     good = transport.kept.find(({ url }) => url.startsWith(federation.at(1).url))?.body as StageRequest;

@@ -18,7 +18,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
   const path = (name: string, index: number): string => federation.world.path(`${name}-${String(index)}`);
 
   beforeAll(async () => {
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true });
     person = await enrolPerson(federation);
     // An open claim: the nodes hold the identity as the claimant sealed it to them, too.
     await claimAs(federation, person.identity, { approvedBy: [1, 2] });

@@ -22,7 +22,11 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
   };
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      guardians: 3,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     mkdirSync(file(''));
     write('me', JSON.stringify({ surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1974-08-12' }));
     write('boat', 'the boat we called Margit');

@@ -27,7 +27,7 @@ describe('when guardians vote on a claim', () => {
   let liar: CorruptGuardian;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({ inProcess: true, policies: { recoveryDelaySeconds: 0 } });
     person = await enrolPerson(federation);
     liar = await federation.corrupt(2);
   });

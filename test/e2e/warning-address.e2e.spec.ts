@@ -34,7 +34,7 @@ const said = async (...args: string[]): Promise<string> => (await wardkeepForPeo
 
 beforeAll(async () => {
   [federation, inbox] = await Promise.all([
-    RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
     MailInbox.start(),
   ]);
   await mustDo('join', federation.plainInvite(), ...state());

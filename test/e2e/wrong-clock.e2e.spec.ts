@@ -11,7 +11,7 @@ describe('when the clock of an owner is a day behind', () => {
   const file = (name: string): string => federation.world.path('ida', name);
   const state = (): string[] => ['--state', file('laptop')];
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     mkdirSync(federation.world.path('ida'));
     writeFileSync(file('passport'), JSON.stringify({ surname: 'Berg', givenNames: 'Ida', dateOfBirth: '1974-08-XX' }));
     writeFileSync(file('note'), 'under the third stone');

@@ -30,7 +30,7 @@ export class LyingGuardians {
    * @param isRotated - whether the backup is rotated once before
    */
   static async found(isRotated = false): Promise<LyingGuardians> {
-    const federation = await RunningFederation.found({ proxied: LIARS });
+    const federation = await RunningFederation.found({ inProcess: true, proxied: LIARS });
     const former = await enrolPerson(federation);
     const person = isRotated ? await rotated(former) : former;
     const claim = await claimAs(federation, person.identity, { approvedBy: [3, 4, 5] });

@@ -16,6 +16,8 @@ import { World, type NodeChoices } from './world.js';
 
 /** What a running federation is made with. */
 interface FederationPlan extends FoundingPlan, Omit<NodeChoices, 'name' | 'rootKeyOf' | 'proxied'> {
+  /** Runs its nodes, and those made later, in the test's process. */
+  readonly inProcess?: boolean;
   /** How many; 5 when left out. */
   readonly guardians?: number;
   /** Indexes of those before whom a proxy stands. */
@@ -34,7 +36,7 @@ interface InviteChoices {
 /** How patient test devices are: nodes are on this machine, and dead ones are dead. */
 const PATIENCE: Partial<Patience> = { timeoutMs: 10_000, retries: 1, backoffMs: 100, hedgeAfterMs: 700 };
 
-/** Guardians in processes of their own, after the ceremony. */
+/** Running guardians, after the ceremony. */
 export class RunningFederation {
   private constructor(
     readonly world: World,
@@ -49,7 +51,10 @@ export class RunningFederation {
    * @param plan - 5 guardians on SQLite with default thresholds when left out; enrolment is open
    * @param world - where; a new one when left out
    */
-  static async found(plan: FederationPlan = {}, world = new World()): Promise<RunningFederation> {
+  static async found(
+    { inProcess, ...plan }: FederationPlan = {},
+    world = new World({ inProcess }),
+  ): Promise<RunningFederation> {
     const {
       guardians = 5,
       proxied = [],

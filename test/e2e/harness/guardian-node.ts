@@ -5,6 +5,7 @@ import { cp, mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
+import { startInProcess, type InProcessNode } from './in-process.js';
 import { callConsole, type Answer } from './node-console.js';
 import { waitFor } from './wait.js';
 
@@ -39,13 +40,17 @@ export interface NodePlan {
   readonly behindProxy?: boolean | undefined;
   /** Path of the guardian bundle to run, such as an earlier release's; this checkout's when left out. */
   readonly program?: string | undefined;
+  /** Runs it in the test's process, for tests that are about rules or pages and not about crashes. */
+  readonly inProcess?: boolean | undefined;
 }
 
 const portsOf = (nodes: readonly GuardianNode[]): string => nodes.map(({ plan }) => String(plan.publicPort)).join(' ');
 
-/** A guardian in a process of its own. */
+/** A guardian, in a process of its own unless its plan says otherwise. */
 export class GuardianNode {
   #process: ChildProcess | null = null;
+  #inProcess: InProcessNode | null = null;
+  #clockShiftMs = 0;
   readonly #clockFile: string;
   readonly #dieFile: string;
 
@@ -77,13 +82,13 @@ export class GuardianNode {
   }
 
   get isUp(): boolean {
-    return this.#process !== null;
+    return this.#process !== null || this.#inProcess !== null;
   }
 
   /** Process id while it is up. */
   get pid(): number {
     const pid = this.#process?.pid;
-    if (pid === undefined) throw new Error(`${this.name} is not running`);
+    if (pid === undefined) throw new Error(`${this.name} has no process`);
     return pid;
   }
 
@@ -113,7 +118,11 @@ export class GuardianNode {
 
   /** Starts its process and waits until it answers. */
   async start(): Promise<void> {
-    if (this.#process !== null) throw new Error(`${this.name} is running already`);
+    if (this.isUp) throw new Error(`${this.name} is running already`);
+    if (this.plan.inProcess === true) {
+      this.#inProcess = await startInProcess(this.plan, () => this.#clockShiftMs);
+      return;
+    }
     const child = this.#spawn(['start', '--dir', this.folder, '--public-port', String(this.plan.publicPort)]);
     this.#process = child;
     let ended = false;
@@ -131,7 +140,7 @@ export class GuardianNode {
     if (state === 'ended') throw new Error(`${this.name} ended while starting: ${this.#tail()}`);
   }
 
-  /** Ends its process at once, as a power cut would. */
+  /** Ends its process at once, as a power cut would. An in-process node can only be stopped. */
   async kill9(): Promise<void> {
     await this.#end('SIGKILL');
   }
@@ -173,6 +182,7 @@ export class GuardianNode {
 
   /** Shifts its clock against the machine's, milliseconds; also while it runs. */
   shiftClock(ms: number): void {
+    this.#clockShiftMs = ms;
     writeFileSync(this.#clockFile, String(ms));
   }
 
@@ -252,6 +262,8 @@ export class GuardianNode {
   }
 
   async #end(signal: NodeJS.Signals): Promise<void> {
+    await this.#inProcess?.stop();
+    this.#inProcess = null;
     const child = this.#process;
     if (child === null) return;
     const ended = once(child, 'exit');

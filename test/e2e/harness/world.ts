@@ -31,7 +31,8 @@ export class World {
   #postgres: Promise<PostgresServer> | null = null;
   #made = 0;
 
-  constructor() {
+  /** @param defaults - choices for all of its nodes */
+  constructor(private readonly defaults: Pick<NodePlan, 'inProcess'> = {}) {
     sweep();
     this.folder = mkdtempSync(join(tmpdir(), `${PREFIX}${String(process.pid)}-`));
     this.logs = join(this.folder, 'logs');
@@ -49,6 +50,7 @@ export class World {
     const [publicPort, adminPort] = [await findFreePort(), await findFreePort()];
     const proxy = choices.proxied === true ? await LyingProxy.open(await findFreePort(), publicPort) : null;
     const node = new GuardianNode({
+      ...this.defaults,
       ...choices,
       name,
       folder: join(this.folder, `g${String(number)}`),
