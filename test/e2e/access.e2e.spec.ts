@@ -58,7 +58,7 @@ const logIn = async (name: string, secret = password): Promise<{ token: string; 
 };
 
 beforeAll(async () => {
-  federation = await RunningFederation.found({ guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, processes: [1], guardians: 3 });
   node = federation.at(1);
   for (const role of ['viewer', 'case-officer', 'admin']) {
     await node.post('/admin/v1/operators', { name: role, role, password });

@@ -24,7 +24,13 @@ describe('when guardians have decided two things, since one of them has signed f
   let config: SealedConfig;
   let reshareId: string;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 5, proxied: ALL, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [LIAR],
+      guardians: 5,
+      proxied: ALL,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     person = await enrolPerson(federation);
     liar = await federation.corrupt(LIAR);
     ({ config } = await openFederation(person.device));

@@ -24,7 +24,12 @@ describe('when guesses are under way each time that guardians go over', () => {
   /** Guesses that t guardians of one epoch have evaluated. */
   const evaluated = new Set<string>();
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 4, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [1],
+      guardians: 4,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     person = await enrolPerson(federation);
     const claim = () => claimAs(federation, person.identity, { approvedBy: [2, 3, 4] });
     claims = [await claim(), await claim()];

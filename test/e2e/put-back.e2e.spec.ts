@@ -42,7 +42,7 @@ describe('when a guardian comes back from an earlier day', () => {
   };
 
   beforeAll(async () => {
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true, processes: [1] });
     process.env.XDG_STATE_HOME = federation.world.path('state');
     person = await enrolPerson(federation);
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2, 3] });

@@ -41,7 +41,7 @@ describe('when the conductor dies for good after all have stopped', () => {
   let people: Person[];
   let others: GuardianNode[];
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 4 });
+    federation = await RunningFederation.found({ inProcess: true, processes: [1], guardians: 4 });
     people = [await enrolPerson(federation), await enrolPerson(federation)];
     others = [2, 3, 4].map((index) => federation.at(index));
   }, 2 * MINUTE);
@@ -83,7 +83,7 @@ describe('when a guardian that stays is away while the others go over', () => {
   let person: Person;
   let others: GuardianNode[];
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 5 });
+    federation = await RunningFederation.found({ inProcess: true, processes: [5], guardians: 5 });
     person = await enrolPerson(federation);
     others = [1, 2, 3, 4].map((index) => federation.at(index));
   }, 2 * MINUTE);
@@ -157,7 +157,11 @@ describe('when newcomers take over while somebody guesses and somebody enrols', 
   let claim: TestClaim;
   let spent = 0;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      guardians: 3,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     person = await enrolPerson(federation);
     ({ nodes: newcomers, cards: joining } = await startNewcomers(federation.world, ['Dora', 'Emil']));
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2] });

@@ -14,7 +14,12 @@ describe('when a guardian is restored from its share file while the others have 
   let lost: GuardianNode;
   let restored: string;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 5, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [1, 5],
+      guardians: 5,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     person = await enrolPerson(federation);
     others = federation.nodes.slice(0, 4);
     lost = federation.at(5);

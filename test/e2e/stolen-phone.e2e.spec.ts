@@ -27,7 +27,11 @@ describe('when a thief has the phone', () => {
   let federation: RunningFederation;
   let time: SharedTime;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ inProcess: true, policies: { recoveryDelaySeconds: 60 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [1],
+      policies: { recoveryDelaySeconds: 60 },
+    });
     time = new SharedTime(federation);
   });
   afterAll(() => federation?.close());

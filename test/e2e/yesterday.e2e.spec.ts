@@ -53,7 +53,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
   const guesses = [RawClaimant.guess('one'), RawClaimant.guess('two'), RawClaimant.guess('three')] as const;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true, processes: [1] });
     person = await enrolPerson(federation);
     const node = federation.at(1);
     await node.copyData(federation.world.path('yesterday'));
@@ -174,7 +174,11 @@ describe('when a guardian was down all the while', () => {
   let claim: TestClaim;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 5, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      guardians: 5,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     await federation.killAll([5]);
     person = await enrolPerson(federation, { minReceipts: 4 });
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2, 3] });

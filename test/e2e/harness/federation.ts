@@ -15,9 +15,11 @@ import type { GuardianNode } from './guardian-node.js';
 import { World, type NodeChoices } from './world.js';
 
 /** What a running federation is made with. */
-interface FederationPlan extends FoundingPlan, Omit<NodeChoices, 'name' | 'rootKeyOf' | 'proxied'> {
+interface FederationPlan extends FoundingPlan, Omit<NodeChoices, 'name' | 'rootKeyOf' | 'proxied' | 'inProcess'> {
   /** Runs its nodes, and those made later, in the test's process. */
   readonly inProcess?: boolean;
+  /** Indexes of those that get a process all the same, so that they can crash. */
+  readonly processes?: readonly number[];
   /** How many; 5 when left out. */
   readonly guardians?: number;
   /** Indexes of those before whom a proxy stands. */
@@ -52,7 +54,7 @@ export class RunningFederation {
    * @param world - where; a new one when left out
    */
   static async found(
-    { inProcess, ...plan }: FederationPlan = {},
+    { inProcess, processes = [], ...plan }: FederationPlan = {},
     world = new World({ inProcess }),
   ): Promise<RunningFederation> {
     const {
@@ -78,7 +80,12 @@ export class RunningFederation {
       const indexes = Array.from({ length: guardians }, (_, at) => at + 1);
       const nodes = await Promise.all(
         indexes.map((index) =>
-          world.makeNode({ ...common, name: `Guardian ${String(index)}`, proxied: proxied.includes(index) }),
+          world.makeNode({
+            ...common,
+            name: `Guardian ${String(index)}`,
+            proxied: proxied.includes(index),
+            ...(processes.includes(index) && { inProcess: false }),
+          }),
         ),
       );
       await Promise.all(nodes.map((node) => node.start()));

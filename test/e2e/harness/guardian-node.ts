@@ -152,6 +152,7 @@ export class GuardianNode {
 
   /** Kills it and starts it again. */
   async restart(): Promise<void> {
+    if (this.plan.inProcess === true) throw new Error(`${this.name} needs a process of its own to crash`);
     await this.kill9();
     await this.start();
   }
