@@ -19,6 +19,7 @@ const project = (displayName, testMatch, { setupFiles = [], ...rest } = {}) => (
 
 export default {
   reporters: [support('reporter')],
+  testSequencer: support('sequencer'),
   projects: [
     project('unit', ['{libs,apps,test}/**/*.spec.ts'], {
       setupFiles: [support('argon2-memoized')],

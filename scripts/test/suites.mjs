@@ -52,7 +52,7 @@ const RUNTIMES = ['20', '22', '24', '26']
 export const SUITES = Object.freeze({
   'unit-node': { project: 'unit', workers: 2 },
   'unit-portable': { project: 'portable', workers: 2 },
-  integration: { project: 'integration', workers: 2 },
+  integration: { project: 'integration', workers: 3 },
   flows: { project: 'e2e', workers: 3, files: MAIN_FLOWS },
   postgresql: {
     project: 'integration',
@@ -61,7 +61,7 @@ export const SUITES = Object.freeze({
     titles: 'postgresql',
     needs: postgres,
   },
-  scenarios: { project: 'e2e', workers: 3, except: MAIN_FLOWS, needs: postgresWherePresent },
+  scenarios: { project: 'e2e', workers: 4, except: MAIN_FLOWS, needs: postgresWherePresent },
   browser: { project: 'browser', workers: 3, needs: chromium },
   ...Object.fromEntries(RUNTIMES),
   e2e: { project: 'e2e', workers: 3, needs: postgresWherePresent },

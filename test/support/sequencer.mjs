@@ -1,0 +1,17 @@
+import { statSync } from 'node:fs';
+
+/** Short files that take minutes. Started last, one of them would keep a run waiting with an idle core. */
+const SLOW =
+  /\/(git-install|fresh-clone|upgrade|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
+
+const weightOf = ({ path }) => statSync(path).size + (SLOW.test(path) ? 1e6 : 0);
+
+/** Orders test files: the known slow ones first, then by size. */
+export default class SlowFirst {
+  sort(tests) {
+    return tests.toSorted((a, b) => weightOf(b) - weightOf(a));
+  }
+
+  /** Jest calls this to save timings, which a fresh clone would not have. */
+  cacheResults() {}
+}
