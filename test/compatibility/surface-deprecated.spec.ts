@@ -435,4 +435,3 @@ describe('when a program uses the early client', () => {
     expect((await client.readState(context)).backups).toEqual([]);
   });
 });
-/* eslint-enable @typescript-eslint/no-deprecated */

@@ -76,4 +76,3 @@ describe('when a program proves that a Merkle tree extends another', () => {
     expect(crypto.verifyConsistency(3, 2, [], root(0, 3), root(0, 2))).toBe(false);
   });
 });
-/* eslint-enable @typescript-eslint/no-deprecated */
