@@ -67,6 +67,7 @@ export function epochsOn<T>({ provider }: Databases, epochs: readonly T[]): read
 /** Declares tests that only `npm run test:postgresql` runs, which selects them by the outer title. */
 export function describeOnPostgres(title: string, tests: () => void): void {
   if (isPostgresTested()) describe('on postgresql', () => describe(title, tests));
+  else describe.skip(`${title} (runs in the extended tests)`, tests);
 }
 
 /**
