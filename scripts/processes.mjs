@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { constants, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 /** The root of the checkout, with a trailing slash. */
@@ -11,14 +10,12 @@ const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'];
  * Runs one program to its end in the checkout, passing signals on to it.
  * @param {string} command the program
  * @param {string[]} args its arguments
- * @param {{ env?: NodeJS.ProcessEnv, cwd?: string, stdio?: import('node:child_process').StdioOptions, idle?: boolean }} [options]
- *   idle: takes only the time that no other program wants
+ * @param {{ env?: NodeJS.ProcessEnv, cwd?: string, stdio?: import('node:child_process').StdioOptions }} [options]
  * @returns {Promise<number>} its exit code; 128 + 15 or so when a signal ended it
  */
-export function run(command, args, { env = process.env, cwd = ROOT, stdio = 'inherit', idle = false } = {}) {
+export function run(command, args, { env = process.env, cwd = ROOT, stdio = 'inherit' } = {}) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { cwd, stdio, env });
-    if (idle && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     const forward = (signal) => child.kill(signal);
     for (const signal of DEADLY) process.on(signal, forward);
     const done = () => {

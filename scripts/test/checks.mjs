@@ -3,16 +3,13 @@ import { runCompiler, runTool } from '../processes.mjs';
 /** Projects that the build does not check: it leaves out specs, and Vite only drops the types of the web apps. */
 const UNBUILT_PROJECTS = ['test/tsconfig.specs.json', 'libs/ui', 'apps/admin', 'apps/portal'];
 
-/** They run at low priority beside the tests, which leave the processor idle while they wait. */
-const idle = true;
-
-/** Checks that only read the sources. Each gives an exit code. */
+/** Checks that only read the sources, and so run beside the tests. Each gives an exit code. */
 export const CHECKS = Object.freeze({
   async types() {
     let code = 0;
-    for (const project of UNBUILT_PROJECTS) code = (await runCompiler(['-p', project], { idle })) || code;
+    for (const project of UNBUILT_PROJECTS) code = (await runCompiler(['-p', project])) || code;
     return code;
   },
-  format: () => runTool('prettier/bin/prettier.cjs', ['--check', '--log-level', 'warn', '.'], { idle }),
-  lint: () => runTool('eslint/bin/eslint.js', ['--max-warnings', '0', '.'], { idle }),
+  format: () => runTool('prettier/bin/prettier.cjs', ['--check', '--log-level', 'warn', '.']),
+  lint: () => runTool('eslint/bin/eslint.js', ['--max-warnings', '0', '.']),
 });
