@@ -48,7 +48,7 @@ export const EMPTY_STATE: DeviceState = Object.freeze({
 /**
  * Reads a stored state.
  *
- * @param text - what {@link encodeDeviceState} wrote
+ * @param text - what `encodeDeviceState` wrote
  * @throws InputError STATE_MALFORMED, STATE_EARLY_FORMAT, STATE_UNSUPPORTED when a later version of the software wrote it
  */
 export function parseDeviceState(text: string): DeviceState {
