@@ -68,10 +68,7 @@ async function pretend(changes: Partial<ReshareView>): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 4 }),
-  ]);
+  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 4 })]);
   newcomer = await federation.world.makeNode({ name: 'Guardian 5' });
   await newcomer.start();
   await Promise.all([...federation.nodes, newcomer].map((node) => addOperator(node)));
