@@ -1,4 +1,4 @@
-import { runCompiler, runTool } from '../processes.mjs';
+import { run, runCompiler, runTool } from '../processes.mjs';
 
 /** Projects that the build does not check: it leaves out specs, and Vite only drops the types of the web apps. */
 const UNBUILT_PROJECTS = ['test/tsconfig.specs.json', 'libs/ui', 'apps/admin', 'apps/portal'];
@@ -10,6 +10,6 @@ export const CHECKS = Object.freeze({
     for (const project of UNBUILT_PROJECTS) code = (await runCompiler(['-p', project])) || code;
     return code;
   },
-  format: () => runTool('prettier/bin/prettier.cjs', ['--check', '--log-level', 'warn', '.']),
-  lint: () => runTool('eslint/bin/eslint.js', ['--max-warnings', '0', '.']),
+  format: () => runTool('oxfmt/bin/oxfmt', ['--check']),
+  lint: () => run(process.execPath, ['scripts/lint/main.mjs']),
 });

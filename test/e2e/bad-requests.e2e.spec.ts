@@ -193,8 +193,8 @@ describe('when nodes are fed rubbish', () => {
     const pulled = (await ask(pull, { after: 0, limit: 256 })).body as { statements: CarriedStatement[] };
     const oneOfEach = new Map(pulled.statements.map((carried) => [parseEnvelope(carried.text).body.type, carried]));
     expect(oneOfEach.size).toBeGreaterThan(6);
-    const { invite: _, ...staged } = spoilt.get(PUBLIC_ROUTES.stage.path)?.request.body as StageRequest;
-    const { commit } = spoilt.get(PUBLIC_ROUTES.commit.path)?.request.body as CommitRequest;
+    const { invite: _, ...staged } = spoilt.get(PUBLIC_ROUTES.stage.path)!.request.body as StageRequest;
+    const { commit } = spoilt.get(PUBLIC_ROUTES.commit.path)!.request.body as CommitRequest;
     const good: [string, unknown][] = [
       [offer, { ids: pulled.statements.slice(0, 1).map(({ text }) => parseEnvelope(text).id) }],
       [pull, { after: 0, limit: 10 }],

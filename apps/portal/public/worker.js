@@ -2,7 +2,6 @@
  * Gives browsers the copy of the portal that this device keeps, and never what a guardian serves in its place. `src/kept` writes the
  * copy. No build changes a byte of this file: where a guardian has another one, that is no ordinary new version.
  */
-/* global Headers, Response, caches, clients, crypto, navigator, self -- what service workers have */
 
 const HOLD_MS = 60_000;
 const GONE =

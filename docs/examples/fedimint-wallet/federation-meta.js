@@ -1,4 +1,3 @@
-/* global WebSocket -- this runs in a page */
 /** The meta that a Fedimint federation agrees on, by nothing but its invite. */
 import { WalletDirector } from '@fedimint/core';
 import { WasmWorkerTransport } from '@fedimint/transport-web';

@@ -1,4 +1,3 @@
-/* global createImageBitmap -- this runs in a page */
 /** Reads QR codes by camera and from pictures. */
 import { frameLoop, QRCanvas, rearCamera } from 'qr/dom.js';
 

@@ -1,4 +1,3 @@
-/* global document, FormData -- this runs in a page */
 import '@wardkeep/client/browser/no-eval';
 import { findFedimintInvite } from '@wardkeep/client';
 import { startClient } from '@wardkeep/client/browser';

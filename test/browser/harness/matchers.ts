@@ -5,7 +5,6 @@ import type { Locator } from 'playwright-core';
 type State = 'visible' | 'hidden' | 'attached' | 'detached';
 
 declare module 'expect' {
-  // eslint-disable-next-line @typescript-eslint/no-unused-vars -- declarations merge only with the same type parameters
   interface Matchers<R extends void | Promise<void>, T = unknown> {
     toBeVisible(): Promise<void>;
     /** Invisible, or not in the document. */

@@ -142,6 +142,7 @@ function outcome(
 }
 
 function heirsLines(input: BackupInput | undefined): string[] {
+  // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
   if (input === undefined || input.heirs === null) return [];
   if (input.heirs.phrase === null)
     return [

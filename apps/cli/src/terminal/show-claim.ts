@@ -38,6 +38,7 @@ function sentLines({ claimId, sent, status, decisions, heirs }: ClaimStatusRepor
 
 function rejectionLine(guardian: number, { decisions }: ClaimStatusReport): string {
   const no = decisions.find((each) => each.guardian === guardian && each.decision === 'reject');
+  // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
   const why = no === undefined || no.reason === null ? '' : `: ${reasonWords(no.reason)}`;
   return `Guardian ${String(guardian)} has said no${why}.`;
 }

@@ -14,7 +14,7 @@ const mailSender = z
   .trim()
   .max(254)
   .refine((text) => z.email().safeParse(ADDRESS_WITH_NAME.exec(text)?.[2] ?? text).success, {
-    message: 'must be an address, alone or as in Ada <ada@example.org>',
+    error: 'must be an address, alone or as in Ada <ada@example.org>',
   });
 
 const shape = {

@@ -56,7 +56,7 @@ const wantedSource = z.discriminatedUnion('kind', [
   }),
   z
     .strictObject({ kind: z.literal('unseal-keys'), needed: keyCount, count: keyCount })
-    .refine(({ needed, count }) => needed <= count, { path: ['needed'], message: 'must be at most count' }),
+    .refine(({ needed, count }) => needed <= count, { path: ['needed'], error: 'must be at most count' }),
 ]);
 export type WantedSource = z.infer<typeof wantedSource>;
 

@@ -31,7 +31,7 @@ export function typedText(maximum: number) {
   return z
     .string()
     .max(maximum)
-    .refine((text) => !CONTROLS.test(text), { message: 'must have no control characters' });
+    .refine((text) => !CONTROLS.test(text), { error: 'must have no control characters' });
 }
 
 /**

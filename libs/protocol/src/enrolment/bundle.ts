@@ -45,7 +45,7 @@ const bundleSchema = z.strictObject({
     .array(
       z.strictObject({
         label: lineField(80),
-        kind: z.string().regex(KIND, { message: 'must be 1 to 32 characters a-z, 0-9 and -' }),
+        kind: z.string().regex(KIND, { error: 'must be 1 to 32 characters a-z, 0-9 and -' }),
         bytes: base64urlUpTo(LIMITS.payloadBytes),
       }),
     )

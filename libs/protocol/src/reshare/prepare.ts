@@ -110,6 +110,7 @@ async function preparePath(
   for (const bytes of anew.values()) bytes.fill(0);
   const combine = (kind: 'oprf' | 'release'): string[] => {
     // The first stays K, or S₀: those of the dealers were compared with their places on the polynomial that begins with it.
+    // eslint-disable-next-line no-unsafe-optional-chaining -- `path` is a key of this map
     const [constant] = epochPart.paths.get(path)?.[kind] as readonly [PointBytes];
     const others = dealt.map((each) => ({ index: each.index, commitments: each.commitments[kind].slice(1) }));
     return [constant, ...combineCommitments(others)].map(encodeBase64url);

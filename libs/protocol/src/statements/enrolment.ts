@@ -159,7 +159,7 @@ export const policy = defineStatement('policy', 'owner', {
   paths: z
     .strictObject({ recovery: recoveryPolicy.optional(), inheritance: inheritancePolicy.optional() })
     .refine((paths) => paths.recovery !== undefined || paths.inheritance !== undefined, {
-      message: 'must name at least one path',
+      error: 'must name at least one path',
     }),
   /** What people are to know: contacts, who the executors are, words to guardians. Encrypted once. */
   plan: z

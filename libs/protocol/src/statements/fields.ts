@@ -12,7 +12,7 @@ export function base64urlOf(bytes: number) {
   const rest = bytes % 3;
   const tail = rest === 0 ? '' : rest === 1 ? '[A-Za-z0-9_-][AQgw]' : '[A-Za-z0-9_-]{2}[AEIMQUYcgkosw048]';
   return z.string().regex(new RegExp(`^[A-Za-z0-9_-]{${String(full)}}${tail}$`), {
-    message: `must be ${String(bytes)} bytes in base64url without padding`,
+    error: `must be ${String(bytes)} bytes in base64url without padding`,
   });
 }
 
@@ -21,7 +21,7 @@ export function base64urlUpTo(maximumBytes: number) {
   return z
     .string()
     .max(Math.ceil((maximumBytes * 4) / 3))
-    .refine(isBase64url, { message: 'must be base64url without padding' });
+    .refine(isBase64url, { error: 'must be base64url without padding' });
 }
 
 /** Not one pattern for the whole text: its backtracking would overflow the engine's stack at a few megabytes. */
@@ -84,7 +84,7 @@ export function perPath<T extends z.ZodType>(value: T) {
   return z
     .strictObject({ recovery: value.optional(), inheritance: value.optional() })
     .refine((paths) => paths.recovery !== undefined || paths.inheritance !== undefined, {
-      message: 'must name at least one path',
+      error: 'must name at least one path',
     });
 }
 
@@ -98,7 +98,7 @@ export function perGuardian<T extends z.ZodRawShape>(shape: T) {
         entries.every(
           (entry, at) => at === 0 || (entries[at - 1] as { index: number }).index < (entry as { index: number }).index,
         ),
-      { message: 'must be sorted by index without repeats' },
+      { error: 'must be sorted by index without repeats' },
     );
 }
 
@@ -112,7 +112,7 @@ export function lineField(maximum: number) {
     .min(1)
     .max(maximum)
     .refine((text) => text === text.trim() && text.normalize('NFC') === text && !hidesText(text), {
-      message: 'must be one trimmed line without control, direction or invisible characters',
+      error: 'must be one trimmed line without control, direction or invisible characters',
     });
 }
 
@@ -130,13 +130,13 @@ function hidesText(text: string): boolean {
 export const urlField = z
   .string()
   .max(200)
-  .refine(isNodeUrl, { message: 'must be an https URL (http only on loopback) without query or fragment' });
+  .refine(isNodeUrl, { error: 'must be an https URL (http only on loopback) without query or fragment' });
 
 /** URL under which a push service takes messages for a browser (RFC 8030): https, or http on loopback only. */
 export const pushEndpointField = z
   .string()
   .max(1000)
-  .refine((text) => isNodeUrl(text.replace(/\?.*$/s, '')), { message: 'must be an https URL (http only on loopback)' });
+  .refine((text) => isNodeUrl(text.replace(/\?.*$/s, '')), { error: 'must be an https URL (http only on loopback)' });
 
 /** Whether a text is a URL that a node may announce: https, or http on loopback, no credentials, query or fragment. */
 export function isNodeUrl(text: string): boolean {

@@ -141,7 +141,7 @@ export const reshareVote = defineStatement('reshare-vote', 'guardian', {
 /** An old guardian's vote that nothing changes. q in one ballot are the abort certificate. */
 export const reshareAbort = defineStatement('reshare-abort', 'guardian', {
   reshareId: statementIdField,
-  ballot: laterBallot.refine((ballot) => ballot % 2 === 1, { message: 'must be odd' }),
+  ballot: laterBallot.refine((ballot) => ballot % 2 === 1, { error: 'must be odd' }),
   promiseIds,
 });
 

@@ -10,7 +10,12 @@ export interface TakenCard {
 
 /** Why a text is not taken as another guardian's card. */
 export type CardFault =
-  'CARD_OWN' | 'CARD_MEMBER' | 'CARD_TWICE' | 'CARD_IS_INVITE' | 'CARD_INVALID' | 'NODE_EARLY_FORMAT';
+  | 'CARD_OWN'
+  | 'CARD_MEMBER'
+  | 'CARD_TWICE'
+  | 'CARD_IS_INVITE'
+  | 'CARD_INVALID'
+  | 'NODE_EARLY_FORMAT';
 
 function read(text: string): TakenCard | null {
   try {

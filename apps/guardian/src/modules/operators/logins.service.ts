@@ -71,7 +71,7 @@ export class LoginsService implements OnModuleInit {
    */
   async verifyPassword(name: string, password: string): Promise<OperatorRow> {
     const operator = await this.#countLook(name);
-    const isUsable = operator !== null && operator.disabled_at === null;
+    const isUsable = operator?.disabled_at === null;
     const isRight = await this.passwords.verify(isUsable ? operator.password_hash : null, password);
     if (!isRight || operator === null) throw refuse('LOGIN_REFUSED', 'name or password is wrong');
     await this.database.write((tx) => this.operators.clearLooks(tx, name));

@@ -21,7 +21,12 @@ interface Greeting {
 
 /** Why a greeting failed, in words that may be shown to other operators. */
 type GreetingCode =
-  UnreachableCode | 'ANSWER_INVALID' | 'CARD_DIFFERS' | 'NODE_EARLY_FORMAT' | 'SEALED' | 'VERSION_DIFFERS';
+  | UnreachableCode
+  | 'ANSWER_INVALID'
+  | 'CARD_DIFFERS'
+  | 'NODE_EARLY_FORMAT'
+  | 'SEALED'
+  | 'VERSION_DIFFERS';
 
 /** The node that answered is not the guardian that was meant, or cannot be spoken with. */
 export class GreetingError extends Error {

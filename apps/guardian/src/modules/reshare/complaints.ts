@@ -67,6 +67,7 @@ export class Complaints {
     const own = [...(batch?.complaints.values() ?? [])].find(
       (each) => each.dealingId === dealingId && each.recipient === index,
     );
+    // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
     if (batch === undefined || own === undefined || own.answer === null) return null;
     return (await this.#shown(record, known, batch, own)) ?? null;
   }

@@ -12,7 +12,8 @@ import { schemaFolder } from './schema-engine.js';
 
 /** Where a guardian's database is. */
 export type DatabaseLocation =
-  { readonly provider: 'sqlite'; readonly path: string } | { readonly provider: 'postgresql'; readonly url: string };
+  | { readonly provider: 'sqlite'; readonly path: string }
+  | { readonly provider: 'postgresql'; readonly url: string };
 
 /** A migration as it lies in the repository. */
 export type Migration = { readonly name: string; readonly sql: string };

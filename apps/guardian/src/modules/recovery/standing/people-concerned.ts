@@ -97,6 +97,7 @@ export class PeopleConcerned {
   async findAddress({ policyId, role, at }: Place): Promise<Address | null> {
     const plan = await this.plans.find(policyId);
     const person = plan === null ? undefined : peopleAs(role, plan)[at];
+    // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
     if (person === undefined || person.mail === null) return null;
     return {
       mail: person.mail,
