@@ -90,6 +90,19 @@ it('survives a recovery on a new device, even if the renewal comes later', async
   expect(await mail()).toBe('first@example.org');
 });
 
+it('survives a change between two recoveries without a renewal', async () => {
+  const recoverOnNewDevice = async (afterwards: 'install' | 'rotate') => {
+    recovery = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilReleasable(recovery);
+    await recover(recovery.device, { memorable, afterwards });
+  };
+  await recoverOnNewDevice('install');
+  await changeOwnerContact(recovery.device, { backupId, contact: '+41 66' });
+  await recoverOnNewDevice('rotate');
+  const { plan } = await readPolicy(recovery.device, backupId);
+  expect(plan?.owner).toEqual({ contact: '+41 66', mail: 'first@example.org', language: 'en' });
+});
+
 it('is warned, beside the address that has just replaced it, by a guardian that joined in a reshare', async () => {
   const { device } = recovery;
   await changeOwnerContact(device, { backupId, mail: 'second@example.org' });

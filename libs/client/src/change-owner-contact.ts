@@ -6,8 +6,8 @@ import {
   type FederationId,
   type OwnerContactChange,
 } from '@wardkeep/protocol';
-import type { ClientContext, GuardianOutcome } from './core/index.js';
-import { changePolicy, readPolicy } from './plan.js';
+import { InputError, type ClientContext, type GuardianOutcome } from './core/index.js';
+import { amendPolicy } from './plan.js';
 
 /** Input to {@link changeOwnerContact}. */
 export interface ChangeOwnerContactInput extends OwnerContactChange {
@@ -26,12 +26,19 @@ export interface ChangeOwnerContactInput extends OwnerContactChange {
  * await sendMailCode(context, backupId);
  * ```
  *
- * @throws as {@link changePolicy}; ProtocolError POLICY_INVALID for a malformed address
+ * @throws as `changePolicy`; ProtocolError POLICY_INVALID for a malformed address
+ * @throws InputError INPUT_INVALID if the policy names executors and this device cannot decrypt their details
  */
-export async function changeOwnerContact(
+export function changeOwnerContact(
   context: ClientContext,
   { backupId, federationId, ...change }: ChangeOwnerContactInput,
 ): Promise<readonly GuardianOutcome[]> {
-  const { paths, plan } = await readPolicy(context, backupId, federationId);
-  return changePolicy(context, { backupId, federationId, paths, plan: withOwnerContact(plan ?? EMPTY_PLAN, change) });
+  return amendPolicy(context, { backupId, federationId }, ({ paths, plan: sealed }, plan) => {
+    // Guardians cannot recognise an executor without the details in the plan.
+    if (plan === null && sealed !== null && (paths.inheritance?.executors.length ?? 0) > 0) {
+      const todo = 'name the executors again, or recover the backup again';
+      throw new InputError('INPUT_INVALID', `this device cannot read the details of the executors: ${todo}`);
+    }
+    return { paths, plan: withOwnerContact(plan ?? EMPTY_PLAN, change) };
+  });
 }

@@ -22,6 +22,7 @@ import {
   type StoredBackup,
 } from './core/index.js';
 import { findOwnerKey, type DeviceOwnerKey } from './enrolment/owner-key.js';
+import { isKeyRecord } from './enrolment/bundle-plan-key.js';
 import { isSameBackup } from './enrolment/version-to-enrol.js';
 
 /** A backup that this device owns, and the key that says so. */
@@ -102,7 +103,9 @@ function findSame(texts: readonly string[], { body }: Word): Word | null {
 }
 
 async function rememberWord(context: ClientContext, stored: StoredBackup, text: string): Promise<void> {
-  const words = [...(stored.words ?? []), text].slice(-MOST_WORDS);
+  const words = [...(stored.words ?? []), text].filter(
+    (each, at, all) => at >= all.length - MOST_WORDS || isKeyRecord(each),
+  );
   await changeState(context, (state) => ({
     ...state,
     backups: state.backups.map((backup) => (isSameBackup(backup, stored) ? { ...backup, words } : backup)),

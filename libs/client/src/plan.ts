@@ -3,7 +3,6 @@ import { cryptoReady } from '@wardkeep/crypto';
 import {
   buildPolicy,
   openOwnPlan,
-  parseEnvelope,
   parseEnvelopeOf,
   planKeyOf,
   requireAnswerable,
@@ -24,6 +23,7 @@ import {
 } from './core/index.js';
 import { askNumbers } from './enrolment/ask-numbers.js';
 import type { DeviceOwnerKey } from './enrolment/owner-key.js';
+import { findBundlePlanKey, findContentKey } from './enrolment/bundle-plan-key.js';
 import { isSameBackup } from './enrolment/version-to-enrol.js';
 import { openOwnBackup } from './owner-word.js';
 import { acrossEpochs } from './refresh.js';
@@ -65,22 +65,16 @@ export async function readPolicy(
   return { number, issuedAt, paths, plan: await readPlan(stored, owner) };
 }
 
-/** @returns what guardians are told of a backup; null where nothing was said, or this device cannot decrypt it */
+/** @returns the plan of a backup; null if it has none, or this device cannot decrypt it */
 export async function readPlan(
-  { policy, backupId, words = [] }: Pick<StoredBackup, 'policy' | 'backupId' | 'words'>,
-  { key }: DeviceOwnerKey,
+  stored: Pick<StoredBackup, 'policy' | 'backupId' | 'words'>,
+  owner: DeviceOwnerKey,
 ): Promise<Plan | null> {
-  const { body } = parseEnvelopeOf(policy, 'policy');
-  const planKey = planKeyOf(key, backupId);
-  let plan = await openOwnPlan(body, planKey);
-  // Between a recovery and the renewal, the policy is the former owner key's, and this device has a copy (take-over.ts).
-  for (const text of words) {
-    if (plan !== null) break;
-    const copy = parseEnvelope(text).body;
-    if (copy.type === 'policy' && copy.number === body.number) plan = await openOwnPlan(copy, planKey);
-  }
-  planKey.wipe();
-  return plan;
+  const { body } = parseEnvelopeOf(stored.policy, 'policy');
+  const planKey = planKeyOf(owner.key, stored.backupId);
+  const plan = await openOwnPlan(body, planKey).finally(() => planKey.wipe());
+  const bundlePlanKey = plan === null ? await findBundlePlanKey(stored, owner) : null;
+  return bundlePlanKey === null ? plan : openOwnPlan(body, bundlePlanKey).finally(() => bundlePlanKey.wipe());
 }
 
 /**
@@ -89,10 +83,22 @@ export async function readPlan(
  * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError, which names who is missing
  */
-export async function changePolicy(context: ClientContext, change: PolicyChange): Promise<readonly GuardianOutcome[]> {
+export function changePolicy(context: ClientContext, change: PolicyChange): Promise<readonly GuardianOutcome[]> {
+  return amendPolicy(context, change, () => change);
+}
+
+/**
+ * As {@link changePolicy}, for a change that keeps the rest of the newest policy, even if another device of the owner signed that.
+ *
+ * @param amend - gets the newest policy and its plan, which is null if there is none or this device cannot decrypt it
+ */
+export async function amendPolicy(
+  context: ClientContext,
+  { backupId, federationId }: Pick<PolicyChange, 'backupId' | 'federationId'>,
+  amend: (newest: Body<'policy'>, plan: Plan | null) => Pick<PolicyChange, 'paths' | 'plan'>,
+): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
-  const { backupId, paths, plan } = change;
-  const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, change.federationId);
+  const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
   const known = parseEnvelopeOf(stored.policy, 'policy').body;
   const unlock = parseEnvelopeOf(stored.manifest, 'manifest').body.header.paths.inheritance?.unlock;
   // What guardians are told is sealed to those of now.
@@ -101,10 +107,17 @@ export async function changePolicy(context: ClientContext, change: PolicyChange)
     // Another device of the owner may have said something since.
     const elsewhere = await askNumbers(context, federation, owner, backupId);
     const number = Math.max(known.number + 1, elsewhere?.numbers.policyNumber ?? 0);
+    const committed = elsewhere?.committedPolicy ?? stored.policy;
+    const newest = parseEnvelopeOf(committed, 'policy').body.number > known.number ? committed : stored.policy;
+    const { paths, plan } = amend(
+      parseEnvelopeOf(newest, 'policy').body,
+      await readPlan({ ...stored, policy: newest }, owner),
+    );
     const issuedAt = context.clock.now();
     if (paths.inheritance !== undefined) requireAnswerable(paths.inheritance, config, { issuedAt, unlock });
-    const said = { membership, ownerKey: key, backupId, policy: { number, paths, plan }, issuedAt };
-    const { policy, parcels } = await buildPolicy(said, context.rng);
+    const contentKey = await findContentKey(stored, owner, number);
+    const said = { membership, ownerKey: key, backupId, policy: { number, paths, plan }, issuedAt, contentKey };
+    const { policy, parcels } = await buildPolicy(said, context.rng).finally(() => contentKey?.wipe());
     const carried = { text: policy.text, parcels: [...parcels] };
     const need = ({ approvalThreshold }: FederationSize): number => approvalThreshold;
     return {

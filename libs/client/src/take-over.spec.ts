@@ -1,19 +1,26 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { fromUtf8 } from '@wardkeep/crypto';
-import { parseEnvelopeOf, verifyOwnerKey } from '@wardkeep/protocol';
+import { cryptoReady, fromUtf8, generateSigningKeyPair, systemRng, type SigningKey } from '@wardkeep/crypto';
+import { openOwnPlan, parseEnvelopeOf, planKeyOf, signStatement, verifyOwnerKey } from '@wardkeep/protocol';
 import { drop, EPOCHS, problem, type Fault } from '@wardkeep/testing';
-import { readState, type DeviceStore } from './core/index.js';
+import { changeOwnerContact } from './change-owner-contact.js';
+import { checkIn } from './check-in.js';
+import { changeState, readState, type DeviceStore } from './core/index.js';
 import { deviceOf } from './moves.fixture.js';
+import { openOwnBackup, wordFields } from './owner-word.js';
 import { recover, type RecoverInput } from './recover.js';
-import { MEMORABLE, SECRET, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
-import { keepBackup, openedClaim, type Kept } from './opened-claim.fixture.js';
+import { MEMORABLE, sealFor, SECRET, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
+import { openedClaim, type Kept } from './opened-claim.fixture.js';
 
 describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, build) => {
   let kept: Kept;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
+  let formerKey: SigningKey;
   beforeAll(async () => {
-    kept = await keepBackup(build);
+    await cryptoReady();
+    const federation = build({ guardians: 5 });
+    formerKey = generateSigningKeyPair(systemRng);
+    kept = { federation, backup: await sealFor(federation, MEMORABLE, formerKey) };
   });
   beforeEach(async () => {
     ({ nodes, store } = await openedClaim(kept));
@@ -46,6 +53,28 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     const { owners, backups } = await readState({ store });
     expect(owners.map(({ key }) => key)).toEqual([ownership.installed?.ownerKey]);
     expect(backups).toMatchObject([{ backupVersion: 1, epochPart: kept.backup.epochPart.text, receipts: [] }]);
+  });
+
+  it('signs plans that the next recovery can read, even after many check-ins', async () => {
+    await go('install');
+    const { backupId } = kept.backup.manifest.body.header;
+    const device = deviceOf(store, nodes.transport);
+    const { body } = kept.backup.manifest;
+    const [stored] = (await readState({ store })).backups;
+    const own = await openOwnBackup(device, backupId);
+    const old = signStatement<'check-in'>(
+      { ...wordFields(own, body.issuedAt - 120_000), type: 'check-in', backupId, nonce: 'A'.repeat(43) },
+      own.key,
+    );
+    const words = [...stored!.words!, ...Array.from({ length: 64 }, () => old.text)];
+    await changeState(device, (state) => ({ ...state, backups: [{ ...stored!, words }] }));
+    await checkIn(device, backupId);
+    await changeOwnerContact(device, { backupId, mail: 'anna@example.org' });
+
+    const policy = parseEnvelopeOf((await readState({ store })).backups[0]!.policy, 'policy').body;
+    const bundlePlanKey = planKeyOf(formerKey, backupId);
+    for (const planKey of [bundlePlanKey, planKeyOf(own.key, backupId)])
+      expect((await openOwnPlan(policy, planKey))?.owner.mail).toBe('anna@example.org');
   });
 
   it('changes nothing when it is not asked to', async () => {

@@ -1,20 +1,12 @@
 /** What becomes of a backup after its recovery: a new owner key, then a new version. */
-import {
-  encodeBase64url,
-  generateSigningKeyPair,
-  signingKeyPairFromSeed,
-  type SecretBytes,
-  type SigningKey,
-} from '@wardkeep/crypto';
+import { encodeBase64url, generateSigningKeyPair, type SecretBytes, type SigningKey } from '@wardkeep/crypto';
 import {
   buildOwnerKey,
-  buildPolicy,
   openOwnPlan,
   parseEnvelopeOf,
   parseLookupId,
   type BackupId,
   type BackupSecret,
-  type Plan,
   type SigningKeyText,
 } from '@wardkeep/protocol';
 import { carry } from './carry.js';
@@ -27,6 +19,7 @@ import {
   type ClientContext,
   type GuardianOutcome,
 } from './core/index.js';
+import { buildKeyRecord } from './enrolment/bundle-plan-key.js';
 import type { EnrolmentResult } from './enrolment/stage-and-commit.js';
 import type { VersionToEnrol } from './enrolment/version-to-enrol.js';
 import { changeClaim } from './recovery/claim-session.js';
@@ -80,8 +73,7 @@ export async function settleOwnership(
   if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
   let installed: InstalledOwnerKey | undefined;
   try {
-    const kept = await keptFor(right, wanted);
-    installed = await installOwnerKey(context, right, wanted.releases, kept.plan);
+    installed = await installOwnerKey(context, right, wanted);
     if (wanted.afterwards === 'install') return { status: 'installed', installed };
     const { claim } = right.guess;
     const rotation = await rotate(context, {
@@ -90,7 +82,7 @@ export async function settleOwnership(
       identity: parseLookupId(claim.stored.lookupId.reveal()),
       memorable: wanted.memorable,
       secrets: wanted.secrets,
-      ...kept,
+      ...(await keptFor(right, wanted)),
       // The backup holds them already: what its owner decided once goes on as it was.
       despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
       label: wanted.secrets[0]?.label,
@@ -119,14 +111,12 @@ async function keptFor(
  * Makes the claimant the owner of the backup that it recovered: a new owner key, and no more rights for the one on the lost
  * device. The key is stored before it is sent; a device that dies installs the same one when it goes on.
  *
- * @param releases - release statements, which convince a guardian that has not released itself
  * @throws RefusedError, TooFewGuardiansError
  */
 async function installOwnerKey(
   context: ClientContext,
   right: RightGuess,
-  releases: readonly string[],
-  plan: Plan | undefined,
+  { releases, planKey }: Afterwards,
 ): Promise<InstalledOwnerKey> {
   const { claim, backup } = right.guess;
   const { federation } = claim;
@@ -137,29 +127,15 @@ async function installOwnerKey(
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
   const owner = { federationId: federation.federationId, key, seed, createdAt: context.clock.now() };
-  const taken = { ...backupOf(right, key), ...(plan && { words: [await copyPolicy(context, right, seed, plan)] }) };
+  const kept = { membership: federation.membership, policy: backup.policy.body, bundlePlanKey: planKey, seed };
+  const record = await buildKeyRecord({ ...kept, issuedAt: owner.createdAt }, context.rng);
+  const taken = { ...backupOf(right, key), words: [record] };
   await changeState(context, (state) => ({
     ...state,
     owners: withEntry(state.owners, owner, (old) => old.key === key),
     backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
   }));
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
-}
-
-/**
- * The policy in force, with its plan encrypted for the new owner key. It never leaves the device. Without it, an owner whose renewal is
- * delayed could not read the plan, and the next change would drop the warning address and the executors' details.
- */
-async function copyPolicy(
-  context: ClientContext,
-  { guess }: RightGuess,
-  seed: SecretBytes,
-  plan: Plan,
-): Promise<string> {
-  const { backupId, number, paths } = guess.backup.policy.body;
-  const signer = { membership: guess.claim.federation.membership, ownerKey: signingKeyPairFromSeed(seed.reveal()) };
-  const input = { ...signer, backupId, policy: { number, paths, plan }, issuedAt: context.clock.now() };
-  return (await buildPolicy(input, context.rng)).policy.text;
 }
 
 async function prepare(context: ClientContext, right: RightGuess, backupId: BackupId) {

@@ -63,7 +63,7 @@ function happeningsIn(
       { at: body.issuedAt, backupId, what: 'policy', text: asked },
       ...words.flatMap((text): Happening[] => {
         const { type, issuedAt } = parseEnvelope(text).body;
-        // A policy here is the device's own copy, which was never sent.
+        // A policy here only stores a key on this device, and was never sent.
         if (type === 'policy') return [];
         return [{ at: issuedAt, backupId, what: type as 'veto', text: OWN_WORDS[type] ?? type }];
       }),

@@ -29,7 +29,7 @@ export interface EmergencyInput {
 
 /** What came of share files, an identity and words. */
 export interface EmergencyFindings {
-  /** Of each backup that these words open, the newest version that they do; at least one. Of the early format, every such version. */
+  /** The newest version that these words open, for each backup; never empty. For the early format, every version that they open. */
   readonly backups: readonly EmergencySecrets[];
   /** How many other backups of this person are in the files: they open with other words. */
   readonly unopened: number;

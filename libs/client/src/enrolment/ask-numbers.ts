@@ -20,6 +20,8 @@ interface KnownToGuardians {
   readonly policy: RecoveryPolicy;
   /** The signed statement, which holds the plan. */
   readonly policyText: string;
+  /** The policy of the newest committed version; null unless t guardians agree on it. */
+  readonly committedPolicy: string | null;
 }
 
 interface Said {
@@ -28,6 +30,7 @@ interface Said {
   readonly policyNumber: number;
   readonly policy: RecoveryPolicy;
   readonly policyText: string;
+  readonly committedPolicy: string | null;
 }
 
 /**
@@ -52,10 +55,18 @@ export async function askNumbers(
   const said = ok.flatMap(({ index, value }): { index: number; value: Said }[] =>
     value === null ? [] : [{ index, value }],
   );
-  const [largest] = agree(said, (value) => JSON.stringify(value));
-  if (largest === undefined || !size.hasRecoverQuorum(largest.indexes.map(parseGuardianIndex))) return null;
-  const { origin, backupVersion, policyNumber, policy, policyText } = largest.value;
-  return { numbers: { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 }, policy, policyText };
+  const agreedOn = (keyOf: (value: Said) => string): Said | null => {
+    const [largest] = agree(said, keyOf);
+    return largest !== undefined && size.hasRecoverQuorum(largest.indexes.map(parseGuardianIndex))
+      ? largest.value
+      : null;
+  };
+  const latest = agreedOn((value) => JSON.stringify({ ...value, committedPolicy: null }));
+  if (latest === null) return null;
+  const { origin, backupVersion, policyNumber, policy, policyText } = latest;
+  const numbers = { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 };
+  const committedPolicy = agreedOn((value) => value.committedPolicy ?? '')?.committedPolicy ?? null;
+  return { numbers, policy, policyText, committedPolicy };
 }
 
 async function askAll(
@@ -75,9 +86,8 @@ async function askAll(
         configId: config.id,
       });
       if (body.nonce !== nonce) return null;
-      const versions = body.backups
-        .filter((backup) => backup.backupId === backupId)
-        .map((backup) => backup.backupVersion);
+      const held = body.backups.filter((backup) => backup.backupId === backupId);
+      const versions = held.map((backup) => backup.backupVersion);
       const policies = answer.statements.filter((text) => text.includes('"type":"policy"') && text.includes(backupId));
       const newest = policies
         .map((text) => ({ ...parseEnvelopeOf(text, 'policy').body, text }))
@@ -89,12 +99,19 @@ async function askAll(
       const { header } = verifyManifest(manifest, { federationId }).body;
       if (header.backupId !== backupId) return null;
       const policy = newest.paths.recovery ?? {};
+      // A response has one policy for each version, in the order of the health statement.
+      const [committed] = held
+        .flatMap(({ status, backupVersion }, at) =>
+          status === 'committed' ? [{ backupVersion, text: policies[at] }] : [],
+        )
+        .toSorted((a, b) => b.backupVersion - a.backupVersion);
       return {
         origin: header.origin,
         backupVersion: Math.max(...versions),
         policyNumber: newest.number,
         policy,
         policyText: newest.text,
+        committedPolicy: committed?.text ?? null,
       };
     },
     { step: 'check-up' },

@@ -1,4 +1,4 @@
-/** Which guardians can warn an owner by e-mail. */
+/** Finds the guardians that can warn an owner by e-mail. */
 import type { CheckUpAnswer } from '@wardkeep/protocol';
 import type { StoredBackup } from '../core/index.js';
 import type { BackupHealth } from './check-up-result.js';

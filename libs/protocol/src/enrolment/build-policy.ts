@@ -43,6 +43,8 @@ interface PolicyInput {
   readonly policy: PolicyToSign;
   /** Milliseconds since 1970. */
   readonly issuedAt: number;
+  /** Encrypts the plan, 32 bytes; random when left out. */
+  readonly contentKey?: SecretBytes | undefined;
 }
 
 /**
@@ -59,7 +61,9 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
   const planKey = planKeyOf(ownerKey, backupId);
   const context = { config, backupId, number, ownerKey: key };
   const sealed =
-    plan === undefined ? { plan: null, parcels: [], parcelDigests: [] } : await sealPlan(context, plan, planKey, rng);
+    plan === undefined
+      ? { plan: null, parcels: [], parcelDigests: [] }
+      : await sealPlan(context, plan, planKey, rng, input.contentKey);
   planKey.wipe();
   const policy = signStatement<'policy'>(
     {

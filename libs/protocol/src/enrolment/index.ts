@@ -20,7 +20,9 @@ export { policyInForce, type PolicyInForce } from './policy-in-force.js';
 export { buildPolicy, DEFAULT_INHERITANCE, planKeyOf, type BuiltPolicy, type PolicyToSign } from './build-policy.js';
 export {
   copyPlanKey,
+  deriveContentKey,
   EMPTY_PLAN,
+  openOwnContentKey,
   openOwnPlan,
   openPlanKey,
   openPlanKeyCopy,

@@ -26,6 +26,7 @@ describe('a change to how an owner is reached', () => {
     ['follows the contact text that the address came from', OLD, OLD, { contact: NEW }, NEW],
     ['keeps a separate address', '+41 44', OLD, { contact: NEW }, OLD],
     ['keeps the address when a telephone number replaces it', OLD, null, { contact: '+41 44' }, OLD],
+    ['leaves an address in the contact text when only the language is given', OLD, null, { language: 'es' }, null],
     ['prefers an address that is given', '', OLD, { contact: OLD, mail: ` ${NEW} ` }, NEW],
     ['removes the address on request', '', OLD, { mail: null }, null],
   ])('%s', (_title, contact, mail, change, expected) => {

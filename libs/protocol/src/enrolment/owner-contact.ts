@@ -17,7 +17,7 @@ export function findMailAddress(text: string): string | null {
 }
 
 /**
- * Where the owner is warned: the plan's address, or else one in its contact text, where earlier releases stored whatever the owner typed.
+ * Finds the owner's warning address. It falls back to the contact text, where earlier releases stored the address.
  *
  * @returns null if the plan has neither
  */
@@ -29,7 +29,7 @@ export function findOwnerMail({ owner }: Pick<Plan, 'owner'>): string | null {
 export interface OwnerContactChange {
   /** Free text for guardians to read, such as a telephone number. */
   readonly contact?: string | undefined;
-  /** Where warnings go. With null they go to an address in `contact`, if it has one. */
+  /** The warning address. With null, warnings go to an address in `contact`, if it has one. */
   readonly mail?: string | null | undefined;
   /** The language of warnings, ISO 639-1. */
   readonly language?: string | undefined;
@@ -41,7 +41,9 @@ export function withOwnerContact(plan: Plan, change: OwnerContactChange): Plan {
   const { language = owner.language } = change;
   const contact = change.contact === undefined ? owner.contact : plainText(change.contact);
   const isSeparate = owner.mail !== null && owner.mail !== findMailAddress(owner.contact);
-  const implied = isSeparate ? owner.mail : (findMailAddress(contact) ?? findOwnerMail(plan));
+  // An address that is only in the contact text may be a relative's, so a change of language must not make it the owner's.
+  const implied =
+    isSeparate || change.contact === undefined ? owner.mail : (findMailAddress(contact) ?? findOwnerMail(plan));
   const mail = change.mail === undefined ? implied : (change.mail?.trim() ?? null);
   return { ...plan, owner: { contact, mail, language } };
 }

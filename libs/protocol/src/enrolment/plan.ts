@@ -5,6 +5,7 @@ import {
   decodeBase64url,
   encodeBase64url,
   fromUtf8,
+  hkdfSha512,
   openAead,
   padToBlock,
   sealAead,
@@ -91,15 +92,22 @@ interface SealedPlan extends NamedParcels {
  * Encrypts a plan once, and seals its key to each guardian.
  *
  * @param planKey - of the backup, 32 bytes; the owner reads the plan with it
+ * @param contentKey - encrypts the plan, 32 bytes; random when left out
  * @throws ProtocolError POLICY_INVALID when a text or list is too long
  */
-export async function sealPlan(context: PlanContext, said: Plan, planKey: SecretBytes, rng: Rng): Promise<SealedPlan> {
+export async function sealPlan(
+  context: PlanContext,
+  said: Plan,
+  planKey: SecretBytes,
+  rng: Rng,
+  contentKey?: SecretBytes,
+): Promise<SealedPlan> {
   const parsed = plan.safeParse(said);
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
     throw new ProtocolError('POLICY_INVALID', `plan.${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'malformed'}`);
   }
-  const key = rng.bytes(KEY_BYTES);
+  const key = contentKey === undefined ? rng.bytes(KEY_BYTES) : Uint8Array.from(contentKey.reveal());
   const aad = aadOf(context);
   const content = sealAead(key, padToBlock(utf8(JSON.stringify(parsed.data)), LIMITS.identityPaddedBytes), aad, rng);
   const { parcels, parcelDigests } = await sealToEach(context.config, (recipient) =>
@@ -171,15 +179,34 @@ export function readPlan(policy: Body<'policy'>, key: SecretBytes): Plan | null 
   }
 }
 
-/** As {@link readPlan}, by whoever has the plan key of the backup: its owner. */
+/** As {@link readPlan}, for an owner who has the plan key of the signer or of the bundle. */
 export async function openOwnPlan(policy: Body<'policy'>, planKey: SecretBytes): Promise<Plan | null> {
+  const key =
+    (await openOwnContentKey(policy, planKey)) ?? deriveContentKey(planKey, { ...policy, ownerKey: policy.signer.key });
+  const read = readPlan(policy, key);
+  key.wipe();
+  return read;
+}
+
+/** @returns the key that encrypts a policy's plan; null without a plan, or if `planKey` is not the signer's */
+export async function openOwnContentKey(policy: Body<'policy'>, planKey: SecretBytes): Promise<SecretBytes | null> {
   const { plan: sealed } = policy;
   if (sealed === null) return null;
-  const open = () => openAead(planKey.reveal(), decodeBase64url(sealed.keyForOwner), aadOf(policy));
-  const key = await openKey(policy, open);
-  const read = key && readPlan(policy, key);
-  key?.wipe();
-  return read;
+  return openKey(policy, () => openAead(planKey.reveal(), decodeBase64url(sealed.keyForOwner), aadOf(policy)));
+}
+
+/**
+ * The content key for a plan that is signed between a recovery and the renewal. The bundle still carries the former owner's plan key
+ * then, and the next recovery has no other.
+ *
+ * @param bundlePlanKey - the plan key in the bundle of the current version
+ */
+export function deriveContentKey(
+  bundlePlanKey: SecretBytes,
+  { backupId, number, ownerKey }: Omit<PlanContext, 'config'>,
+): SecretBytes {
+  const salt = utf8(`${backupId}/${String(number)}/${ownerKey}`);
+  return takeKey(hkdfSha512(bundlePlanKey.reveal(), salt, utf8('wardkeep/1/plan-content-key'), KEY_BYTES));
 }
 
 /** @returns null unless it opens the plan */

@@ -59,7 +59,7 @@ export const backupState = z.strictObject({
   endsAt: timestampField.optional(),
   /** When this device heard that heirs have got it. */
   heirsSince: timestampField.optional(),
-  /** What the owner last said of it, the newest last: said again in the same words. After a recovery, also a copy of the policy. */
+  /** The owner's recent statements, oldest first, so that a retry sends the same text. After a recovery, also the bundle's plan key. */
   words: z.array(envelopeTextField).optional(),
 });
 export type StoredBackup = z.output<typeof backupState>;
