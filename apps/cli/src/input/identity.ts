@@ -10,6 +10,7 @@ import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { parseJsonFile } from './decode-text.js';
 import { readInput } from './read-input.js';
 
 /** For the help of every command that takes an identity. */
@@ -81,14 +82,7 @@ function normalizeAndShow(input: IdentityInput, terminal: Terminal): NormalizedI
 }
 
 async function readIdentityFile(file: string, terminal: Terminal): Promise<IdentityInput> {
-  const bytes = await readInput(file, terminal, 'identity');
-  let raw: unknown;
-  try {
-    raw = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
-  } catch {
-    // The cause is left out: engines quote the text, which is about a person.
-    throw new CliError('FILE_INVALID', 'identity file must be json in utf-8');
-  }
+  const raw = parseJsonFile(await readInput(file, terminal, 'identity'), 'identity');
   const parsed = identityFile.safeParse(raw);
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.join('.') ?? '';

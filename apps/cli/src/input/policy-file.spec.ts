@@ -25,6 +25,10 @@ describe('when an owner writes what is asked of heirs', () => {
     });
   });
 
+  it('reads an address that was pasted with spaces around it', async () => {
+    expect(await read({ owner: { mail: ' anna@example.org ' } })).toEqual({ owner: { mail: 'anna@example.org' } });
+  });
+
   it('shows a person how the executors are spelled', async () => {
     const terminal = fakeTerminal(JSON.stringify({ heirs: { executors: [BRUNO] } }), []);
     await read('', terminal);
@@ -32,7 +36,9 @@ describe('when an owner writes what is asked of heirs', () => {
   });
 
   it.each([
-    ['{', 'policy file must be json in utf-8'],
+    ['{', 'policy file must be json'],
+    ['{\n  "facts": "x",\n}', 'policy file must be json, but has a syntax error near line 3'],
+    [' \n', 'policy file is empty'],
     [[], 'policy file must be an object'],
     [{ heir: {} }, 'policy file has no field heir'],
     [{ heirs: { waitingDays: 3 } }, 'policy file: heirs has no field waitingDays'],

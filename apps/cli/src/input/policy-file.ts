@@ -9,6 +9,7 @@ import {
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { parseJsonFile } from './decode-text.js';
 import { lengthOfTime } from './length-of-time.js';
 import { readInput } from './read-input.js';
 
@@ -34,7 +35,7 @@ export const POLICY_HELP = `The policy file is JSON; whatever is not needed is l
     "facts": "what tells you from others of the same name: birthplace, address, relatives",
     "instruction": "what guardians are asked to do, such as to call your sister first"
   }
-Fields of "owner" that are left out stay as they are; "mail": null removes the address.
+Fields of "owner" that are left out stay as they are; "mail": null removes the address, but one in "contact" still gets warnings.
 Only guardians can read names, contacts, facts and instruction.`;
 
 const text = (most: number) =>
@@ -53,7 +54,12 @@ const list = <T extends z.ZodType>(item: T, most: number) =>
 const DATE = 'must be a date such as "2027-06-01"';
 const reachFields = {
   contact: text(200),
-  mail: z.email('must be a mail address').max(254, 'must be at most 254 characters').nullable(),
+  mail: z
+    .string('must be a mail address')
+    .trim()
+    .max(254, 'must be at most 254 characters')
+    .pipe(z.email('must be a mail address'))
+    .nullable(),
   language: z.string('must be text').regex(/^[a-z]{2}$/, 'must be two small letters such as "en"'),
 };
 const reach = {
@@ -111,14 +117,7 @@ export type PolicyFile = z.output<typeof policyFile>;
  * @throws CliError FILE_UNREADABLE; FILE_INVALID, which names the field and what it must be
  */
 export async function readPolicyFile(file: string, terminal: Terminal): Promise<PolicyFile> {
-  const bytes = await readInput(file, terminal, 'policy');
-  let raw: unknown;
-  try {
-    raw = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
-  } catch {
-    // The cause is left out: engines quote the text, which is about people.
-    throw invalid('must be json in utf-8');
-  }
+  const raw = parseJsonFile(await readInput(file, terminal, 'policy'), 'policy');
   const parsed = policyFile.safeParse(raw);
   if (!parsed.success) throw faultOf(parsed.error.issues[0]);
   for (const [at, executor] of (parsed.data.heirs?.executors ?? []).entries()) {

@@ -3,6 +3,7 @@ import { open } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { CliError } from '../command/cli-error.js';
 import { askSecret } from './ask-secret.js';
+import { decodeText } from './decode-text.js';
 import { toFileError } from './file-fault.js';
 import type { Terminal } from '../terminal/terminal.js';
 
@@ -115,9 +116,7 @@ export async function readMemorable(
   const { what = 'memorable' } = prompt;
   const bytes = await readInput(file, terminal, what);
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    throw new CliError('FILE_INVALID', `${what} file must be text in utf-8`);
+    return decodeText(bytes, what);
   } finally {
     bytes.fill(0);
   }

@@ -26,3 +26,18 @@ export async function* linesOf(chunks: Chunks): AsyncGenerator<Uint8Array> {
     if (length > LONGEST_BYTES) throw new ProtocolError('SHARE_FILE_ALTERED', 'share file has a line without an end');
   }
 }
+
+const TRAILING = new Set([0x0d, 0x20]);
+
+/**
+ * Undoes what an editor or a text-mode transfer does to an unencrypted file: Windows line ends, trailing spaces and blank lines. The
+ * writer produces none of these, and the digest at the end still covers every line.
+ */
+export async function* asWritten(lines: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const line of lines) {
+    let end = line.length - 1;
+    while (end > 0 && TRAILING.has(line[end - 1] ?? 0)) end--;
+    if (end === 0) continue;
+    yield end === line.length - 1 ? line : concatBytes(line.subarray(0, end), Uint8Array.of(LINE_FEED));
+  }
+}

@@ -15,7 +15,7 @@ import {
 import type { z } from 'zod';
 import { isEarlyExport, unrestorableExport } from '../early-format/export-format.js';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
-import { linesOf } from './lines.js';
+import { asWritten, linesOf } from './lines.js';
 import {
   SHARE_FILE_FORMAT,
   shareFileEnd,
@@ -55,6 +55,7 @@ export interface OpenShareFile {
 
 /** Enough to tell what a file is. */
 const FIRST_BYTES = 32;
+const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
 const PLAIN_START = utf8('{"wardkeep":"share-file"');
 
 /**
@@ -63,8 +64,8 @@ const PLAIN_START = utf8('{"wardkeep":"share-file"');
  * @param file - its bytes
  * @param passphrase - null to try without one
  * @param options - `acceptsEarlyExport` for a caller that reads the rows of an early-format export too
- * @throws ProtocolError SHARE_FILE_EARLY_FORMAT, PASSPHRASE_MISSING, PASSPHRASE_WRONG, SHARE_FILE_UNKNOWN when it is something else, SHARE_FILE_NEWER,
- *   SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED; whatever reading the file throws
+ * @throws ProtocolError SHARE_FILE_EARLY_FORMAT, PASSPHRASE_MISSING, PASSPHRASE_WRONG, SHARE_FILE_UNKNOWN when it is something else,
+ *   SHARE_FILE_NEWER, SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED; whatever reading the file throws
  */
 export async function openShareFile(
   file: Chunks,
@@ -76,7 +77,7 @@ export async function openShareFile(
   if (isEncrypted && passphrase === null)
     throw new ProtocolError('PASSPHRASE_MISSING', 'share file is encrypted: its passphrase is needed');
   if (!isEncrypted && !startsAsPlain(start)) throw isCutOff(start) ? truncated() : unknown();
-  const lines = coded(linesOf(isEncrypted ? decryptAge(whole, passphrase ?? '') : whole));
+  const lines = coded(isEncrypted ? linesOf(decryptAge(whole, passphrase ?? '')) : asWritten(linesOf(whole)));
   const first = await nextLine(lines);
   const header = headerOf(first);
   if (isEarlyExport(header) && options.acceptsEarlyExport !== true) throw unrestorableExport();
@@ -164,7 +165,7 @@ function parse(line: Uint8Array): unknown {
   }
 }
 
-/** Reads the first bytes of a file, and gives it back whole. */
+/** Reads the first bytes of a file, and gives it back whole except for a byte order mark. */
 async function peek(file: Chunks): Promise<{ start: Uint8Array; whole: Chunks }> {
   const chunks = file[Symbol.asyncIterator]();
   let start: Uint8Array = new Uint8Array();
@@ -173,6 +174,7 @@ async function peek(file: Chunks): Promise<{ start: Uint8Array; whole: Chunks }>
     if (next.done === true) break;
     start = concatBytes(start, next.value);
   }
+  if (BYTE_ORDER_MARK.every((byte, at) => byte === start[at])) start = start.subarray(BYTE_ORDER_MARK.length);
   async function* whole(): AsyncGenerator<Uint8Array> {
     try {
       yield start;

@@ -103,6 +103,16 @@ describe('a share file', () => {
     expect(await codeFor(utf8('age-encryption.org/v1\n-> nonsense\n--- x\n'))).toBe('SHARE_FILE_UNKNOWN');
   });
 
+  it.each<[string, (text: string) => string]>([
+    ['Windows line ends', (text) => text.replaceAll('\n', '\r\n')],
+    ['a byte order mark', (text) => `\uFEFF${text}`],
+    ['blank lines and trailing spaces', (text) => `${text.replaceAll('\n', ' \n  \n')}\n`],
+  ])('reads an unencrypted file that was saved again with %s', async (_title, save) => {
+    const file = await plainFile();
+    const saved = utf8(save(new TextDecoder().decode(file)));
+    expect((await readAll(saved, null, 7)).rows).toEqual((await readAll(file)).rows);
+  });
+
   it('throws SHARE_FILE_NEWER for a later format, whatever else is in it', async () => {
     const later = { ...HEADER, format: 2, place: 'elsewhere' } as unknown as ShareFileHeader;
     expect(await codeFor(await plainFile(later))).toBe('SHARE_FILE_NEWER');
