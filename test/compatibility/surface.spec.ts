@@ -6,6 +6,7 @@ import { ROOT } from '#scripts/processes.mjs';
 import {
   EARLY_RELEASE,
   findBrokenExports,
+  findNewlyRequired,
   listReleases,
   LISTS,
   readLists,
@@ -31,6 +32,14 @@ describe('when releases are recorded', () => {
     expect(listReleases()).toContain('ef02b19f');
   });
 
+  it('notices an old or new flag that an existing command starts to require', () => {
+    expect(current.required).toContain('wardkeep emergency recover --out');
+    expect(current.required).not.toContain('wardkeep emergency recover --heirs');
+    const breaking = ['wardkeep emergency recover --heirs', 'wardkeep activity --new-flag'];
+    const harmless = ['wardkeep emergency recover --out', 'wardkeep new-command --out'];
+    expect(findNewlyRequired('ef02b19f', [...breaking, ...harmless])).toEqual(breaking);
+  });
+
   it('never writes over a record, or outside the folder of records', async () => {
     await expect(recordSurface(ROOT, 'ef02b19f')).rejects.toThrow('already recorded');
     await expect(recordSurface(ROOT, '../ef02b19f')).rejects.toThrow('not a release name');
@@ -41,6 +50,10 @@ describe.each(listReleases().filter((name) => name !== EARLY_RELEASE))('the publ
   it('has lost no export, and no signature has changed incompatibly', () => {
     const broken = findBrokenExports(release);
     expect(broken.flatMap(({ entry, name, breaks }) => breaks.map((each) => `${entry} ${name}${each}`))).toEqual([]);
+  });
+
+  it('has no command that requires another flag now', () => {
+    expect(findNewlyRequired(release, current.required)).toEqual([]);
   });
 
   it.each([...LISTS])('has lost no line of %s.txt', (list) => {

@@ -9,12 +9,20 @@ import { fieldsOfValue, outcomeValues, reachableCode } from './json-fields.js';
 interface CommandFacts {
   readonly commands: readonly string[];
   readonly json: readonly string[];
+  /** Flags without which a command's schema rejects the call, as `COMMAND --flag`. */
+  readonly required: readonly string[];
 }
 
-/** What is read of commander's `Command`. */
+/** The members of commander's `Command` that this file reads. */
 interface Command {
   readonly commands: readonly Command[];
-  readonly options: readonly { short?: string; long?: string; required: boolean; attributeName(): string }[];
+  readonly options: readonly {
+    short?: string;
+    long?: string;
+    required: boolean;
+    mandatory: boolean;
+    attributeName(): string;
+  }[];
   readonly registeredArguments: readonly { required: boolean }[];
   name(): string;
   aliases(): string[];
@@ -31,8 +39,8 @@ export async function readCommands(checkout: string): Promise<CommandFacts> {
   const { buildProgram } = (await import(pathToFileURL(join(checkout, 'apps/cli/dist/program.js')).href)) as {
     buildProgram: (session: object) => Command;
   };
-  const all = [readCli(program, buildProgram({})), readGuardian(program, getFile(program, guardianMain))];
-  return { commands: all.flatMap(({ commands }) => commands), json: all.flatMap(({ json }) => json) };
+  const [cli, guardian] = [readCli(program, buildProgram({})), readGuardian(program, getFile(program, guardianMain))];
+  return { ...cli, commands: [...cli.commands, ...guardian.commands], json: [...cli.json, ...guardian.json] };
 }
 
 function listCommands(command: Command, parent = ''): { path: string; command: Command }[] {
@@ -49,7 +57,7 @@ function readCli(program: ts.Program, root: Command): CommandFacts {
     .flatMap((file) => findNodes(file, ts.isCallExpression))
     .filter(({ expression }) => expression.getText() === 'defineCommand')
     .flatMap((call) => call.arguments.filter(ts.isObjectLiteralExpression));
-  const [commands, json]: [string[], string[]] = [[], []];
+  const [commands, json, requiredFlags]: [string[], string[], string[]] = [[], [], []];
   for (const { path, command } of listCommands(root)) {
     commands.push(path);
     for (const { short, long, required } of command.options)
@@ -61,14 +69,17 @@ function readCli(program: ts.Program, root: Command): CommandFacts {
 
     const spec = specs.find((each) => isSpecOf(each, command));
     if (spec === undefined) throw new Error(`no defineCommand call with the usage and summary of "${path}"`);
-    commands.push(...choicesOf(checker, spec, command).map((choice) => `${path} ${choice}`));
+    for (const { flag, choices, isRequired } of flagsOf(checker, spec, command)) {
+      commands.push(...choices.map((word) => `${path} ${flag}=${word}`));
+      if (isRequired) requiredFlags.push(`${path} ${flag}`);
+    }
     const printed = outcomeValues(checker, reachableCode(checker, spec));
     if (printed.length === 0) throw new Error(`no outcome with a json member in the code of "${path}"`);
     json.push(...printed.flatMap((value) => fieldsOfValue(checker, value, `${path} `)));
   }
   const shown = checker.getTypeAtLocation(getConstant(sources, 'SHOWN')).getNumberIndexType();
   json.push(...literalsOf(shown).map((field) => `wardkeep (failure) .${field}`));
-  return { commands, json };
+  return { commands, json, required: requiredFlags };
 }
 
 function memberOf(object: ts.ObjectLiteralExpression, name: string): ts.Expression | undefined {
@@ -85,16 +96,19 @@ function isSpecOf(spec: ts.ObjectLiteralExpression, command: Command): boolean {
 const literalsOf = (type: ts.Type | undefined): string[] =>
   type === undefined ? [] : membersOf(type).flatMap((each) => (each.isStringLiteral() ? [each.value] : []));
 
-/** The words that flags accept, as in `--method=video`, from the command's schema. */
-function choicesOf(checker: ts.TypeChecker, spec: ts.ObjectLiteralExpression, command: Command): string[] {
+/** Reads from a command's schema which words each flag accepts, as in `--method=video`, and whether it must be given. */
+function flagsOf(checker: ts.TypeChecker, spec: ts.ObjectLiteralExpression, command: Command) {
   const field = (type: ts.Type | undefined, name: string): ts.Type | undefined => {
     const property = type?.getProperty(name);
     return property && checker.getTypeOfSymbol(property);
   };
   const input = field(field(checker.getTypeAtLocation(spec), 'schema'), '_input');
-  return command.options.flatMap((option) =>
-    literalsOf(field(input, option.attributeName())).map((word) => `${option.long ?? ''}=${word}`),
-  );
+  return command.options.map((option) => {
+    const property = input?.getProperty(option.attributeName());
+    const isInSchema = property !== undefined && (property.flags & ts.SymbolFlags.Optional) === 0;
+    const choices = literalsOf(field(input, option.attributeName()));
+    return { flag: option.long ?? '', choices, isRequired: isInSchema || option.mandatory };
+  });
 }
 
 function getConstant(files: readonly ts.SourceFile[], name: string): ts.Expression {
@@ -104,7 +118,7 @@ function getConstant(files: readonly ts.SourceFile[], name: string): ts.Expressi
   return value;
 }
 
-function readGuardian(program: ts.Program, main: ts.SourceFile): CommandFacts {
+function readGuardian(program: ts.Program, main: ts.SourceFile): Omit<CommandFacts, 'required'> {
   const checker = program.getTypeChecker();
   const commands = checker
     .getTypeAtLocation(getConstant([main], 'OPTIONS'))

@@ -18,7 +18,7 @@ import {
 } from './members.js';
 
 /**
- * Who makes values of a type: the package (`output`) or the caller (`input`). An exported type (`named`) may be either, so only
+ * The side that creates values of a type: the package (`output`) or the caller (`input`). An exported type (`named`) may be either, so only
  * removals count there; the functions that use it decide the rest.
  */
 export type Direction = 'input' | 'output' | 'named';

@@ -82,7 +82,7 @@ const PRIMITIVES = Object.entries({
   unknown: ts.TypeFlags.Unknown | ts.TypeFlags.Any,
 });
 
-/** What a value of the type is at run time. A branded string is a string. */
+/** The run-time kind of a type's values. A branded string is a string. */
 export function kindOf(type: ts.Type): string {
   const parts = type.isIntersection() ? type.types : [type];
   return PRIMITIVES.find(([, flags]) => parts.some((part) => part.flags & flags))?.[0] ?? 'object';

@@ -1,4 +1,4 @@
-/** What a caller can see of a type. */
+/** The public members of a type. */
 import ts from 'typescript';
 import { kindOf } from './compiler.js';
 

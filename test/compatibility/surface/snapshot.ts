@@ -16,19 +16,21 @@ export const EARLY_RELEASE = 'e0ae1f16';
 
 /** The parts of the surface that are lists of facts. Each is one file with one fact per line. */
 export const LISTS = ['commands', 'json', 'routes', 'environment'] as const;
-export type Lists = Readonly<Record<(typeof LISTS)[number], readonly string[]>>;
+/** `required` lists the flags that must be given. There an addition breaks callers, and a removal does not. */
+export type Lists = Readonly<Record<(typeof LISTS)[number] | 'required', readonly string[]>>;
 
 const sorted = (lines: readonly string[]): string[] => [...new Set(lines)].sort();
 
 /** Reads the lists from a built checkout. */
 export async function readLists(checkout: string): Promise<Lists> {
-  const { commands, json } = await readCommands(checkout);
+  const { commands, json, required } = await readCommands(checkout);
   // A test of the node holds this table equal to what the node serves.
   const table = pathToFileURL(join(checkout, 'apps/guardian/dist/routes.table.js'));
   const { ROUTES } = (await import(table.href)) as { ROUTES: readonly string[] };
   const routes = ROUTES.map((route) => route.split(' | ').slice(0, 2).join(' | ').replaceAll(/:\w+/g, '*'));
   return {
     commands: sorted(commands),
+    required: sorted(required),
     json: sorted(json),
     routes: sorted(routes),
     environment: sorted(readEnvironment(checkout)),
@@ -84,6 +86,12 @@ const readRecord = (release: string, file: string): string => readFileSync(join(
 /** The lines of a recorded list. */
 export const readRecordedList = (release: string, list: string): string[] =>
   readRecord(release, `${list}.txt`).trimEnd().split('\n');
+
+/** The flags in `required` that a call written against a release may lack. Commands that are new since then are left out. */
+export function findNewlyRequired(release: string, required: readonly string[]): string[] {
+  const [commands, before] = [readRecordedList(release, 'commands'), readRecordedList(release, 'required')];
+  return required.filter((line) => commands.includes(line.replace(/ --\S+$/, '')) && !before.includes(line));
+}
 
 /** The exports of a release that this checkout lacks or has changed incompatibly, with the entry point of each. */
 export function findBrokenExports(release: string): (BrokenExport & { readonly entry: string })[] {
