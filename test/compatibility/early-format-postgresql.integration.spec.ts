@@ -1,16 +1,15 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { isPostgresTested, sharePostgres, type PostgresServer } from '@wardkeep/testing/postgres';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
+import { sharePostgres, type PostgresServer } from '@wardkeep/testing/postgres';
 import pg from 'pg';
 import { frozenExport, readFixture, rowsOf, runWardkeep, unpackNode } from './early-format/fixture.js';
 
 const ALL_DATA = "SELECT schema_to_xml('public', true, false, '')::text AS data";
 
-const describeOnPostgres = isPostgresTested() ? describe : describe.skip;
-
-describeOnPostgres('an early-format node on postgresql', () => {
+describeOnPostgres('an early-format node', () => {
   let server: PostgresServer;
   let client: pg.Client;
   let [work, url] = ['', ''];

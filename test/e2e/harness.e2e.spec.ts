@@ -2,14 +2,13 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { join, readState } from '@wardkeep/client';
 import { verifyCurrency, type Membership } from '@wardkeep/protocol';
 import '@wardkeep/testing';
-import { isPostgresTested } from '@wardkeep/testing/postgres';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { existsSync } from 'node:fs';
 import { queryNode } from '../faults/corrupt-guardian.js';
 import { RunningFederation } from './harness/index.js';
 
 const CURRENCY = '/v1/federation/currency';
 const TEN_MINUTES = 600_000;
-const describeOnPostgres = isPostgresTested() ? describe : describe.skip;
 
 /** The tests of bad luck stand on these faults: each must really happen. */
 describe('when faults are made from outside', () => {

@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/client';
 import { FRAME_TYPE, type IdentityInput } from '@wardkeep/protocol';
 import '@wardkeep/testing';
-import { isPostgresTested } from '@wardkeep/testing/postgres';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { execFile } from 'node:child_process';
 import { join as joinPath } from 'node:path';
 import { promisify } from 'node:util';
@@ -35,7 +35,6 @@ import { sendRaw } from './enrolling/index.js';
 import { balance } from './survival/index.js';
 
 const PARALLEL = 50;
-const describeOnPostgres = isPostgresTested() ? describe : describe.skip;
 const post = async (url: string, body: unknown): Promise<{ status: number; body: Record<string, string> }> => {
   const headers = { 'content-type': 'application/json' };
   const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });

@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import { loadConfig } from '../platform/config/node-config.js';
 import {
@@ -13,7 +14,6 @@ import {
 } from '../testing/test-federation.js';
 import { backUpNode } from './back-up-node.js';
 import { restoreNode } from './restore-node.js';
-import { describeOnPostgres } from '../testing/databases.js';
 
 describeOnPostgres('when a guardian is restored to another engine', () => {
   let server: PostgresServer;

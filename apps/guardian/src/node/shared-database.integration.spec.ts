@@ -2,13 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import { loadConfig } from '../platform/config/node-config.js';
 import { Keystore } from '../platform/keystore/keystore.js';
 import { createLog } from '../platform/logging/logger.js';
 import { initNode } from './init-node.js';
 import { type RunningNode, startNode } from './start-node.js';
-import { describeOnPostgres } from '../testing/databases.js';
 
 const anyPort = { host: '127.0.0.1', port: 0 };
 const file = { name: 'A', publicUrl: 'http://127.0.0.1:1', public: anyPort, admin: anyPort };

@@ -64,12 +64,6 @@ export function epochsOn<T>({ provider }: Databases, epochs: readonly T[]): read
   return provider === 'sqlite' ? epochs : epochs.slice(-1);
 }
 
-/** Declares tests that only `npm run test:postgresql` runs, which selects them by the outer title. */
-export function describeOnPostgres(title: string, tests: () => void): void {
-  if (isPostgresTested()) describe('on postgresql', () => describe(title, tests));
-  else describe.skip(`${title} (runs in the extended tests)`, tests);
-}
-
 /**
  * Declares tests that `npm run test:integration` runs on SQLite and `npm run test:postgresql` on PostgreSQL.
  *

@@ -2,6 +2,7 @@ import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import {
   eventually,
@@ -14,7 +15,6 @@ import { Keystore } from '../../platform/keystore/keystore.js';
 import { agreeOnNext, announceAgreed, commitTo, moveNode } from '../../testing/move-nodes.js';
 import { EpochMove } from '../federation-core/epoch-move.js';
 import { SyncLease } from './sync-lease.js';
-import { describeOnPostgres } from '../../testing/databases.js';
 
 let server: PostgresServer;
 let federation: NodeFederation;

@@ -1,12 +1,12 @@
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { type PostgresServer, startPostgres } from '@wardkeep/testing/postgres';
 import pg from 'pg';
 import { migrate } from './migrations.js';
 import { ensureMigrated } from './open-database.js';
 import { PostgresDatabase } from './postgres-database.js';
-import { describeOnPostgres } from '../../testing/databases.js';
 
 /** Start parameters that pgbouncer passes on; it refuses all others (`ignore_startup_parameters`). */
 const PASSED = ['user', 'database', 'application_name', 'client_encoding', 'DateStyle', 'TimeZone'];
