@@ -35,7 +35,7 @@ const PORTAL = {
 const KIT_NOTE = 'Ask Karin about the kite.';
 const OPERATOR = { name: 'olga', password: 'five quiet owls on a copper roof' };
 
-/** What {@link makeHistory} works with. */
+/** Input to {@link makeHistory}. */
 export interface Stage {
   readonly cli: Cli;
   readonly browser: Browser;
@@ -47,7 +47,7 @@ export interface Stage {
   readonly save: (path: string, content: string) => void;
 }
 
-/** @returns What `set.json` says of the history. */
+/** @returns The history's entries for `set.json`. */
 export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'frozenAt' | 'guardians'>> {
   const { cli, browser, nodes, save } = stage;
   const [first] = nodes as [GuardianNode];

@@ -53,7 +53,7 @@ async function startNode(world: World, checkout: string, at: number): Promise<Gu
   return node;
 }
 
-/** @returns What opens the node afterwards. */
+/** @returns The secrets that unseal the node. */
 async function setKeySource(node: GuardianNode, kind: FrozenGuardian['keySource']): Promise<string[]> {
   if (kind === 'file') return [];
   const next = kind === 'passphrase' ? { kind, passphrase: PASSPHRASE } : { kind, count: 3, needed: 2 };

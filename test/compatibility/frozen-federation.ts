@@ -14,7 +14,7 @@ import { Cli, postgresProgram, type Secrets } from './programs.js';
 import { type FrozenGuardian, type FrozenOwner, type Release, type ReleaseSet, unpackSet } from './release-set.js';
 
 const PRELOADS = ['faults/die-with-parent.mjs', 'faults/clock-shift.mjs', 'compatibility/redirect-ports.mjs'];
-/** What the suites preload to make Argon2id cheap, in Node.js and in the portal. */
+/** The modules that the suites preload to make Argon2id cheap, in Node.js and in the portal. */
 const LIGHT_ARGON2 = /argon2-light|light-portal/;
 /** Time between the freeze and the start of a test, as the programs see it. */
 const DOWNTIME_MS = 3_600_000;

@@ -59,7 +59,7 @@ export function dumpIndexedDb(page: Page, keyBytes: readonly number[]): Promise<
   }, keyBytes);
 }
 
-/** @param page - Of the portal's origin, without the portal running. */
+/** @param page - A page on the portal's origin that does not run the portal. */
 export async function loadIndexedDb(page: Page, databases: readonly DumpedDatabase[]): Promise<void> {
   await page.evaluate(async (json) => {
     const revive = async (value: unknown): Promise<unknown> => {

@@ -28,9 +28,9 @@ export interface FrozenGuardian {
   readonly url: string;
   readonly engine: 'sqlite' | 'postgresql';
   readonly keySource: 'file' | 'passphrase' | 'unseal-keys';
-  /** What opens the node; empty for a key file. */
+  /** The secrets that unseal the node; empty for a key file. */
   readonly unsealSecrets: readonly string[];
-  /** Of `shares/INDEX.wkshare`; null when it is not encrypted. */
+  /** The passphrase of `shares/INDEX.wkshare`; null when it is not encrypted. */
   readonly sharePassphrase: string | null;
 }
 

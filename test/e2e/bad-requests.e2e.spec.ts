@@ -175,7 +175,7 @@ describe('when nodes are fed rubbish', () => {
     const before = await Promise.all(NODES.map(countsOf));
     for (const { how, body } of spoil(spoilt.get(path)?.request.body)) {
       const { status } = await send(path, contentOf(body));
-      // Of a statement that is known already the signature is not looked at.
+      // The signature of an already known statement is not checked again.
       expect(status < 500 || status === 503 ? '' : `${how}: ${String(status)}`).toBe('');
     }
     // The outbox empties by itself; nothing else changes.

@@ -8,7 +8,7 @@ export { describeWithFixtures as describeWithVultisigFiles } from './outside-fix
 /** A real file. */
 export const vultisigFile = (name: string): Buffer => readFixture(`vultisig/${name}`);
 
-/** What differs between generated shares. */
+/** Options for a generated share. */
 export interface VaultFacts {
   readonly protocol: 'GG20' | 'DKLS';
   readonly device: string;

@@ -53,7 +53,7 @@ function requireSent({ guardian, results }: MailCodeSent): void {
   throw new CliError('NOT_CONFIRMED', `no guardian could mail a code: ${reason}`);
 }
 
-/** What an owner is told whose backup has no address, or one that no code has confirmed on this device. */
+/** Advice for an owner whose warning address is missing, or not confirmed on this device. */
 export async function mailLines(context: ClientContext, backupId: BackupId): Promise<string[]> {
   const state = await readState(context);
   const backup = state.backups.find((each) => each.backupId === backupId);

@@ -38,7 +38,7 @@ export interface KnownPaths {
 export const LANGUAGE_OPTION = {
   '--language <code>': 'language of the warnings: en or es; as before, else en',
 } as const;
-/** What {@link LANGUAGE_OPTION} holds. */
+/** Schema of {@link LANGUAGE_OPTION}. */
 export const languageField = oneOf(['en', 'es'] as const);
 /** An owner's address for warnings. */
 export const mailField = z.string().trim().refine(isMailAddress, 'must be an e-mail address such as anna@example.org');

@@ -1,6 +1,6 @@
 import type { OwnMail } from '@wardkeep/client';
 
-/** What an owner still has to do for warnings to arrive; empty for a confirmed address. */
+/** The owner's next step towards working warnings; empty for a confirmed address. */
 export function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
   const set = (address: string): string => `wardkeep mail set --backup ${backupId} --mail ${address}`;
   if (mail === null)
@@ -11,7 +11,7 @@ export function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
   return isConfirmed ? [] : [`The address ${address} is not confirmed yet: wardkeep confirm-mail --backup ${backupId}`];
 }
 
-/** Which guardians send warnings, by index. */
+/** Lists the indexes of the guardians that do and do not send warnings. */
 export function senderLines(guardians: Record<'senders' | 'nonSenders' | 'unknown', readonly number[]>): string[] {
   const { senders, nonSenders, unknown } = guardians;
   if (senders.length + unknown.length === 0)

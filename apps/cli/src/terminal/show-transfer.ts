@@ -7,7 +7,7 @@ const CAUSES: Readonly<Record<SourceProblem['cause'], string>> = Object.freeze({
   invalid: 'sends invalid data',
 });
 
-/** Which backups this node is waiting for, and why other guardians do not supply them. */
+/** Shows the backups that this node still lacks, and each source guardian's problem. */
 export function transferLines({ transfer }: ReshareView, called: (index: number) => string): string[] {
   if (transfer === undefined) return [];
   const { missing, locked, sources } = transfer;

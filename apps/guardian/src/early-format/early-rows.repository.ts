@@ -6,7 +6,7 @@ import type { Statements } from '../platform/database/unit.js';
 
 const ROWS_AT_ONCE = 500;
 
-/** What the export's header is made from. */
+/** The rows needed for the export's header. */
 interface EarlyNodeRows {
   readonly config: string | null;
   readonly keys: readonly {

@@ -13,7 +13,7 @@ interface ReviewStepProps {
   readonly federation: FederationView;
   readonly secret: DraftSecret;
   readonly person: Person;
-  /** Where warnings go; null without an address. */
+  /** The warning address, or null. */
   readonly mail: string | null;
   /** Whether heirs alone can open it. */
   readonly isWill: boolean;

@@ -108,7 +108,7 @@ export const reshareView = z.object({
    * too few can deal. Null when there is nothing to decide, or it was decided.
    */
   question: z.object({ missing: indexes, leftBehind: z.int() }).nullable(),
-  /** What this node is waiting for from other guardians. Only in the newest reshare, and left out when there is nothing. */
+  /** Backups that this node still lacks. Present only in the newest reshare, and only if there are any. */
   transfer: z
     .object({
       /** Backup versions that it could not copy yet; it is not ready without them. */

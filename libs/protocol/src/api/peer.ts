@@ -121,13 +121,13 @@ const historyEntry = z.object({
 });
 export type HistoryEntry = z.infer<typeof historyEntry>;
 const backupHistory = z.object({
-  /** In force; null when the guardian does not know the backup. */
+  /** The owner key in force; null when the guardian does not know the backup. */
   ownerKey: signingKeyField.nullable(),
   entries: z.array(historyEntry),
 });
 export type BackupHistory = z.infer<typeof backupHistory>;
 export const historiesAnswer = z.object({
-  /** Of the first backups that were asked for, in their order. */
+  /** One for each requested backup, in order, as far as they fit in the response. */
   histories: z.array(backupHistory).max(64),
   /** Whether the last one has more entries. */
   isCut: z.boolean(),

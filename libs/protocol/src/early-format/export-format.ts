@@ -34,7 +34,7 @@ export interface EarlyTable {
   readonly only?: { readonly column: string; readonly value: string };
 }
 
-/** What opens backups, in the order of the file. Claims, operators and the node's signing keys stay in the database. */
+/** The tables needed to open backups, in file order. Claims, operators and the node's signing keys stay in the database. */
 export const EARLY_TABLES: readonly EarlyTable[] = [
   {
     table: 'federation_configs',
@@ -61,7 +61,7 @@ export const EARLY_TABLES: readonly EarlyTable[] = [
   { table: 'payloads', columns: { manifest_id: 'text', content: 'blob' }, key: ['manifest_id'] },
 ];
 
-/** What a node's database says about the node. */
+/** Input to {@link earlyExportHeader}. */
 interface ExportedNode extends Pick<ShareFileHeader, 'software' | 'createdAt' | 'guardian' | 'backups'> {
   /** The sealed config; null for a node that is in no federation. */
   readonly config: string | null;

@@ -31,7 +31,7 @@ export interface EarlyFindings {
   readonly faults: (EarlyBackupError | ProtocolError)[];
 }
 
-/** What the person supplies besides the exports. */
+/** Options of {@link openEarlyBackups}. */
 interface EarlyWords {
   /** As typed; null when nothing was. */
   readonly memorable: string | null;
@@ -44,7 +44,7 @@ interface EarlyWords {
  * Opens every stored version that the words open, because an export is the last way to reach a replaced version, and a newer one
  * may never have been committed. A version with the same secrets as a newer one is left out.
  *
- * @param exports - of distinct guardians of one federation
+ * @param exports - must come from distinct guardians of one federation
  */
 export async function openEarlyBackups(exports: readonly EarlyExport[], words: EarlyWords): Promise<EarlyFindings> {
   const findings: EarlyFindings = { backups: [], unopened: 0, incomplete: [], faults: [] };

@@ -34,7 +34,7 @@ export function isEarlyCardBundle(text: string): boolean {
 /** A running node, or a card that it made, is of the early format. */
 export class EarlyNodeError extends ProtocolError {
   /**
-   * @param subject - what was recognised, such as "this federation"
+   * @param subject - starts the message, such as "this federation"
    * @param federationId - hash of the early-format config that the node showed, if any
    */
   constructor(

@@ -6,7 +6,7 @@ import { parseEnvelopeOf } from '../statements/envelope.js';
 import type { StatementId } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';
 
-/** What a verified commit and its receipts prove. Times are milliseconds since 1970. */
+/** Facts proven by a verified commit and its receipts. Times are milliseconds since 1970. */
 export interface CommitFacts {
   /** The policy that the version was staged with. */
   readonly policyId: StatementId;
@@ -47,10 +47,10 @@ export function deletionCovers(
   return deletion.receivedAt >= committedAt && deletion.issuedAt >= Math.min(deletableFrom, committedAt);
 }
 
-/** What one guardian says about one backup. Nothing in it is verified. */
+/** One guardian's unverified report on one backup. */
 export interface HistoryReport {
   readonly index: GuardianIndex;
-  /** Whether its word on times and on the owner key counts: it is a guardian of the config in force. */
+  /** True for a guardian of the config in force. Only witnesses count towards times and the owner key. */
   readonly isWitness: boolean;
   readonly ownerKey: string | null;
   readonly entries: readonly HistoryEntry[];
@@ -81,7 +81,7 @@ export interface MergedHistory {
 /**
  * Merges reports. One guardian is enough to supply a statement; it takes q to date it back or to name the owner key.
  *
- * @param size - of the config whose guardians are witnesses
+ * @param size - the thresholds of the witnesses' config
  * @param now - milliseconds since 1970
  */
 export function mergeReports(reports: readonly HistoryReport[], size: FederationSize, now: number): MergedHistory {

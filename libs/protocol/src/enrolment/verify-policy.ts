@@ -56,7 +56,7 @@ export function verifyPolicy(
 /**
  * Checks a policy that another guardian has stored. It may be of a version with other paths, and the keys of its plan may be erased.
  *
- * @param offered - what guardians say travelled beside it
+ * @param offered - the sets of parcels that guardians sent with it
  * @returns the first of these that the policy names; null for none
  * @throws ProtocolError as {@link verifyPolicy}
  */

@@ -4,7 +4,7 @@ import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useNames } from './use-names.js';
 
-/** Which backups this node is waiting for, and why other guardians do not supply them. */
+/** Shows the backups that this node still lacks, and each source guardian's problem. */
 export function ReshareTransfer({ reshare }: { readonly reshare: ReshareView }): React.JSX.Element | null {
   const { t } = useTranslation();
   const namesOf = useNames(reshare);

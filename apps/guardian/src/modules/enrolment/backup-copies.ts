@@ -89,7 +89,7 @@ export class BackupCopies {
     };
   }
 
-  /** The policy that the receipts name. A node that lacks it still passes the shares on, and the receiver sees that it is another. */
+  /** The policy that the receipts name. A node that lacks it sends another one, which the receiver detects, so the shares still transfer. */
   async #policyOf({ backup_id: backupId, manifest, policy }: BackupRow, commit: string) {
     const { policyId } = readCommit(parseEnvelopeOf(commit, 'commit').body);
     const named = await this.statements.findCarried(this.db, policyId, 'policy');

@@ -51,7 +51,7 @@ export class BackupHistories {
     for (const entry of history.entries) {
       const { id, body } = entry.statement;
       const number = body.type === 'policy' ? body.number : 0;
-      // A former owner key can still sign, so one guardian's word is not enough for it.
+      // A former owner key can still sign, so its statements need q reports or a commit that names them.
       const hasRight = body.signer.key === newest.owner_key && number <= latest + LIMITS.numberJump;
       if (!hasRight && !entry.isConfirmed && !stagedBy.has(id)) continue;
       latest = Math.max(latest, number);
@@ -122,13 +122,13 @@ export class BackupHistories {
     return isLocked;
   }
 
-  /** Counted from now: a claim that holds the erasure up elsewhere may not have reached this node yet. */
+  /** The delay starts now: a claim that blocks the erasure on other nodes may not have reached this one yet. */
   async #scheduleErasure(tx: Tx, newest: VersionRow, now: number): Promise<void> {
     const { backup_id: backupId } = newest;
     if (newest.delete_at !== null) await this.deletions.cancelUnfounded(tx, newest);
     await this.deletions.schedule(tx, backupId, now);
     const manifest = await this.backups.findManifest(tx, newest.manifest_id);
-    // What a former owner key replaced stays: that key may have been a thief's.
+    // Keep versions that a former owner key replaced: that key may have been a thief's.
     if (manifest !== null && parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey === newest.owner_key)
       await this.backups.scheduleDrop(tx, backupId, newest.backup_version, now);
   }

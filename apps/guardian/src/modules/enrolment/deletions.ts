@@ -1,4 +1,4 @@
-// Which versions of a backup its owner's deletions cover.
+// Schedules and cancels the erasure of versions that an owner's deletions cover.
 import { Injectable } from '@nestjs/common';
 import { type CommitFacts, deletionCovers, parseEnvelopeOf } from '@wardkeep/protocol';
 import type { Tx } from '../../platform/database/database.js';
@@ -24,7 +24,7 @@ export class Deletions {
     private readonly statements: StatementRepository,
   ) {}
 
-  /** Whether a deletion would leave the newest committed version standing. */
+  /** Whether a deletion fails to cover the newest committed version. */
   async missesNewest(reader: Reads, backupId: string, deletion: DeletionTimes): Promise<boolean> {
     const [newest] = (await this.#read(reader, backupId)).versions;
     return newest !== undefined && !isCovered(newest, [deletion]);

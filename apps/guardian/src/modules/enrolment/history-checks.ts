@@ -31,7 +31,7 @@ export interface CheckedEntry extends Omit<MergedEntry, 'text' | 'parcels' | 'pl
   readonly planKey: PlanKeyRow | null;
 }
 
-/** What other guardians report of one backup. */
+/** The merged and verified reports of other guardians on one backup. */
 export interface CheckedHistory {
   readonly backupId: BackupId;
   /** The owner key in force according to q guardians; null when fewer agree. */
@@ -40,7 +40,7 @@ export interface CheckedHistory {
   readonly entries: readonly CheckedEntry[];
 }
 
-/** Merges and verifies reports. An invalid statement is logged and left out; it keeps no other out. */
+/** Merges and verifies reports. An invalid statement is logged and skipped; the others are kept. */
 @Injectable()
 export class HistoryChecks {
   constructor(
@@ -51,8 +51,8 @@ export class HistoryChecks {
   ) {}
 
   /**
-   * @param membership - Whose config in force the witnesses belong to.
-   * @param epoch - Of the key that plan keys were sealed to.
+   * @param membership - The guardians of its current config are the witnesses.
+   * @param epoch - Selects this node's sealing key, which opens the reported plan keys.
    */
   async check(
     backupId: BackupId,
@@ -91,7 +91,7 @@ export class HistoryChecks {
       const planKey = await this.planKeys.take(policy, planKeys, this.keystore.sealingKeyPair(epoch), epoch);
       return { ...bare, attachments: own === null ? null : JSON.stringify(own), planKey };
     }
-    // Its proof is a released claim, of which q guardians have checked the keys.
+    // Verifying a key change needs the released claim, so q reports are accepted instead.
     if (body.type === 'owner-key') return entry.isConfirmed && body.backupId === backupId ? bare : null;
     if (body.type !== 'deletion' && body.type !== 'check-in') return null;
     if (body.backupId !== backupId) throw new ProtocolError('WRONG_SUBJECT', `${body.type} is for another backup`);

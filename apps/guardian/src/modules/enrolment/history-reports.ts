@@ -17,7 +17,7 @@ import { PlanKeys } from './plan-keys.js';
 /** Characters after which a response is cut. */
 const RESPONSE_CHARACTERS = 1_500_000;
 
-/** Tells another guardian what owners have signed about backups, and when this node accepted it. */
+/** Reports owners' statements on backups to another guardian, with the times at which this node accepted them. */
 @Injectable()
 export class HistoryReports {
   constructor(
@@ -51,7 +51,7 @@ export class HistoryReports {
     return { histories, isCut: false };
   }
 
-  /** Of the check-ins only the last one decides anything. */
+  /** Lists the owner's statements. Earlier check-ins are left out, because only the last one affects a release. */
   async #list(backupId: string) {
     const rows = await this.statements.listWhole(this.db, backupId, ['policy', 'deletion', 'owner-key', 'check-in']);
     const isCheckIn = ({ type }: { readonly type: string }): boolean => type === 'check-in';

@@ -43,7 +43,7 @@ export class PendingHistories {
     await this.save(tx, backupId, { isLocked, cause, tried: null });
   }
 
-  /** Notes the outcome of a fetch, null when nothing is missing any more; unless another one was asked for meanwhile. */
+  /** Records the outcome of a fetch (null if nothing is missing), unless a newer fetch was requested meanwhile. */
   async settle(tx: Tx, { backupId, cause }: PendingHistory, left: Omit<PendingState, 'cause'> | null): Promise<void> {
     if ((await this.#find(tx, backupId))?.cause !== cause) return;
     if (left === null) await this.settings.remove(tx, `${PREFIX}${backupId}`);

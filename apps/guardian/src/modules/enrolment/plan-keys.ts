@@ -70,10 +70,10 @@ export class PlanKeys implements EpochContents {
   /**
    * Opens what another guardian gave by {@link sealFor}. It may have made that up: only what opens the plan is taken.
    *
-   * @param offered - What guardians gave.
+   * @param offered - Sealed keys from other guardians.
    * @param keyPair - What it was sealed to.
    * @param epoch - Under whose storage key it is to lie.
-   * @returns What to {@link keep}; null when none of it opens the plan.
+   * @returns The row for {@link keep}; null when no offered key opens the plan.
    */
   async take(
     policy: ParsedStatement<'policy'>,

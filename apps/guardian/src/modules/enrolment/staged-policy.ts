@@ -6,7 +6,7 @@ const MAX_COMMITS = 1000;
 const factsOf = remember((text) => readCommit(parseEnvelopeOf(text, 'commit').body), MAX_COMMITS);
 
 /**
- * What the commit of a version proves. A guardian that joined later has no receipt of its own, and goes by this.
+ * Reads the policy id and the times from a version's commit. A guardian that joined later needs them, because it has no receipt.
  *
  * @param stored - Statements of the backup, its commits among them.
  * @returns Null when the version has none.

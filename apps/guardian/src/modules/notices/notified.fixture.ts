@@ -41,7 +41,7 @@ export interface Notified {
 }
 
 /**
- * @param heirs - What she asks of them.
+ * @param heirs - The owner's conditions for heirs.
  * @param owner - How she is reached.
  */
 export async function startNotified(

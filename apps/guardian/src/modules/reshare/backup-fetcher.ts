@@ -37,7 +37,7 @@ const ASKED_AT_ONCE = 64;
 /** How long guardians get to say who is named beside claims, milliseconds. */
 const PEOPLE_MS = 60_000;
 
-/** Where a backup comes from. */
+/** The sources of a backup's payload and history. */
 interface Suppliers {
   /** Indexes of guardians that have it. */
   readonly dealers: readonly number[];
@@ -67,7 +67,7 @@ export class BackupFetcher {
     @Inject(LOG) private readonly log: Log,
   ) {}
 
-  /** @returns What this node is waiting for; null when there is nothing. */
+  /** @returns Counts of missing and locked backups, with the sources' problems; null when both are zero. */
   async status(reshareId: string): Promise<NonNullable<ReshareView['transfer']> | null> {
     const isFetching = this.federation.lacksPartsOf(reshareId);
     const missing = isFetching ? [...this.#missing.values()].filter((id) => id === reshareId).length : 0;
@@ -117,7 +117,7 @@ export class BackupFetcher {
 
   /**
    * Stores a backup that this node does not have, with C and its history. If no guardian supplies the policy that its receipts name,
-   * it is stored all the same, and locked until one does.
+   * it is still stored, but locked until one does.
    *
    * @param lookup - As dealers gave it.
    * @returns Whether it is here now.
@@ -229,7 +229,7 @@ function reportOf({ policy, policyParcels, planKey, said }: BackupCopy, index: n
   return { index: parseGuardianIndex(index), isWitness: false, ownerKey: null, entries };
 }
 
-/** Whether what a guardian has not reported yet would be lost with the move, because none of them stays. */
+/** Whether a report is missing that cannot be fetched later, because every old guardian leaves. */
 function isLastChance({ membership, proposal }: ReshareRecord, reports: readonly HistoryReport[]): boolean {
   const { guardians } = membership.current;
   const stays = guardians.some(({ index }) => proposal.successor.guardians.some((next) => next.index === index));

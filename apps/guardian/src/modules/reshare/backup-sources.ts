@@ -44,7 +44,7 @@ export class BackupSources {
     @Inject(LOG) private readonly log: Log,
   ) {}
 
-  /** The problems that stand, one for each guardian. */
+  /** The current problems, one for each guardian. */
   problems(): SourceProblem[] {
     const byIndex = new Map([...this.#problems.values()].map((problem) => [problem.index, problem]));
     return [...byIndex.values()].sort((a, b) => a.index - b.index);
@@ -143,7 +143,7 @@ export class BackupSources {
       );
   }
 
-  /** @returns Those of some guardians that report histories at present. */
+  /** @returns The indexes of the guardians that currently respond to history requests. */
   async probe(indexes: readonly number[], signal?: AbortSignal): Promise<number[]> {
     const body = { backupIds: [], skip: 0 };
     const answers = await Promise.all(

@@ -79,7 +79,7 @@ export class HistoryWorker implements OnApplicationBootstrap, BeforeApplicationS
     return true;
   }
 
-  /** A failure is logged and keeps no other backup waiting. */
+  /** A failure is logged and does not block other backups. */
   async #complete(
     pending: PendingHistory,
     reports: readonly HistoryReport[],

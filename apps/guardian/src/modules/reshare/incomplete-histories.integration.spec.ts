@@ -24,7 +24,7 @@ const logOf = (node: FederationNode): string => node.lines.join('');
 /**
  * Makes a node respond as format 1 does: a copy has the backup's first policy, and there is no route for histories.
  *
- * @returns What upgrades it.
+ * @returns A function that upgrades the node.
  */
 function actAsFormat1(node: FederationNode): () => void {
   const [copies, reports, statements] = [

@@ -191,7 +191,7 @@ export class Invitations {
     const now = this.clock.now();
     const [founding, ...successors] = membership.chain;
     await this.db.write(async (tx) => {
-      // Others repeat the invitation until they hear that this node acts. By then it may have moved, and has its parts.
+      // Peers repeat the invitation until this node reports ready. By then it may already be in the new epoch.
       if (((await this.configs.findEpoch(tx)) ?? 0) >= config.epoch) return;
       await this.configs.insert(tx, founding.config, now);
       await this.configs.markSealed(tx, founding.config, now);

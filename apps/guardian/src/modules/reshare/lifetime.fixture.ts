@@ -14,7 +14,7 @@ import { ShiftedClock, shownBy } from './refresh.fixture.js';
 
 export const DAY = 86_400_000;
 
-/** What a test does with the new nodes. */
+/** Test operations on the new nodes. */
 interface Hooks {
   /** Before they are invited. */
   readonly before?: (newcomers: readonly FederationNode[]) => void;

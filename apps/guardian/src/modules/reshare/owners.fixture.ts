@@ -66,7 +66,7 @@ export const willFor = (executor: string, waitingDays: number): InheritancePolic
 
 /** A claim that q guardians have approved. */
 export interface Claim {
-  /** What each guardian responds to a release request now: `ok`, or the error code. */
+  /** Each guardian's current response to a release request: `ok`, or the error code. */
   release(): Promise<string[]>;
   /** Installs another owner key, as a claimant does after a release. */
   takeOver(): Promise<void>;
@@ -174,7 +174,7 @@ export class Owner {
   /**
    * Opens a claim, which the last two guardians approve.
    *
-   * @param executor - Whom the guardians take the claimant for; the owner recovers when left out.
+   * @param executor - The claimant's identity; when left out, the owner recovers.
    */
   async claim(executor?: string): Promise<Claim> {
     const { life, sealed, backupId } = this;

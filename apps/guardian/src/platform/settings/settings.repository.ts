@@ -13,7 +13,7 @@ export type SettingName =
   | `called-off/${string}`
   /** That this node was restored or its database put back, until it goes on as a new instance. */
   | 'database-put-back'
-  /** That the backups which this node copied in format 1 were added to the pending histories. */
+  /** Set once the backups that this node copied in format 1 are in the pending histories. */
   | 'earlier-copies-listed'
   /** The last statement that was old enough to end what came before it. */
   | 'erasure-cursor'
@@ -41,7 +41,7 @@ export type SettingName =
   | 'last-write-check'
   /** Changes with every piece of evidence. */
   | 'newest-evidence'
-  /** That the history of a backup is still to be fetched, by its id. */
+  /** Marks a backup, by its id, whose history is still to be fetched. */
   | `pending-history/${string}`
   /** The last policy whose plan was opened for the time after its epoch. */
   | 'plan-keys-cursor'

@@ -71,7 +71,7 @@ export class NoticeRepository {
     await tx.update('notices', result, { subject_id: subjectId, event, backup_id: [...backupIds], recipient });
   }
 
-  /** Events of which an earlier release dropped a mail. */
+  /** Events for which an earlier release dropped a message. */
   listDropped(reader: Reads): Promise<RowOf<typeof SUBJECT>[]> {
     return reader.query(`SELECT DISTINCT subject_id, event FROM notices WHERE ${DROPPED}`, [], SUBJECT);
   }

@@ -70,7 +70,7 @@ export function ownerActs(
     .filter((deletion) => deletion.signer_key === ownerKey && stands(deletion))
     .map(({ text, received_at: receivedAt }) => ({ issuedAt: readDeletion(text).issuedAt, receivedAt }))
     .filter((deletion) => deletionCovers(deletion, commit ?? { deletableFrom: 0 }, committedAt ?? 0))
-    // This node did not see a deletion from before it joined arrive. A restriction then starts at the earliest possible time.
+    // The arrival time of a deletion from before this node joined is unknown, so assume the earliest possible one.
     .map(({ issuedAt, receivedAt }) =>
       receipt === null && receivedAt <= row.staged_at ? Math.min(issuedAt, receivedAt) : receivedAt,
     );
