@@ -24,6 +24,9 @@ function copyLightPortal() {
 /** Gives guardians and their portal the cheap Argon2id that the tests have. `useRealArgon2` undoes this for one file. */
 export default function setUpBrowserTests() {
   const preload = new URL('light-guardian.mjs', import.meta.url);
-  preload.searchParams.set('portal', copyLightPortal());
+  const portal = copyLightPortal();
+  preload.searchParams.set('portal', portal);
+  // With a single worker, tests run in this process, which gets no preload.
+  process.env['WARDKEEP_PORTAL_APP'] = portal;
   process.env['NODE_OPTIONS'] = `${process.env['NODE_OPTIONS'] ?? ''} --import=${preload.href}`.trim();
 }
