@@ -20,8 +20,17 @@ const all = <T>(work: (tab: Page, index: number) => Promise<T>): Promise<T[]> =>
 
 /** As its operator copies it from the page. */
 async function cardOf(tab: Page): Promise<string> {
-  await tab.getByRole('button', { name: 'Copy the card' }).click();
-  await expect(tab.getByRole('button', { name: 'Copied' })).toBeVisible();
+  const button = await tab.getByRole('button', { name: 'Copy the card' }).elementHandle();
+  // The confirmation lasts 2.5 seconds, so the page itself records it.
+  const texts = await button.evaluateHandle((element) => {
+    const seen: string[] = [];
+    const observer = new MutationObserver(() => seen.push((element as HTMLElement).innerText));
+    observer.observe(element, { subtree: true, childList: true, characterData: true });
+    return seen;
+  });
+  await button.click();
+  await tab.waitForFunction((seen) => seen.length > 0, texts);
+  expect(await texts.jsonValue()).toContain('Copied');
   return tab.evaluate(() => navigator.clipboard.readText());
 }
 

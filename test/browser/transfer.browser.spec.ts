@@ -62,7 +62,8 @@ describe('when the old device shows what it remembers', () => {
 
   it('has one code after the other, and stands still when asked', async () => {
     await show();
-    await expect(old.getByRole('img', { name: /^Code 2 of/ })).toBeVisible();
+    // Checked at every frame: a locator polls in step with the codes, and can miss the second one in every round.
+    await old.waitForFunction(() => document.querySelector('[role=img][aria-label^="Code 2 of"]') !== null);
     await old.getByRole('button', { name: 'Stand still' }).click();
     const label = await labelOfCode();
     await old.waitForTimeout(600);
