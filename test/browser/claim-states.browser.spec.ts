@@ -68,8 +68,7 @@ async function show(claimId: string): Promise<void> {
 
 /** Opens a claim in a new tab, which has the present time and remembers no earlier answer. */
 async function showAnew(claimId: string): Promise<void> {
-  await claimantPage.close();
-  claimantPage = await claimant.open(`${federation.at(1).url}/#/claims/${claimId}`);
+  claimantPage = await claimant.replace(claimantPage, `${federation.at(1).url}/#/claims/${claimId}`);
   page = claimantPage;
 }
 

@@ -30,7 +30,7 @@ beforeAll(async () => {
   [site, browser, federation] = await Promise.all([
     serveClientPage(),
     launchChromium(),
-    RunningFederation.found({ policies: { recoveryDelaySeconds: 1 } }),
+    RunningFederation.found({ inProcess: true, policies: { recoveryDelaySeconds: 1 } }),
   ]);
 });
 afterAll(async () => {

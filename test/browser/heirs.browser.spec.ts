@@ -120,8 +120,7 @@ describe('when somebody has died, and two executors come for what is left', () =
 
   it('goes on from the start page once a guardian has talked to the heir', async () => {
     await federation.at(1).post(`/admin/v1/cases/${claimId}/admission`, {});
-    await page.close();
-    page = await heir.open(url());
+    page = await heir.replace(page, url());
     await page.getByRole('link', { name: /^Go on with what somebody has left/ }).click();
     await heading('The guardians check');
     await says('The guardians can decide until');

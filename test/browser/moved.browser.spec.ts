@@ -16,8 +16,7 @@ const HOLD = '3 of 3 guardians have proven that they hold their part';
 
 /** Opens the owner's backups in a tab whose first check-up ends so. */
 async function backupsWhere(instead: ToldInstead): Promise<void> {
-  await page.close();
-  page = await owner.context.newPage();
+  page = await owner.replace(page);
   await tellOnce(page, 'checkUp', instead);
   await page.goto(`${federation.at(1).url}/#/backups`);
 }

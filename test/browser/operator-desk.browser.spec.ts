@@ -69,6 +69,7 @@ describe('when two guardians practise', () => {
     const other = await pageOf(2, 'nora', `/cases/${claimId}`);
     await expect(other.getByText('Nobody has lost anything')).toBeVisible();
     await approveCase(other, identity);
+    await other.close();
     await approveCase(page, identity);
     await expect(page.getByRole('timer')).toBeVisible();
     await reviewer.look(page, 'practice-approved');
@@ -172,6 +173,7 @@ describe('when an admin looks after operators', () => {
     }
     await expect(theirs.getByRole('dialog', { name: 'Your login has ended' })).toBeVisible();
     await reviewer.look(theirs, 'login-ended');
+    await theirs.close();
   });
 
   it('knows an operator however the name is typed', async () => {

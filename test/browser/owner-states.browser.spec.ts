@@ -38,7 +38,9 @@ let page: Page;
 /** The tab of an owner whose backup no test changes. */
 let resident: Page;
 
+/** Closes the browsers of earlier people, except the resident's: an open page keeps polling and rendering. */
 async function newPerson(): Promise<Person> {
+  await Promise.all(people.slice(1).map(({ context }) => context.close()));
   const person = await Person.with(browser);
   people.push(person);
   return person;

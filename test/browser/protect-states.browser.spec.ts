@@ -43,7 +43,7 @@ const heading = (name: string): Promise<void> => expect(page.getByRole('heading'
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ guardians: 3, policies: { openEnrolment: false } }),
+    RunningFederation.found({ inProcess: true, processes: [2, 3], guardians: 3, policies: { openEnrolment: false } }),
   ]);
 });
 afterAll(async () => {

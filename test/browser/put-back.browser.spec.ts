@@ -57,7 +57,7 @@ async function putBack(): Promise<void> {
   const databaseIn = async (folder: string) => (await readdir(folder)).filter((name) => name.includes('.db'));
   await node.stop();
   await node.copyData(earlier);
-  await node.restart();
+  await node.start();
   await node.untilReady();
   await node.stop();
   await federation.killAll([3]);
@@ -72,7 +72,10 @@ async function putBack(): Promise<void> {
 // The emergency page runs as it was built, and opens what Node.js has encrypted.
 useRealArgon2();
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   await addOperator(federation.at(1));
   await addOperator(federation.at(1), 'vera', 'viewer');
   await putBack();

@@ -73,8 +73,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('goes on from the start page after the tab was closed', async () => {
     const words = await page.getByRole('list', { name: 'Your six words' }).innerText();
-    await page.close();
-    page = await claimant.open(federation.at(1).url);
+    page = await claimant.replace(page, federation.at(1).url);
     await page.getByRole('link', { name: /Go on with your recovery/ }).click();
     expect(await page.getByRole('list', { name: 'Your six words' }).innerText()).toBe(words);
   });
@@ -106,8 +105,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it('has the secret back, hidden until asked for, and renews it with all guardians back', async () => {
     await federation.startAll([3]);
-    await page.close();
-    page = await claimant.open(federation.at(1).url);
+    page = await claimant.replace(page, federation.at(1).url);
     await page.getByRole('link', { name: /Go on with your recovery/ }).click();
     await page.getByLabel('Memorable information').fill(`  ${MEMORABLE.toUpperCase()} `);
     await page.getByRole('button', { name: 'Try it' }).click();

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { launchChromium, type Person, SIZES } from './harness/index.js';
-import { overflowOf, prepareScreens, type Screen, seriousFaults, showScreen } from './harness/screens.js';
+import { launchChromium, type Person } from './harness/index.js';
+import { overflowOf, prepareScreens, type Screen, seriousFaults, setDisplay, showScreen } from './harness/screens.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -30,8 +30,7 @@ describe.each([
   it('fits, and axe finds nothing serious', async () => {
     const faults: string[] = [];
     for (const screen of screens) {
-      await screen.page.setViewportSize(SIZES[size]);
-      await screen.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await setDisplay(screen.page, size, colorScheme);
       await showScreen(screen);
       const overflow = await overflowOf(screen.page);
       if (overflow > 0) faults.push(`${screen.name}: ${String(overflow)} px too wide`);

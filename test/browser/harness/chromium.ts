@@ -11,6 +11,24 @@ const FLAGS = [
   '--disable-sync',
 ];
 
+/** Pages live for seconds, which is too short for optimising compilers and early garbage collection to pay off. */
+const V8_FLAGS = [
+  '--no-maglev',
+  '--invocation-count-for-turbofan=30000',
+  '--single-threaded-gc',
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=256',
+  '--no-memory-reducer',
+];
+
+/** Saves processor time. The tabs of a context share one renderer process and its compiled scripts, and no spare one is started. */
+const ECONOMY_FLAGS = [
+  '--disable-site-isolation-trials',
+  '--renderer-process-limit=1',
+  '--disable-software-rasterizer',
+  `--js-flags=${V8_FLAGS.join(' ')}`,
+];
+
 async function launch(executablePath: string | null, flags: readonly string[]): Promise<Browser> {
   if (executablePath === null) throw new Error('no Chromium on this machine: install it, or name it in CHROMIUM');
   return chromium.launch({ executablePath, args: [...FLAGS, ...flags] });
@@ -25,7 +43,7 @@ async function launch(executablePath: string | null, flags: readonly string[]): 
  */
 export function launchChromium(flags: readonly string[] = []): Promise<Browser> {
   const shell = process.env.CHROMIUM ? null : findProgram('chromium-headless-shell');
-  return launch(shell ?? findChromium(), flags);
+  return launch(shell ?? findChromium(), [...ECONOMY_FLAGS, ...flags]);
 }
 
 /** Starts the full browser without a window, for what the headless shell lacks: a camera, error pages, installing a web app. */

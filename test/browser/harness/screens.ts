@@ -6,7 +6,7 @@ import { claimAs } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { addOperator, signIn } from './admin-steps.js';
 import { enrolNote, openClaim } from './portal-steps.js';
-import { Person } from './tab.js';
+import { Person, SIZES } from './tab.js';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -90,6 +90,11 @@ export async function showScreen({ page, path }: Screen): Promise<void> {
   await page.waitForFunction(() => document.title !== '');
   await page.getByRole('heading', { level: 1 }).first().waitFor();
   await page.waitForFunction(() => document.querySelector('[role=status][aria-label="Loading …"]') === null);
+}
+
+/** Sets the window size and the colours together, so that the page is laid out and painted once. */
+export async function setDisplay(page: Page, size: keyof typeof SIZES, colorScheme: 'light' | 'dark'): Promise<void> {
+  await Promise.all([page.setViewportSize(SIZES[size]), page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })]);
 }
 
 /** How far a page is wider than its window, pixels. */

@@ -1,8 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { overflowOf, seriousFaults } from './screens.js';
-import { SIZES } from './tab.js';
+import { overflowOf, seriousFaults, setDisplay } from './screens.js';
 
 /** Each state is looked at on a phone in light colours and on a desktop in dark ones. */
 const LOOKS = [
@@ -31,8 +30,7 @@ export class Reviewer {
    */
   async look(page: Page, name: string): Promise<void> {
     for (const [size, colorScheme] of LOOKS) {
-      await page.setViewportSize(SIZES[size]);
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await setDisplay(page, size, colorScheme);
       if (this.folder !== undefined) await this.#picture(page, this.folder, `${name}-${size}`);
       let overflow = await overflowOf(page);
       // What floats, such as an open menu, finds its new place a moment after the window has changed.

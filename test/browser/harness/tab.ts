@@ -69,10 +69,20 @@ export class Person {
   }
 
   /** Closes a tab and opens its address again, as somebody does who comes back. */
-  async reopen(page: Page): Promise<Page> {
-    const url = page.url();
+  reopen(page: Page): Promise<Page> {
+    return this.replace(page, page.url());
+  }
+
+  /**
+   * Closes a tab and opens another. The new tab exists first, which keeps the renderer process and its compiled scripts.
+   *
+   * @param url - address; the tab stays blank without one
+   */
+  async replace(page: Page, url?: string): Promise<Page> {
+    const next = await this.context.newPage();
     await page.close();
-    return this.open(url);
+    if (url !== undefined) await next.goto(url);
+    return next;
   }
 
   #look(request: Request): void {
