@@ -68,7 +68,10 @@ async function pretend(changes: Partial<ReshareView>): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 4 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 4 }),
+  ]);
   newcomer = await federation.world.makeNode({ name: 'Guardian 5' });
   await newcomer.start();
   await Promise.all([...federation.nodes, newcomer].map((node) => addOperator(node)));
@@ -263,7 +266,7 @@ describe('when the others agree', () => {
   });
 
   it('shows a node without a federation who invites it and the words, and joins', async () => {
-    const { reshareId, successor } = await newest(1);
+    const { successor } = await newest(1);
     invited = await pageOf(newcomer, '/');
     const invitation = section(`You are asked to join ${successor.name}`, invited);
     await expect(invitation.getByText('2. Guardian 2')).toBeVisible();
@@ -276,12 +279,14 @@ describe('when the others agree', () => {
     await says('You have agreed to join', invited);
     await lookTwice('invitation-accepted', invited);
     await waitFor('the newcomer to be known', async () => (await newest(1)).joined.includes(5));
-    await federation.at(3).post('/admin/v1/reshares/agree', { reshareId });
   });
 
   it('tells the newcomer how far it is while somebody is away', async () => {
+    // Guardian 2 stops before the last one agrees. Stopped any later, it might already have done its part.
+    await waitFor('the agreement of guardian 2 to be known', async () => (await newest(1)).agreeing.includes(2));
+    await federation.at(2).stop();
+    await federation.at(3).post('/admin/v1/reshares/agree', { reshareId: (await newest(1)).reshareId });
     await waitFor('all to have agreed', async () => (await newest(1)).stage !== 'proposed');
-    await federation.at(3).kill9();
     await waitFor('the newcomer to know', async () => (await newcomer.get('/admin/v1/federation')).sealed);
     await expect(invited.getByRole('heading', { level: 1, name: 'Renew or change guardians' })).toBeVisible();
     await expect(section('How far it is', invited)).toBeVisible();
@@ -292,11 +297,16 @@ describe('when the others agree', () => {
     await expect(invited.getByRole('status').getByText('This node is about to become a guardian')).toBeVisible();
     await lookTwice('invitation-elsewhere', invited);
     await invited.getByRole('link', { name: 'Look at the renewal' }).click();
-    await federation.at(3).start();
+    await federation.at(2).start();
   }, 120_000);
 
   it('leads all of them into the next epoch, and says when it is complete', async () => {
-    await waitFor('old keys to be destroyed', async () => (await newest(1)).erased.length === 4, 150_000);
+    // The newcomer is listed too, so their number says nothing.
+    const areDestroyed = async (): Promise<boolean> => {
+      const { erased } = await newest(1);
+      return [1, 2, 3, 4].every((index) => erased.includes(index));
+    };
+    await waitFor('old keys to be destroyed', areDestroyed, 150_000);
     await expect(page.getByText('The renewal is complete')).toBeVisible();
     await expect(section('How far it is').getByText('Old keys are destroyed · done')).toBeVisible();
     await lookTwice('reshare-complete');
