@@ -54,13 +54,13 @@ describe('when a wallet maker installs the packages in an empty project', () => 
   it('has a reference of all it can call, from the doc comments', async () => {
     const reference = join(folder, 'api');
     const options = ['--options', join(ROOT, 'libs/client/typedoc.json'), '--out', reference];
-    // The build has checked the types already.
-    options.push('--skipErrorChecking');
     expect(await tool('typedoc/bin/typedoc', ...options)).toBe(0);
     const page = await readFile(join(reference, 'functions/index.joinAndEnrol.html'), 'utf8');
     expect(page).toContain('the meta of a Fedimint federation');
-    // Reading all types takes minutes where other tests run.
-  }, 600_000);
+    const pages = await readdir(reference, { recursive: true });
+    expect(pages).toContain('classes/index.SecretBytes.html');
+    expect(pages.filter((name) => /\.(Zod\w+|Uint8Array|AbortSignal)\.html$/.test(name))).toEqual([]);
+  });
 
   it('joins and enrols by the ten lines of the README', async () => {
     const federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
