@@ -1,10 +1,14 @@
-// Runs the programs of any built checkout, this one or an earlier release, as child processes.
+// Runs the programs of any built checkout, this one or an earlier release.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
 import type { Answer } from '../e2e/harness/node-console.js';
+import { recordingTerminal } from '../e2e/wardkeep.js';
+
+const COMMAND_TIMEOUT_MS = 180_000;
 
 /** @returns Path of the guardian bundle of a built checkout. */
 export const guardianOf = (checkout: string): string =>
@@ -21,7 +25,7 @@ export type Secrets = Readonly<Record<string, string>>;
 export const readSecrets = (written: readonly { label: string; file: string }[]): Secrets =>
   Object.fromEntries(written.map(({ label, file }) => [label, readFileSync(file, 'base64')]));
 
-/** The `wardkeep` command of a checkout. */
+/** The `wardkeep` command of a checkout, run as a child process. */
 export class Cli {
   #files = 0;
 
@@ -30,7 +34,7 @@ export class Cli {
    * @param environment - Added to that of this process.
    */
   constructor(
-    private readonly checkout: string,
+    protected readonly checkout: string,
     private readonly folder: string,
     private readonly environment: Readonly<Record<string, string>> = {},
   ) {
@@ -39,12 +43,12 @@ export class Cli {
 
   /** @returns The JSON that the command prints, also when it fails. */
   async attempt(...args: readonly string[]): Promise<Answer> {
-    return (await this.#run(args)).json;
+    return (await this.execute(args)).json;
   }
 
   /** @returns The JSON of a command that must succeed. */
   async run(...args: readonly string[]): Promise<Answer> {
-    const { code, json } = await this.#run(args);
+    const { code, json } = await this.execute(args);
     if (code !== 0) throw new Error(`wardkeep ${args.slice(0, 2).join(' ')} failed: ${JSON.stringify(json)}`);
     return json;
   }
@@ -75,16 +79,26 @@ export class Cli {
     return readSecrets((await this.run('claim', 'recover', '--state', state, ...files, ...options)).secrets);
   }
 
-  async #run(args: readonly string[]): Promise<{ code: number | null; json: Answer }> {
+  protected async execute(args: readonly string[]): Promise<{ code: number | null; json: Answer }> {
     const program = join(this.checkout, 'apps/cli/dist/bundle/wardkeep.js');
     const home = { HOME: this.folder, XDG_STATE_HOME: this.folder, DATABASE_URL: undefined };
     const child = spawn(process.execPath, [program, ...args, '--json'], {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, ...home, ...this.environment },
-      timeout: 180_000,
+      timeout: COMMAND_TIMEOUT_MS,
     });
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
     if (stdout === '') throw new Error(`wardkeep ${args.slice(0, 2).join(' ')} printed nothing: ${stderr}`);
     return { code: child.exitCode, json: JSON.parse(stdout) };
+  }
+}
+
+/** Calls the checkout's compiled CLI in this process, which saves a start per command. Commands must name their `--state`. */
+export class InProcessCli extends Cli {
+  protected override async execute(args: readonly string[]): Promise<{ code: number; json: Answer }> {
+    const { runCli } = await import(pathToFileURL(join(this.checkout, 'apps/cli/dist/program.js')).href);
+    const { terminal, output } = recordingTerminal();
+    const code: number = await runCli([...args, '--json'], terminal, AbortSignal.timeout(COMMAND_TIMEOUT_MS));
+    return { code, json: JSON.parse(output.stdout) };
   }
 }

@@ -7,16 +7,16 @@ import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
 import { approveOn, newIdentity } from '../e2e/claims/people.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { buildCommit, hasCommit } from './build-commit.js';
-import { Cli, guardianOf } from './programs.js';
+import { Cli, guardianOf, InProcessCli } from './programs.js';
 import { type FrozenOwner, listReleases } from './release-set.js';
 
 jest.setTimeout(600_000);
 
-/** Makes Argon2id cheap in a build that has its own copy of the package. */
-function lightArgon2Of(checkout: string): { NODE_OPTIONS: string } {
+/** @returns The URL of a module that makes Argon2id cheap in a build that has its own copy of the package. */
+function lightArgon2Of(checkout: string): string {
   const preload = join(checkout, 'argon2-light.mjs');
   copyFileSync(join(ROOT, 'test/support/argon2-light.mjs'), preload);
-  return { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(preload).href}` };
+  return pathToFileURL(preload).href;
 }
 
 for (const { name, commit } of listReleases()) {
@@ -52,14 +52,17 @@ function testUpgradeFrom(commit: string): void {
   beforeAll(async () => {
     if (!hasCommit(commit)) throw new Error(`this clone lacks commit ${commit}: git fetch --unshallow`);
     const release = await buildCommit(commit);
-    const environment = lightArgon2Of(release);
+    const preload = lightArgon2Of(release);
+    const environment = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${preload}` };
     // Three of three, so that no operation succeeds without both the old and the new nodes.
     const thresholds = { guardians: 3, recoverThreshold: 3, approvalThreshold: 3 };
     federation = await RunningFederation.found({ ...thresholds, program: guardianOf(release), environment });
     const { world } = federation;
-    clients = { old: new Cli(release, world.path('old'), environment), new: new Cli(ROOT, world.path('new')) };
-    const owner = await enrol(clients.old);
-    early = { owner, state: await claim(clients.old, owner) };
+    await import(preload);
+    clients = { old: new InProcessCli(release, world.path('old')), new: new InProcessCli(ROOT, world.path('new')) };
+    const bundled = new Cli(release, world.path('early'), environment);
+    const owner = await enrol(bundled);
+    early = { owner, state: await claim(bundled, owner) };
     await clients.old.run('claim', 'status', '--wait', '--state', early.state);
   });
   afterAll(() => federation?.close());

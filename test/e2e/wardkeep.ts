@@ -49,19 +49,25 @@ export async function wardkeepForPeople(
 ): Promise<CommandResult> {
   if (interruptAfterMs !== undefined) return wardkeepProcess(args, input, interruptAfterMs);
   const { runCli } = await import(PROGRAM);
-  const said = { stdout: '', stderr: '' };
+  const { terminal, output } = recordingTerminal(input);
+  const code: number = await runCli(args, terminal, new AbortController().signal);
+  return { code, ...output, json: null };
+}
+
+/** A non-interactive terminal for `runCli`, with `input` on standard input. */
+export function recordingTerminal(input = '') {
+  const output = { stdout: '', stderr: '' };
   const unattended = () => Promise.reject(new Error('nobody can be asked'));
   const terminal = {
-    out: (text: string) => void (said.stdout += text),
-    err: (text: string) => void (said.stderr += text),
+    out: (text: string) => void (output.stdout += text),
+    err: (text: string) => void (output.stderr += text),
     isInteractive: false,
     showsProgress: false,
     readStandardInput: readOnce(input),
     ask: unattended,
     askHidden: unattended,
   };
-  const code: number = await runCli(args, terminal, new AbortController().signal);
-  return { code, ...said, json: null };
+  return { terminal, output };
 }
 
 /** Like a pipe, it is empty after the first read. */
