@@ -60,6 +60,6 @@ describeWith(['spin', 'gcc'], 'when every order of events is gone through', () =
   });
 
   it.each(FAILING)('fails where %s', async (_, model, defines) => {
-    expect(await checkModel(model, [...defines])).toMatchObject({ holds: false });
+    expect(await checkModel(model, [...defines], { optimize: false })).toMatchObject({ holds: false });
   });
 });

@@ -9,17 +9,19 @@ import { ROOT } from '#scripts/processes.mjs';
  * Goes through every state that a model can reach.
  * @param {string} model name of a file in `test/models`, without its ending
  * @param {string[]} defines what it is checked with, such as `N=4`
+ * @param {{ optimize?: boolean }} [options] optimize: false for a search that ends early, where compiling is the larger cost
  * @returns {Promise<{ holds: boolean, states: number }>} whether no assertion fails, and how many states there were until then
  * @throws Error when a tool fails or gives up before it has seen all
  */
-export async function checkModel(model, defines) {
+export async function checkModel(model, defines, { optimize = true } = {}) {
   const cwd = await mkdtemp(join(tmpdir(), 'wardkeep-model-'));
   const run = async (program, ...args) => (await promisify(execFile)(program, args, { cwd })).stdout;
   try {
     await run('spin', '-a', ...defines.map((each) => `-D${each}`), join(ROOT, 'test/models', `${model}.pml`));
-    await run('gcc', '-O1', '-DSAFETY', '-DCOLLAPSE', '-DMEMLIM=1000', '-DVECTORSZ=2048', '-o', 'pan', 'pan.c');
-    // That nothing more can happen is no fault.
-    const said = await run(join(cwd, 'pan'), '-m400000', '-n', '-E');
+    const level = optimize ? '-O1' : '-O0';
+    await run('gcc', level, '-DSAFETY', '-DCOLLAPSE', '-DMEMLIM=1000', '-DVECTORSZ=2048', '-o', 'pan', 'pan.c');
+    // -E: a state without successors is not an error. -w22: a smaller hash table, which changes only the speed of the search.
+    const said = await run(join(cwd, 'pan'), '-m400000', '-n', '-E', '-w22');
     const errors = /errors: (\d+)/.exec(said)?.[1];
     const states = /(\d+) states, stored/.exec(said)?.[1];
     if (errors === undefined || states === undefined || /truncated|out of memory|max search depth/.test(said))
