@@ -16,7 +16,7 @@ interface DevFederationPlan {
 const NAMES = ['Ada', 'Bruno', 'Chen', 'Dara', 'Elif', 'Farah', 'Goran', 'Hana', 'Ivo', 'Jun', 'Kofi', 'Lena'];
 /** Starting a node takes most of a processor core for a moment. */
 const AT_ONCE = 3;
-const POLL = 100;
+const POLL = 250;
 const PATIENCE = 60_000;
 
 /** Independent guardian nodes on this machine, each a process with its own folder, keys and database. */
