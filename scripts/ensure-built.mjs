@@ -18,7 +18,12 @@ const COMPILED = ['libs/crypto', 'libs/protocol', 'libs/client', ...PROGRAMS].ma
  * types. The compiler remembers which projects it has not checked, so `all` checks them later.
  */
 const TARGETS = {
-  all: { workspaces: [], compile: [], outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo'], pages: true },
+  all: {
+    workspaces: [],
+    compile: ['--stopBuildOnErrors'],
+    outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo'],
+    pages: true,
+  },
   product: {
     workspaces: [...PROGRAMS, 'apps/admin', 'apps/portal'],
     compile: ['--noCheck', ...PROGRAMS],

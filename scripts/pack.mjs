@@ -49,7 +49,7 @@ async function packInto(target) {
  */
 try {
   const { values, positionals } = parseArgs({ options: { 'no-build': { type: 'boolean' } }, allowPositionals: true });
-  if (!values['no-build']) await ensureBuilt();
+  if (!values['no-build']) await ensureBuilt({ target: 'product' });
   process.stdout.write(`${await packInto(resolve(positionals[0] ?? join(ROOT, 'dist')))}\n`);
   const page = readFileSync(join(ROOT, 'apps/portal/emergency/dist/index.html'));
   // For the notes of a release: a node that serves a false page would say a false digest too.

@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url';
 /** The root of the checkout, with a trailing slash. */
 export const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
+/** The native compiler is a Go program whose heap mostly grows, so frequent garbage collection frees little. */
+export const COMPILER_GC = { GOGC: '400', GOMEMLIMIT: '1536MiB' };
+
 const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
@@ -40,7 +43,9 @@ export function run(command, args, { env = process.env, cwd = ROOT, stdio = 'inh
  */
 export function runNpm(args, stdio = 'inherit') {
   const npm = process.env['npm_execpath'];
-  if (npm !== undefined && /npm-cli\.c?js$/.test(npm)) return run(process.execPath, [npm, ...args], { stdio });
+  // Unpacking allocates many short-lived buffers, which a larger young generation collects more cheaply.
+  if (npm !== undefined && /npm-cli\.c?js$/.test(npm))
+    return run(process.execPath, ['--max-semi-space-size=64', npm, ...args], { stdio });
   return run(process.platform === 'win32' ? 'npm.cmd' : 'npm', args, { stdio });
 }
 
@@ -61,8 +66,8 @@ export function runTool(script, args, { node = process.execPath, nodeArgs = [], 
  * @param {Parameters<typeof run>[2]} [options]
  * @returns {Promise<number>} its exit code
  */
-export function runCompiler(args, options) {
-  return runTool('@typescript/native/bin/tsc', args, options);
+export function runCompiler(args, { env = process.env, ...options } = {}) {
+  return runTool('@typescript/native/bin/tsc', args, { ...options, env: { ...COMPILER_GC, ...env } });
 }
 
 /**

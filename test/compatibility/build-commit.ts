@@ -3,7 +3,7 @@ import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT } from '#scripts/processes.mjs';
+import { COMPILER_GC, ROOT } from '#scripts/processes.mjs';
 import { fingerprintContent, STAMPS } from '#scripts/stamp.mjs';
 
 /** Below this checkout's `node_modules`, so that a build without packages of its own resolves this checkout's. */
@@ -71,7 +71,7 @@ function linkPackages(folder: string): void {
 
 async function run(cwd: string, command: string, ...args: readonly string[]): Promise<void> {
   try {
-    await promisify(execFile)(command, args, { cwd, env: { ...process.env, NODE_OPTIONS: '' } });
+    await promisify(execFile)(command, args, { cwd, env: { ...COMPILER_GC, ...process.env, NODE_OPTIONS: '' } });
   } catch (cause) {
     const { stdout, stderr } = cause as { stdout?: string; stderr?: string };
     throw new Error(`${[command, ...args].join(' ')} failed:\n${stdout ?? ''}${stderr ?? ''}`, { cause });

@@ -8,7 +8,8 @@ import { copyCheckout, runAsUser } from './packaging/as-a-user.js';
 
 jest.setTimeout(900_000);
 
-const TYPE_ERROR = 'apps/cli/src/mistake.ts';
+/** In the first project that is compiled, so that the type check stops early. */
+const TYPE_ERROR = 'libs/crypto/src/mistake.ts';
 let folder = '';
 let clone = '';
 

@@ -18,9 +18,12 @@ const ENV = {
   npm_config_fund: 'false',
 };
 
+/** Less garbage collection and thread switching while npm unpacks. Installed programs run without these. */
+const NPM_ENV = { ...ENV, NODE_OPTIONS: '--max-semi-space-size=64', UV_THREADPOOL_SIZE: '1' };
+
 /** Runs a command as a user would type it in `cwd`. Rejects, with its output, unless it exits 0. */
 export function runAsUser(cwd: string, command: string, ...args: readonly string[]) {
-  return promisify(execFile)(command, args, { cwd, env: ENV });
+  return promisify(execFile)(command, args, { cwd, env: command === 'npm' ? NPM_ENV : ENV });
 }
 
 /** Copies what a clone would hold if every change in the checkout were committed. */
