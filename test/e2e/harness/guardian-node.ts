@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { cp, mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -184,7 +184,9 @@ export class GuardianNode {
   /** Shifts its clock against the machine's, milliseconds; also while it runs. */
   shiftClock(ms: number): void {
     this.#clockShiftMs = ms;
-    writeFileSync(this.#clockFile, String(ms));
+    // Atomic: a node that reads a truncated file would fall back to the real time.
+    writeFileSync(`${this.#clockFile}.next`, String(ms));
+    renameSync(`${this.#clockFile}.next`, this.#clockFile);
   }
 
   /**
