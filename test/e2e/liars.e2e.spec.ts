@@ -44,7 +44,7 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
   };
 
   it('tells the truth otherwise: nobody is blamed while nobody lies', async () => {
-    const { culprits, secrets } = await scene.recover();
+    const { culprits, secrets } = await scene.recoverHearingLiars();
     expect(textOf(secrets)).toBe(scene.person.seed);
     expect(culprits).toEqual([]);
   });
@@ -90,7 +90,7 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
       evaluations.set(index, answer.evaluation);
       return answer;
     });
-    await scene.recover();
+    await scene.recoverHearingLiars();
     scene.reset();
     expect([...evaluations.keys()].sort()).toEqual(LIARS);
   };
@@ -155,7 +155,10 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
     ['for another request', (answer, liar) => released({ requestId: otherId })(answer, liar), 'RELEASE_INVALID'],
     [
       'that do not open',
-      (answer: Released) => ({ ...answer, sealed: `A${answer.sealed.slice(1)}` }),
+      (answer: Released) => ({
+        ...answer,
+        sealed: `${answer.sealed.startsWith('A') ? 'B' : 'A'}${answer.sealed.slice(1)}`,
+      }),
       'RELEASE_INVALID',
     ],
   ])('names whoever releases parts %s', async (_, lie, reason) => {
@@ -168,7 +171,7 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
     ['parts', RELEASE, (answer, liar) => released({ epoch: 2 })(answer, liar)],
   ])('blames nobody for %s from another epoch, which may be of a guardian that has moved', async (_, route, lie) => {
     scene.tell(route, lie);
-    const { culprits, secrets } = await scene.recover();
+    const { culprits, secrets } = await scene.recoverHearingLiars();
     expect(textOf(secrets)).toBe(scene.person.seed);
     expect(culprits).toEqual([]);
   });
@@ -179,20 +182,16 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
       await sleep(GARBAGE_MS);
       return { status: 200, body: Buffer.from('{}') };
     });
-    const begun = performance.now();
     const { secrets } = await scene.recover();
     expect(textOf(secrets)).toBe(scene.person.seed);
     scene.reset();
-    // Nothing at all, for longer than anybody waits.
-    for (const proxy of scene.proxies) proxy.delay(RELEASE, 60_000);
-    expect(textOf((await scene.recover()).secrets)).toBe(scene.person.seed);
-    expect(performance.now() - begun).toBeLessThan(20_000);
+    expect(textOf((await scene.recoverDespiteSilence(RELEASE)).secrets)).toBe(scene.person.seed);
   });
 
   it('asks another for the payload when the first sends something else, or nothing', async () => {
     for (const payload of [new Uint8Array(64), undefined]) {
       scene.tell(RELEASE, (answer: Released) => (answer.payload === undefined ? answer : { ...answer, payload }));
-      const { secrets, culprits } = await scene.recover();
+      const { secrets, culprits } = await scene.recoverHearingLiars();
       expect(textOf(secrets)).toBe(scene.person.seed);
       expect(culprits).toContainEqual({ index: 1, reason: expect.stringMatching(/PAYLOAD|DIGEST/) as unknown });
       scene.reset();

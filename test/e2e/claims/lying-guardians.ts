@@ -4,6 +4,7 @@ import type { StatementId } from '@wardkeep/protocol';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import type { LyingProxy, ProxiedRequest, Rule } from '../../faults/lying-proxy.js';
 import { RunningFederation } from '../harness/index.js';
+import { answeringFirst } from './answering-first.js';
 import { claimAs, enrolPerson, textOf, untilApproved, type Person, type TestClaim } from './people.js';
 
 /** As many as may lie in a federation of 3-of-5: t − 1. They are the first to be asked. */
@@ -63,25 +64,35 @@ export class LyingGuardians {
   }
 
   /** Recovers the newest version, and leaves everything as it is, so that it can be done again. */
-  recover(): Promise<Recovered> {
-    return recover(this.claim.device, { memorable: this.person.memorable, afterwards: 'nothing' });
+  recover(device = this.claim.device): Promise<Recovered> {
+    return recover(device, { memorable: this.person.memorable, afterwards: 'nothing' });
+  }
+
+  /** As {@link recover}, but no liar that is asked goes unheard. */
+  recoverHearingLiars(): Promise<Recovered> {
+    const urls = new Map(LIARS.map((index) => [index, this.federation.at(index).url]));
+    return this.recover(answeringFirst(this.claim.device, urls));
   }
 
   /**
-   * Recovers until every liar has been blamed, and nobody else ever is. One recovery is mostly enough; a liar that is slow at
-   * that moment is not needed, and so not heard.
+   * Recovers while the liars never respond on a route. The device has no timeout either, so a client that waits for them hangs.
+   */
+  recoverDespiteSilence(route: string): Promise<Recovered> {
+    this.apply(route, () => new Promise(() => undefined));
+    const { device } = this.claim;
+    return this.recover({ ...device, patience: { ...device.patience, timeoutMs: 3_600_000 } });
+  }
+
+  /**
+   * Recovers once.
    *
-   * @returns for each liar, why it was blamed
+   * @returns for each guardian that was blamed, why
    */
   async blamed(): Promise<ReadonlyMap<number, string>> {
-    const reasons = new Map<number, string>();
-    for (let recoveries = 0; recoveries < 5 && reasons.size < LIARS.length; recoveries++) {
-      const { secrets, manifestId, culprits } = await this.recover();
-      if (textOf(secrets) !== this.person.seed || manifestId !== this.person.manifestId)
-        throw new Error('not the backup');
-      for (const { index, reason } of culprits) reasons.set(index, reason);
-    }
-    return new Map([...reasons].sort(([a], [b]) => a - b));
+    const { secrets, manifestId, culprits } = await this.recoverHearingLiars();
+    if (textOf(secrets) !== this.person.seed || manifestId !== this.person.manifestId)
+      throw new Error('not the backup');
+    return new Map(culprits.map(({ index, reason }) => [index, reason]));
   }
 }
 
