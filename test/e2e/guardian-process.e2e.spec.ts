@@ -1,4 +1,5 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { chmod, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
@@ -7,6 +8,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { waitFor } from './harness/index.js';
+import { makeNodeFolder } from './interrupted/node-folder.js';
 
 const MAIN = fileURLToPath(new URL('../../apps/guardian/dist/bundle/wardkeep-guardian.js', import.meta.url));
 const run = promisify(execFile);
@@ -92,7 +95,7 @@ describe('a guardian process', () => {
   it.each(['SIGTERM', 'SIGINT'] as const)(
     'finishes what is under way on %s, accepts nothing more and exits 0',
     async (signal) => {
-      await init();
+      await makeNodeFolder(dir());
       const { child, ports } = await start();
       const socket = connect(ports.admin, '127.0.0.1');
       const answer = new Promise<string>((resolve) => {
@@ -100,11 +103,17 @@ describe('a guardian process', () => {
         socket.on('data', (chunk: Buffer) => (text += chunk.toString())).on('close', () => resolve(text));
       });
       const body = JSON.stringify({ name: 'ann', password: 'x' });
-      const head = `POST /admin/v1/login HTTP/1.1\r\nHost: 127.0.0.1:${ports.admin}\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n`;
+      const head = `POST /admin/v1/login HTTP/1.1\r\nHost: 127.0.0.1:${ports.admin}\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\nExpect: 100-continue\r\n\r\n`;
       socket.write(head + body.slice(0, 5));
-      await new Promise((resolve) => setTimeout(resolve, 200));
+      // "100 Continue" shows that the request is under way.
+      await once(socket, 'data');
       child.kill(signal);
-      await new Promise((resolve) => setTimeout(resolve, 200));
+      await waitFor('the listener to close', () =>
+        get(ports.public, '/health/live').then(
+          () => false,
+          () => true,
+        ),
+      );
       await expect(get(ports.public, '/health/live')).rejects.toThrow();
       socket.write(body.slice(5));
       expect(await answer).toContain('"code":"LOGIN_REFUSED"');
@@ -114,7 +123,7 @@ describe('a guardian process', () => {
   );
 
   it('starts again after it was killed, over the socket that was left behind', async () => {
-    await init();
+    await makeNodeFolder(dir());
     const first = await start();
     first.child.kill('SIGKILL');
     await exitOf(first.child);
@@ -124,33 +133,33 @@ describe('a guardian process', () => {
   });
 
   it('throws ALREADY_RUNNING for a second process on its folder', async () => {
-    await init();
+    await makeNodeFolder(dir());
     const first = await start();
     expect(await failureOf(start())).toBe('ALREADY_RUNNING');
     expect(await get(first.ports.public, '/health/live')).toBe(200);
   });
 
   it('throws ALREADY_INITIALISED rather than replace keys', async () => {
-    await init();
+    await makeNodeFolder(dir());
     const key = await readFile(join(dir(), 'root.key'));
     expect(await failureOf(init())).toBe('ALREADY_INITIALISED');
     expect(await readFile(join(dir(), 'root.key'))).toEqual(key);
   });
 
   it('throws KEY_FILE_PERMISSIONS when others could read the root key', async () => {
-    await init();
+    await makeNodeFolder(dir());
     await chmod(join(dir(), 'root.key'), 0o644);
     expect(await failureOf(start())).toBe('KEY_FILE_PERMISSIONS');
   });
 
   it('throws KEY_FILE_INVALID with the root key of another node', async () => {
-    await init();
+    await makeNodeFolder(dir());
     await writeFile(join(dir(), 'root.key'), Buffer.alloc(32, 1), { mode: 0o600 });
     expect(await failureOf(start())).toBe('KEY_FILE_INVALID');
   });
 
   it('throws KEYS_MISSING when the database is not the one that init made', async () => {
-    await init();
+    await makeNodeFolder(dir());
     for (const name of ['guardian.db', 'guardian.db-wal', 'guardian.db-shm'])
       await rm(join(dir(), name), { force: true });
     expect(await failureOf(start())).toBe('KEYS_MISSING');
@@ -161,7 +170,7 @@ describe('a guardian process', () => {
     try {
       await new Promise((resolve) => other.once('listening', resolve));
       const { port } = other.address() as AddressInfo;
-      await init();
+      await makeNodeFolder(dir());
       expect(await failureOf(start('node', port))).toBe('PORT_IN_USE');
     } finally {
       other.close();
@@ -176,7 +185,7 @@ describe('a guardian process', () => {
 
   it('throws NOT_INITIALISED in an empty folder, CONFIG_INVALID with a configuration it cannot read', async () => {
     expect(await failureOf(start())).toBe('NOT_INITIALISED');
-    await init();
+    await makeNodeFolder(dir());
     await writeFile(join(dir(), 'node.json'), '{"name":"A"}');
     expect(await failureOf(start())).toBe('CONFIG_INVALID');
     await writeFile(join(dir(), 'node.json'), '{');

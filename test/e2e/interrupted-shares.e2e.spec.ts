@@ -4,10 +4,11 @@ import { once } from 'node:events';
 import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { GUARDIAN, runGuardian } from './interrupted/guardian-command.js';
+import { makeNodeFolder } from './interrupted/node-folder.js';
 
 const PASSPHRASE = 'correct horse battery staple';
+const PRELOAD = `--import=${new URL('interrupted/signal-at-file.mjs', import.meta.url).href}`;
 
 describe('when work on a share file is interrupted', () => {
   let folder: string;
@@ -15,19 +16,21 @@ describe('when work on a share file is interrupted', () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-interrupted-'));
     for (const name of ['shares', 'temporary']) await mkdir(at(name));
-    await runGuardian(['init', '--dir', at('node'), '--name', 'Ada', '--url', 'http://127.0.0.1:1']);
+    await makeNodeFolder(at('node'), { name: 'Ada' });
   }, 180_000);
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
-  /** Ends a command as soon as it has made something in a folder; encryption gives it a second there. */
+  /** Ends a command as soon as it has made something in a folder. */
   const interrupt = async (args: readonly string[], where: string, signal: NodeJS.Signals, passphrase = PASSPHRASE) => {
-    const env = { PATH: process.env.PATH, TMPDIR: at('temporary') };
-    const child = spawn(process.execPath, [GUARDIAN, ...args], { stdio: ['pipe', 'ignore', 'ignore'], env });
+    const env = {
+      PATH: process.env.PATH,
+      TMPDIR: at('temporary'),
+      WARDKEEP_TEST_SIGNAL_IN: where,
+      WARDKEEP_TEST_SIGNAL: signal,
+    };
+    const child = spawn(process.execPath, [PRELOAD, GUARDIAN, ...args], { stdio: ['pipe', 'ignore', 'ignore'], env });
     child.stdin.end(passphrase);
-    const ended = once(child, 'exit');
-    while ((await readdir(where)).length === 0 && child.exitCode === null) await sleep(2);
-    child.kill(signal);
-    const [code] = (await ended) as [number | null];
+    const [code] = (await once(child, 'exit')) as [number | null];
     return code;
   };
   const backUp = () => ['backup', '--dir', at('node'), '--out', at('shares/ada')];
@@ -44,7 +47,7 @@ describe('when work on a share file is interrupted', () => {
 
   it('leaves no copy of the database of a check', async () => {
     const check = ['restore', '--check', '--dir', at('none'), '--file', at('shares/ada')];
-    await interrupt(check, at('temporary'), 'SIGINT', '');
+    expect(await interrupt(check, at('temporary'), 'SIGINT', '')).toBe(130);
     expect(await readdir(at('temporary'))).toEqual([]);
   }, 180_000);
 });

@@ -5,7 +5,7 @@ import type { KeySourceRequest } from '@wardkeep/protocol';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -25,20 +25,21 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 describe('when a change of key source is killed at every step', () => {
   const program = join(ROOT, 'test/dist/faults/change-key-source.js');
   const killer = pathToFileURL(join(ROOT, 'test/faults/kill-at-write.mjs')).href;
+  const snapshots = pathToFileURL(join(ROOT, 'test/e2e/interrupted/snapshot-at-write.mjs')).href;
   const sourceOf = (node: string): KeySource =>
     new KeySource({ folder: node, keyFile: join(node, 'root.key') }, systemRng);
 
-  /** Runs the change, killed before one of its steps; tells whether it came to its end, and the new keys that were shown. */
-  async function changeIn(node: string, request: KeySourceRequest, killAt: number) {
+  /** Runs the change with one of the two preloads, and returns the lines that it printed. */
+  async function changeIn(node: string, request: KeySourceRequest, preload: string, killAt = 0): Promise<string[]> {
     const env = { ...process.env, WARDKEEP_TEST_KILL_IN: node, WARDKEEP_TEST_KILL_AT: String(killAt) };
-    const child = spawn(process.execPath, [`--import=${killer}`, program, node, JSON.stringify(request)], { env });
+    const child = spawn(process.execPath, [`--import=${preload}`, program, node, JSON.stringify(request)], { env });
     let said = '';
     let errors = '';
     child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
     child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));
     const [code, signal] = (await once(child, 'close')) as [number | null, string | null];
     if (code !== 0 && signal !== 'SIGKILL') throw new Error(errors);
-    return { isDone: code === 0, unsealKeys: said === '' ? [] : (JSON.parse(said) as string[]) };
+    return said.split('\n').filter((line) => line !== '');
   }
 
   const rootBy = async (node: string, secrets: readonly string[]): Promise<Buffer | null> => {
@@ -63,22 +64,28 @@ describe('when a change of key source is killed at every step', () => {
       { kind: 'passphrase', passphrase: PASSPHRASE },
       { kind: 'file' },
     ] as const) {
-      for (let killAt = 1; ; killAt++) {
-        const node = join(folder, `${next.kind}-${String(killAt)}`);
-        await cp(before, node, { recursive: true });
-        const { isDone, unsealKeys } = await changeIn(node, { present: [...present], next }, killAt);
-        const following = next.kind === 'passphrase' ? [PASSPHRASE] : unsealKeys;
-        const opened = [await rootBy(node, present), await rootBy(node, following)];
-        expect([next.kind, killAt, opened.some((found) => found?.equals(root))]).toEqual([next.kind, killAt, true]);
+      const [node, killed] = [join(folder, `to-${next.kind}`), join(folder, `killed-${next.kind}`)];
+      for (const copy of [node, killed]) await cp(before, copy, { recursive: true });
+      const request = { present: [...present], next };
+      const lines = await changeIn(node, request, snapshots);
+      const shownAt = lines.findIndex((line) => line !== 'snapshot');
+      const following = next.kind === 'passphrase' ? [PASSPHRASE] : (JSON.parse(lines[shownAt] ?? '') as string[]);
+      const stateAt = (step: number): string => (step === lines.length ? node : `${node}-${String(step)}`);
+      // A real kill before the last step leaves as many files as the snapshot of that step has.
+      await changeIn(killed, request, killer, lines.length - 1);
+      expect(await readdir(killed)).toHaveLength((await readdir(stateAt(lines.length - 1))).length);
+      for (let step = 1; step <= lines.length; step++) {
+        const state = stateAt(step);
+        const known = next.kind === 'passphrase' || step > shownAt ? following : [];
+        const opened = [await rootBy(state, present), await rootBy(state, known)];
+        expect([next.kind, step, opened.some((found) => found?.equals(root))]).toEqual([next.kind, step, true]);
         expect(opened.every((found) => found === null || found.equals(root))).toBe(true);
-        const { kind } = await sourceOf(node).current();
-        expect([next.kind, killAt, existsSync(join(node, 'root.key'))]).toEqual([next.kind, killAt, kind === 'file']);
-        if (!isDone) continue;
-        expect(kind).toBe(next.kind);
-        steps.push(killAt - 1);
-        [before, present] = [node, following];
-        break;
+        const { kind } = await sourceOf(state).current();
+        expect([next.kind, step, existsSync(join(state, 'root.key'))]).toEqual([next.kind, step, kind === 'file']);
       }
+      expect((await sourceOf(node).current()).kind).toBe(next.kind);
+      steps.push(lines.length - 1);
+      [before, present] = [node, following];
     }
     // Four for each file that is replaced; the first change also reads the key file, and removes it.
     expect(steps).toEqual([14, 8, 8]);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitFor } from './harness/wait.js';
 import { kill, runGuardian, spawnGuardian, startGuardian } from './interrupted/guardian-command.js';
+import { backUp, makeNodeFolder } from './interrupted/node-folder.js';
 
 /** A restore takes about a second: its start-up, the transaction, the key, the configuration. */
 const ALL = Array.from({ length: 40 }, (_, at) => at * 50);
@@ -16,14 +17,12 @@ describe('when a restore is killed at any moment', () => {
   let folder: string;
   let share: string;
   const at = (name: string): string => join(folder, name);
-  const backUp = async (dir: string, out: string) => (await runGuardian(['backup', '--dir', dir, '--out', out])).json;
   const restore = ['restore', '--url', 'http://127.0.0.1:1'];
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-killed-'));
-    for (const name of ['Ada', 'Bruno'])
-      await runGuardian(['init', '--dir', at(name), '--name', name, '--url', 'http://127.0.0.1:1']);
-    share = String((await backUp(at('Ada'), at('share'))).file);
+    for (const name of ['Ada', 'Bruno']) await makeNodeFolder(at(name), { name });
+    share = (await backUp(at('Ada'), at('share'))).file;
   });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { makeCertificate, type CertificateFiles } from '../faults/self-signed.js';
 import { waitFor } from './harness/index.js';
-import { kill, runGuardian, startGuardian, type Started } from './interrupted/guardian-command.js';
+import { kill, startGuardian, type Started } from './interrupted/guardian-command.js';
+import { makeNodeFolder } from './interrupted/node-folder.js';
 
 let folder: string;
 let node: Started;
@@ -18,8 +19,8 @@ beforeEach(async () => {
   before = await makeCertificate(file('before'));
   after = await makeCertificate(file('after'));
   await put(before);
-  const tls = ['--tls-cert', file('cert'), '--tls-key', file('key')];
-  await runGuardian(['init', '--dir', file('node'), '--name', 'A', '--url', 'https://127.0.0.1:1', ...tls]);
+  const tls = { certFile: file('cert'), keyFile: file('key') };
+  await makeNodeFolder(file('node'), { publicUrl: 'https://127.0.0.1:1', tls });
   node = await startGuardian(file('node'));
 });
 afterEach(async () => {
