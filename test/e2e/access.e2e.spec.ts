@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, generateSigningKeyPair, systemRng, utf8 } from '@wardkeep/crypto';
 import '@wardkeep/testing';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
@@ -209,11 +209,19 @@ describe('when somebody who is no peer asks the routes of peers', () => {
   });
 
   it('throws PEER_CLOCK_SKEW for a request from another minute', async () => {
-    for (const shift of [-62_000, 62_000]) {
-      const answer = await send(signPeerRequest({ ...honest, timestamp: Date.now() + shift }));
-      expect(codeOf(answer)).toBe('401 PEER_CLOCK_SKEW');
+    // Guardian 3 runs in this process, so this stops its clock too.
+    const recipient = federation.at(3);
+    const { key: recipientKey } = await CorruptGuardian.of(recipient, 3);
+    const now = Date.now();
+    const stopped = jest.spyOn(Date, 'now').mockReturnValue(now);
+    const sendShifted = async (shift: number): Promise<string> =>
+      codeOf(await send(signPeerRequest({ ...honest, recipientKey, timestamp: now + shift }), recipient));
+    try {
+      for (const shift of [-60_001, 60_001]) expect(await sendShifted(shift)).toBe('401 PEER_CLOCK_SKEW');
+      for (const shift of [-60_000, 60_000]) expect(await sendShifted(shift)).toBe('200 ok');
+    } finally {
+      stopped.mockRestore();
     }
-    expect(codeOf(await send(signPeerRequest({ ...honest, timestamp: Date.now() - 50_000 })))).toBe('200 ok');
   });
 
   it('throws PEER_UNAUTHENTICATED for everything else', async () => {

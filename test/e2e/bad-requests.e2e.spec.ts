@@ -9,7 +9,6 @@ import {
   type StageRequest,
 } from '@wardkeep/protocol';
 import '@wardkeep/testing';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { CorruptGuardian, openNode } from '../faults/corrupt-guardian.js';
 import { signPeerRequest } from '../faults/peer-request.js';
 import {
@@ -19,6 +18,7 @@ import {
   newIdentity,
   textOf,
   untilReleasable,
+  untilReplicated,
   type Person,
 } from './claims/index.js';
 import {
@@ -30,7 +30,7 @@ import {
   type RawRequest,
   type Spoiling,
 } from './enrolling/index.js';
-import { RunningFederation, waitFor } from './harness/index.js';
+import { RunningFederation } from './harness/index.js';
 
 const NODES = [1, 2, 3];
 const POSTS = Object.values(PUBLIC_ROUTES).flatMap(({ method, path }) => (method === 'POST' ? [path] : []));
@@ -55,17 +55,7 @@ describe('when nodes are fed rubbish', () => {
       recoverThreshold: 3,
       approvalThreshold: 3,
     });
-    const node = federation.at(1);
-    // No more than sixty claims a minute are let in at all, wrong ones counted; so it is now one minute, now the next.
-    let shift = 0;
-    const shiftTo = async (ms: number): Promise<void> => {
-      node.shiftClock((shift = ms));
-      await sleep(30);
-    };
-    const transport = new SpoilingTransport(node.url, {
-      everyFifty: () => shiftTo(shift === 0 ? 60_000 : 0),
-      afterwards: () => shiftTo(0),
-    });
+    const transport = new SpoilingTransport(federation.at(1).url);
     const deviceOf = async (): Promise<ClientContext> => {
       const device = await joinedDevice(federation, { transport });
       // All of a request's spoilt forms are sent while the client waits.
@@ -84,8 +74,8 @@ describe('when nodes are fed rubbish', () => {
     const { secrets } = await recover(device, { ...person, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
     spoilt = await transport.spoilt();
-    await untilQuiet();
-  });
+    await untilReplicated(federation);
+  }, 300_000);
   afterAll(() => federation?.close());
 
   /** What is wrong with a refusal; empty when it is one as it should be. */
@@ -111,21 +101,6 @@ describe('when nodes are fed rubbish', () => {
     } finally {
       await database.close();
     }
-  };
-
-  /** Waits until guardians have told each other all that they know: nothing has changed for two seconds. */
-  const untilQuiet = async (): Promise<void> => {
-    let last = '';
-    let since = Date.now();
-    await waitFor(
-      'guardians to have told each other everything',
-      async () => {
-        const now = JSON.stringify(await Promise.all(NODES.map(countsOf)));
-        if (now !== last) [last, since] = [now, Date.now()];
-        return Date.now() - since > 2000;
-      },
-      60_000,
-    );
   };
 
   it.each([...POSTS, ...NODE_POSTS, ...PEER_POSTS])('refuses what is no JSON on %s', async (path) => {

@@ -1,7 +1,7 @@
 /** What heirs and guardians type when something is different: news before any heir, another device, an owner key in wrong hands. */
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { caseOn, untilKnown } from './claims/index.js';
+import { caseOn, untilApproved, untilKnown } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
@@ -71,6 +71,7 @@ describe('when an heir has lost the device that opened the claim', () => {
     const met = ['--identity-file', file('lars'), '--method', 'in-person', '--document', 'passport'];
     const death = ['--dead-file', file('anna'), '--date-of-death', DIED, '--death-check', 'issuer', '--independent'];
     for (const index of [1, 2]) await mustDo('case', 'approve', second, ...met, ...death, ...dir(index));
+    await untilApproved(federation, { claimId: second }, [1, 2, 3], 2);
     await waitFor('the backup to be found', async () => (await caseOn(federation, 1, second)).backups.length > 0);
     expect(await mustDo('case', 'unlock', second, '--limit', '12', ...dir(1))).toMatchObject({ limit: 10 });
     await waitFor('the owner to hear of it', async () => {

@@ -1,9 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { caseOn, replicatedInvite, untilApproved, untilKnown } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 import { wardkeep, wardkeepForPeople, type CommandResult } from './wardkeep.js';
 
 const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
+const ALL = [1, 2, 3];
+const DELAY_MS = 3_600_000;
+const realNow = Date.now;
 let federation: RunningFederation;
 let invite = '';
 const file = (name: string): string => federation.world.path('anna', name);
@@ -16,7 +20,7 @@ beforeAll(async () => {
   federation = await RunningFederation.found({
     inProcess: true,
     guardians: 3,
-    policies: { openEnrolment: false, recoveryDelaySeconds: 8 },
+    policies: { openEnrolment: false, recoveryDelaySeconds: DELAY_MS / 1000 },
   });
   mkdirSync(federation.world.path('anna'));
   writeFileSync(file('seed'), SEED);
@@ -31,9 +35,12 @@ beforeAll(async () => {
   writeFileSync(file('mrz'), JSON.stringify({ surname: 'OESTERLUND', givenNames: 'AASA', dateOfBirth: '1974-08-12' }));
   writeFileSync(file('other'), JSON.stringify({ surname: 'Österlund', givenNames: 'Ida', dateOfBirth: '1974-08-12' }));
   identity[1] = file('passport');
-  ({ code: invite } = await federation.createInvite());
+  ({ code: invite } = await replicatedInvite(federation));
 });
-afterAll(() => federation?.close());
+afterAll(async () => {
+  Date.now = realNow;
+  await federation?.close();
+});
 
 /** The secret and the right memorable information. */
 const kept = (): string[] => ['--secret-file', file('seed'), '--memorable-file', file('right')];
@@ -118,6 +125,7 @@ describe('when an owner enrols', () => {
 
 describe('when the device is lost', () => {
   let words = '';
+  let claimId = '';
   let url = '';
 
   it('ends with 1 and NOT_CLAIMED before a claim is open', async () => {
@@ -141,6 +149,8 @@ describe('when the device is lost', () => {
     const opened = await wardkeep([...open, '--fingerprint', fingerprint.join(' '), ...documents]);
     expect(opened).toMatchObject({ code: 0, json: { ok: true, approvalsNeeded: 2 } });
     words = opened.json.words.join(' ');
+    ({ claimId } = opened.json);
+    await untilKnown(federation, claimId, ALL);
     expect((await wardkeepForPeople(['claim', 'status', '--words', ...state('laptop')])).stdout).toBe(`${words}\n`);
   });
 
@@ -152,7 +162,8 @@ describe('when the device is lost', () => {
   });
 
   it('ends with 1 and INTERRUPTED when the person does not want to wait', async () => {
-    const waiting = await wardkeep(['claim', 'status', '--wait', ...state('laptop')], '', 6000);
+    const untilRunning = () => waitFor('the command to lock its state', () => existsSync(file('laptop/state.lock')));
+    const waiting = await wardkeep(['claim', 'status', '--wait', ...state('laptop')], '', untilRunning);
     expect(waiting).toMatchObject({ code: 1, json: { ok: false, code: 'INTERRUPTED' } });
   });
 
@@ -218,6 +229,9 @@ describe('when the device is lost', () => {
       expect(approved).toMatchObject({ code: 0, json: { case: { ownDecision: 'approve' } } });
     }
     expect(await recover('laptop', 'right', 'out')).toMatchObject({ code: 4, json: { code: 'NOT_APPROVED' } });
+    await untilApproved(federation, { claimId }, ALL, 2);
+    // Nodes and commands run in this process, so all of their clocks move to two seconds before the end of the delay.
+    Date.now = () => realNow() + DELAY_MS - 2000;
     const waited = await wardkeep(['claim', 'status', '--wait', ...state('laptop')]);
     expect(waited).toMatchObject({ code: 0, json: { status: 'approved', releasable: true, approvals: [1, 2] } });
   });
@@ -251,6 +265,12 @@ describe('when the device is lost', () => {
       const unlocked = await wardkeep(['case', 'unlock', words, '--limit', '12', ...dir(index)]);
       expect(unlocked).toMatchObject({ code: 0, json: { ok: true } });
     }
+    for (const index of ALL) {
+      await waitFor(
+        'the new limit',
+        async () => (await caseOn(federation, index, claimId)).backups[0].guesses.limit === 12,
+      );
+    }
     writeFileSync(file('guess'), 'one more boat');
     expect(await recover('laptop', 'guess', 'out')).toMatchObject({ code: 3, json: { guessesLeft: 1 } });
   });
@@ -278,7 +298,9 @@ describe('when a claim is not the owner’s', () => {
     const opened = await wardkeep(['claim', 'open', invite, ...identity, ...state('thief')]);
     expect(opened).toMatchObject({ code: 0 });
     ({ claimId } = opened.json);
+    await untilKnown(federation, claimId, ALL);
     for (const index of [1, 2]) await wardkeep(['case', 'approve', claimId, ...dir(index), ...MET, ...identity]);
+    await untilApproved(federation, { claimId }, ALL, 2);
     const { json } = await wardkeep(['check-up', ...state('laptop')]);
     expect(json.claims.map((claim: { claimId: string }) => claim.claimId)).toContain(claimId);
     const vetoed = await wardkeep(['veto', opened.json.words.join(' '), ...state('laptop')]);

@@ -18,8 +18,16 @@ import {
 } from '@wardkeep/client';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import '@wardkeep/testing';
-import { claimAs, failureOf, joinedDevice, newIdentity, textOf, untilReleasable } from './claims/index.js';
-import { RunningFederation } from './harness/index.js';
+import {
+  claimAs,
+  failureOf,
+  joinedDevice,
+  newIdentity,
+  textOf,
+  untilApproved,
+  untilReleasable,
+} from './claims/index.js';
+import { RunningFederation, waitFor } from './harness/index.js';
 
 const ALL = [1, 2, 3, 4, 5];
 const DAY_MS = 86_400_000;
@@ -124,6 +132,7 @@ describe('when an owner keeps backups with five guardians', () => {
     // Whoever has the phone for a moment must not be able to destroy anything: all is still there.
     expect((await checkUp(device)).backups.map(({ healthy }) => healthy)).toEqual([5, 5, 5]);
     const claim = await claimAs(federation, claimed, { approvedBy: [1, 2, 3] });
+    await untilApproved(federation, claim, ALL);
     await untilReleasable(claim);
 
     const clockShiftMs = 7 * DAY_MS + 600_000;
@@ -131,6 +140,8 @@ describe('when an owner keeps backups with five guardians', () => {
     for (const index of ALL) federation.at(index).shiftClock(clockShiftMs);
     await federation.startAll(ALL);
     const later = federation.device({ store: device.store, clockShiftMs });
+    // A node sweeps in the background after it starts.
+    for (const node of federation.nodes) await waitFor('the sweep', () => node.readLog().includes('"backups retired"'));
     const { backups } = await checkUp(later);
     const holdings = new Map(backups.map(({ backupId, guardians }) => [backupId, [...guardians.values()]]));
     expect(holdings.get(first.backupId)).toEqual(ALL.map(() => 'healthy'));

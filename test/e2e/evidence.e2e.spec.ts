@@ -7,7 +7,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { caseOn, claimAs, failureOf, joinedDevice, newIdentity, RawClaimant } from './claims/index.js';
+import { caseOn, claimAs, failureOf, joinedDevice, newIdentity, RawClaimant, untilKnown } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
 const MIB = 1024 * 1024;
@@ -29,6 +29,7 @@ describe('when strangers open claims', () => {
 
   /** A guardian asks for documents, and all have heard of it. */
   const admit = async (index: number, claimId: string): Promise<void> => {
+    await untilKnown(federation, claimId, [index]);
     await federation.at(index).post(`/admin/v1/cases/${claimId}/admission`);
     for (const other of [1, 2, 3])
       await waitFor('the admission', async () => (await caseOn(federation, other, claimId)).isAdmitted === true);
@@ -129,12 +130,13 @@ describe('when strangers open claims', () => {
     const flood = async (): Promise<void> => {
       for (let tried = 0; (await openOne()) !== 'CLAIMS_FULL'; tried++) if (tried > 200) throw new Error('never full');
     };
+    // The limit is per minute, counted from the first claim after a start. This way no minute ends during the test.
+    await federation.at(2).stop();
+    await federation.startAll([2]);
     await flood();
     const { code } = await federation.at(2).post('/admin/v1/admission-codes');
     const results = [await openOne('A'.repeat(16)), await openOne(code), await openOne(code)];
-    // A minute may have begun meanwhile, in which there is room again.
-    if (results[0] === 'CLAIMS_FULL') expect(results).toEqual(['CLAIMS_FULL', 'ok', 'CLAIMS_FULL']);
-    else expect(results[1]).toBe('ok');
+    expect(results).toEqual(['CLAIMS_FULL', 'ok', 'CLAIMS_FULL']);
     // Nobody else is stopped: the claim reaches guardians that were not flooded, and this one through them.
     const { claimId } = await openClaim(await joinedDevice(federation), { identity: newIdentity() });
     await waitFor('guardian 2 to hear of it', () => caseOn(federation, 2, claimId));

@@ -24,13 +24,16 @@ import {
   joinedDevice,
   newIdentity,
   textOf,
+  unhurried,
+  untilApproved,
   untilKnown,
   untilReleasable,
   type Person,
   type TestClaim,
 } from './claims/index.js';
 import { ConsoleRefusal, RunningFederation, waitFor, World, type GuardianNode } from './harness/index.js';
-import { mustDo, wardkeep } from './wardkeep.js';
+import { makeNodeFolder } from './interrupted/node-folder.js';
+import { wardkeep } from './wardkeep.js';
 
 const FULL = 2;
 const MEGABYTE = 1024 * 1024;
@@ -66,7 +69,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
 
   beforeAll(async () => {
     disk = SmallDisk.mount(96);
-    federation = await RunningFederation.found();
+    federation = await RunningFederation.found({ inProcess: true, processes: [FULL] });
     node = federation.at(FULL);
     await node.stop();
     const onDisk = join(disk.folder, 'node');
@@ -77,8 +80,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     before = await enrolPerson(federation);
     claim = await claimAs(federation, before.identity);
     other = await claimAs(federation, otherIdentity);
-    await untilKnown(federation, claim.claimId, [1, FULL, 3, 4, 5]);
-    await untilKnown(federation, other.claimId, [1, FULL, 3, 4, 5]);
+    for (const each of [claim, other]) await untilApproved(federation, each, [1, FULL, 3, 4, 5], 0);
   });
   afterAll(async () => {
     await federation?.close();
@@ -95,14 +97,14 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       const device = await joinedDevice(federation);
       expect(await failureOf(enrolAnybody(device))).toBe('RefusedError DISK_FULL');
       during = await joinedDevice(federation);
-      const { holders, missing, staged } = await enrolAnybody(during, 4);
+      const { holders, missing, staged } = await enrolAnybody(unhurried(during), 4);
       expect({ holders, missing }).toEqual({ holders: [1, 3, 4, 5], missing: [FULL] });
       expect(staged.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
     });
 
     it('throws DISK_FULL for a new claim, which the others take', async () => {
       const device = await joinedDevice(federation);
-      const { claimId, guardians } = await openClaim(device, { identity: newIdentity() });
+      const { claimId, guardians } = await openClaim(unhurried(device), { identity: newIdentity() });
       expect(guardians.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
       waiting = claimId;
     });
@@ -204,9 +206,8 @@ describeWithSmallDisk('when a guardian is saved to a full disk, or restored on o
 
   it('throws DISK_FULL, leaves no part of a file, and keeps the guardian that was there', async () => {
     const [ada, bruno, share] = [world.path('ada'), join(disk.folder, 'bruno'), world.path('share')];
-    const init = ['guardian', 'init', '--url', 'http://127.0.0.1:1'];
-    await mustDo(...init, '--name', 'Ada', '--dir', ada);
-    await mustDo(...init, '--name', 'Bruno', '--dir', bruno);
+    await makeNodeFolder(ada, { name: 'Ada' });
+    await makeNodeFolder(bruno, { name: 'Bruno' });
     expect((await guardian('backup', '--dir', ada, '--out', share)).code).toBe(0);
     disk.fill();
     const before = readdirSync(disk.folder);

@@ -31,14 +31,13 @@ const { pairs } = JSON.parse(readFileSync(new URL('../vectors/icao9303/mrz-pairs
 const LANGUAGES = ['Danish', 'Polish', 'Vietnamese', 'Ukrainian', 'Arabic script'];
 const BORN = '1979-11-30';
 
+let federation: RunningFederation;
+beforeAll(async () => {
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+});
+afterAll(() => federation?.close());
+
 describe('when people write names in their own ways', () => {
-  let federation: RunningFederation;
-
-  beforeAll(async () => {
-    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
-  });
-  afterAll(() => federation?.close());
-
   /** A claim whose identity the guardians read from papers that spell it otherwise. */
   const claimWithPapers = async (claimed: IdentityInput, onPapers: IdentityInput): Promise<TestClaim> => {
     const claim = await claimAs(federation, claimed);
@@ -88,6 +87,7 @@ describe('when people write names in their own ways', () => {
       { ...mine, dateOfBirth: '1979-11-03' },
     ];
     const impostor = await claimAs(federation, mine);
+    await untilKnown(federation, impostor.claimId, [1]);
     for (const papers of others) {
       // Somebody else's papers do not approve the claim, whatever it says.
       await expect(approve(federation, 1, impostor.claimId, papers)).rejects.toMatchObject({
@@ -124,6 +124,7 @@ describe('when people write names in their own ways', () => {
     });
     const latin = { surname: 'Yamada', givenNames: 'Taro', dateOfBirth: BORN };
     const claim = await claimAs(federation, latin);
+    await untilKnown(federation, claim.claimId, [1]);
     await expect(approve(federation, 1, claim.claimId, identity)).rejects.toMatchObject({
       status: 422,
       code: 'SCRIPT_NOT_SUPPORTED',
@@ -159,14 +160,11 @@ describe('when people write names in their own ways', () => {
 
 describe("when others plant backups under a victim's name", () => {
   const identity = newIdentity();
-  let federation: RunningFederation;
   let victim: Person;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     victim = await enrolPerson(federation, { identity });
   });
-  afterAll(() => federation?.close());
 
   it('lets one key plant only so many, told by nothing of the victim’s, and the victim still rotates', async () => {
     const thief = await joinedDevice(federation);

@@ -17,7 +17,15 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
 import '@wardkeep/testing';
 import { hunt, type Place } from '../faults/secret-hunt.js';
-import { approveHeirs, joinedDevice, matchHeirs, newIdentity, SharedTime, textOf } from './claims/index.js';
+import {
+  approveHeirs,
+  joinedDevice,
+  matchHeirs,
+  newIdentity,
+  SharedTime,
+  textOf,
+  untilReplicated,
+} from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
 const ALL = [1, 2, 3];
@@ -72,12 +80,14 @@ describe('when heirs claim a will and a wallet', () => {
     await expect(recover(thief, {})).rejects.toMatchObject({ code: 'NOT_APPROVED' });
     await approveHeirs(federation, [1, 2], { claimId, dead: ada, heir: bruno });
     await matchHeirs(federation, [1, 2], claimId, [wallet]);
+    await untilReplicated(federation);
     const { at } = await untilMissing(thief, wallet, 'DELAY_NOT_OVER');
     // Nothing has reached the owner: instead of 30 days they wait for 60.
     expect(Math.round(((at ?? 0) - time.clock.now()) / DAY)).toBe(60);
     const { claims } = await checkUp(phone);
     expect(claims).toContainEqual(expect.objectContaining({ claimId, backupId: wallet }));
     await veto(phone, { claimId, backupId: wallet });
+    await untilReplicated(federation);
     await untilMissing(thief, wallet, 'CLAIM_VETOED');
     await time.pass(61 * DAY);
     await expect(recover(thief, { backup: wallet, memorable: PHRASE })).rejects.toMatchObject({
@@ -103,6 +113,7 @@ describe('when heirs claim a will and a wallet', () => {
       return cases.every(({ heirs }) => heirs.joins.length === 1);
     });
     await matchHeirs(federation, [2, 3], claimId, [will, wallet]);
+    await untilReplicated(federation);
     const { at } = await untilMissing(laptop, will, 'DELAY_NOT_OVER');
     const early = recover(laptop, { backup: will });
     await expect(early).rejects.toMatchObject({ code: 'NOT_APPROVED', standing: { heirs: expect.anything() } });

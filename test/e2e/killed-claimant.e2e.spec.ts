@@ -54,6 +54,8 @@ describe('when the claimant’s program is killed again and again', () => {
     const ended = once(child, 'exit') as Promise<[number | null, string | null]>;
     const honest = federation.proxyAt(1).on(route, async (request, forward) => {
       if (request.from !== null) return forward(request);
+      // Otherwise it could finish with the other guardians while this one is slow.
+      child.kill('SIGSTOP');
       if (moment === 'after') await forward(request);
       child.kill('SIGKILL');
       return null;

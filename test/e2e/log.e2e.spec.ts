@@ -5,8 +5,16 @@ import { encodeBodyWhole, parseEnvelope, parseEnvelopeOf } from '@wardkeep/proto
 import '@wardkeep/testing';
 import { request as httpRequest } from 'node:http';
 import { openNode } from '../faults/corrupt-guardian.js';
-import { claimAs, enrolPerson, joinedDevice, textOf, untilReleasable, type Person } from './claims/index.js';
-import { RunningFederation, waitFor, World, type GuardianNode } from './harness/index.js';
+import {
+  claimAs,
+  enrolPerson,
+  joinedDevice,
+  textOf,
+  untilReleasable,
+  untilReplicated,
+  type Person,
+} from './claims/index.js';
+import { RunningFederation, World, type GuardianNode } from './harness/index.js';
 
 const PAGE = 50;
 interface Entry {
@@ -32,7 +40,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
   let quorum: number;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, processes: [1], guardians: 3 });
     person = await enrolPerson(federation);
     const { config } = await openFederation(person.device);
     keys = new Map(config.guardians.map(({ index, signingKey }) => [index, signingKey]));
@@ -42,6 +50,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     await expect(recover(claim.device, { memorable: 'the red boat' })).rejects.toMatchObject({ guessesLeft: 9 });
     const { secrets } = await recover(claim.device, { memorable: person.memorable });
     expect(textOf(secrets)).toBe(person.seed);
+    await untilReplicated(federation);
   }, 180_000);
   afterAll(() => federation?.close());
 
@@ -69,16 +78,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     );
   });
 
-  /** Whether a node has heard of every request of the releases in its log. */
-  const hasRequests = async (node: GuardianNode): Promise<boolean> => {
-    const entries = await exportLog(node);
-    const ids = new Set(entries.map(({ id }) => id));
-    const releases = entries.filter(({ type }) => type === 'release');
-    return releases.every(({ text }) => ids.has(parseEnvelopeOf(text, 'release').body.requestId));
-  };
-
   it('finds the certificate and the request of every release before it', async () => {
-    for (const node of federation.nodes) await waitFor('the requests to be told', () => hasRequests(node));
     const releasing = new Set<number>();
     for (const [place, node] of federation.nodes.entries()) {
       const entries = await exportLog(node);
@@ -191,7 +191,7 @@ async function sendAcrossStop(
 }
 
 describe('when a node belongs to no federation yet', () => {
-  const world = new World();
+  const world = new World({ inProcess: true });
   afterAll(() => world.close());
 
   it('is live, and ready for the ceremony', async () => {

@@ -23,6 +23,7 @@ import {
   enrolPerson,
   newIdentity,
   RawClaimant,
+  replicatedInvite,
   textOf,
   untilApproved,
   untilKnown,
@@ -73,7 +74,14 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
 
   beforeAll(async () => {
     const policies = { openEnrolment: false };
-    federation = await RunningFederation.found({ guardians: 3, database: 'postgresql', proxied: [1], policies });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [1],
+      guardians: 3,
+      database: 'postgresql',
+      proxied: [1],
+      policies,
+    });
     first = federation.at(1);
     twin = await federation.world.makeTwin(first);
     await twin.start();
@@ -83,7 +91,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
   afterAll(() => federation?.close());
 
   it('enrols with each of them in turn', async () => {
-    const { code } = await federation.createInvite({ uses: 1 });
+    const { code } = await replicatedInvite(federation, { uses: 1 });
     person = await enrolPerson(federation, { device: await joinedBy(code) });
     expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 3 }]);
     for (const node of [first, twin]) expect(served.get(node)).toBeGreaterThan(0);
@@ -96,7 +104,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
   });
 
   it('spends an invite of one use once, when two owners bring it to one process each', async () => {
-    const { code, inviteId } = await federation.createInvite({ uses: 1, by: 2 });
+    const { code, inviteId } = await replicatedInvite(federation, { uses: 1, by: 2 });
     const devices = await Promise.all([joinedBy(code), joinedBy(code)]);
     await Promise.allSettled(devices.map((device) => enrolPerson(federation, { device })));
     for (const node of [first, twin]) {
@@ -206,7 +214,6 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       await waitFor(
         'the vote to reach the others',
         async () => (await caseOn(federation, 2, next.claimId)).approvals === 1,
-        45_000,
       );
       await approve(federation, 2, next.claimId, identity);
       await untilReleasable(next);

@@ -20,9 +20,10 @@ import {
   claimAs,
   enrolPerson,
   failureOf,
-  joinedDevice,
   newIdentity,
+  SharedTime,
   textOf,
+  untilApproved,
   untilReleasable,
   type Person,
   type TestClaim,
@@ -30,24 +31,35 @@ import {
 import { RunningFederation, waitFor } from './harness/index.js';
 
 const identity = { surname: 'Löwe', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
+const DELAY_MS = 3_600_000;
 
 describe('when somebody loses their phone while two guardians are down', () => {
   let federation: RunningFederation;
+  let time: SharedTime;
   let person: Person;
   let phone: ClientContext;
   let claim: TestClaim;
   let laptop: ClientContext;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: 1 } });
-    person = await enrolPerson(federation, { identity });
+    federation = await RunningFederation.found({ policies: { recoveryDelaySeconds: DELAY_MS / 1000 } });
+    time = new SharedTime(federation);
+    person = await enrolPerson(federation, { identity, device: await time.device() });
     phone = person.device;
     await federation.killAll([1, 4]);
   });
   afterAll(() => federation?.close());
 
+  /** Each guardian counts the delay from when it learns of the quorum, so the clocks move only once all running ones have. */
+  const passDelay = async (approved: TestClaim): Promise<void> => {
+    const running = [1, 2, 3, 4, 5].filter((index) => federation.at(index).isUp);
+    await untilApproved(federation, approved, running);
+    await time.pass(DELAY_MS);
+    await untilReleasable(approved);
+  };
+
   it('opens a claim that every guardian sees with the same words', async () => {
-    laptop = await joinedDevice(federation);
+    laptop = await time.device();
     claim = await claimAs(federation, identity, { device: laptop, contact: 'at the harbour' });
     for (const index of [2, 3, 5]) {
       const { words, identity: shown } = await caseOn(federation, index, claim.claimId);
@@ -60,7 +72,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
   it('counts wrong guesses on every node and says how many are left', async () => {
     for (const index of [2, 3, 5]) await approve(federation, index, claim.claimId, identity);
     expect(await failureOf(recover(laptop, person))).toBe('NotApprovedError NOT_APPROVED');
-    await untilReleasable(claim);
+    await passDelay(claim);
     await expect(recover(laptop, { memorable: 'the red boat' })).rejects.toEqual(new WrongMemorableError(9));
     await expect(recover(laptop, { memorable: 'the green boat' })).rejects.toEqual(new WrongMemorableError(8));
     // The device remembers that this guess was wrong, and does not spend another on it.
@@ -93,7 +105,8 @@ describe('when somebody loses their phone while two guardians are down', () => {
       /OWNER_KEY_REPLACED|TOO_FEW_GUARDIANS/,
     );
     expect(await failureOf(deleteBackup(phone, backupId))).toBe('RefusedError OWNER_KEY_REPLACED');
-    const next = await claimAs(federation, identity, { approvedBy: [2, 3, 5] });
+    const next = await claimAs(federation, identity, { device: await time.device(), approvedBy: [2, 3, 5] });
+    await untilApproved(federation, next, [2, 3, 5]);
     expect(await failureOf(veto(phone, { claimId: next.claimId, backupId }))).toBe('RefusedError WRONG_SIGNER');
     expect((await checkUp(phone)).backups).toMatchObject([{ healthy: 0, isRecoverable: false }]);
     expect((await checkUp(laptop)).backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
@@ -124,8 +137,8 @@ describe('when somebody loses their phone while two guardians are down', () => {
 
   it('recovers the new version with the guardians that were down, and rotates it with one missing', async () => {
     await federation.killAll([2, 3]);
-    const again = await claimAs(federation, identity, { approvedBy: [1, 4, 5] });
-    await untilReleasable(again);
+    const again = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 4, 5] });
+    await passDelay(again);
     const { secrets, backupVersion } = await recover(again.device, { memorable: person.memorable });
     expect(textOf(secrets)).toBe(person.seed);
     expect(backupVersion).toBe(2);
@@ -140,9 +153,9 @@ describe('when somebody loses their phone while two guardians are down', () => {
   });
 
   it('throws TOO_FEW_GUARDIANS with fewer than t up, and goes on when one is back', async () => {
-    const other = await enrolPerson(federation, { identity: newIdentity() });
-    const waiting = await claimAs(federation, other.identity, { approvedBy: [1, 2, 3] });
-    await untilReleasable(waiting);
+    const other = await enrolPerson(federation, { identity: newIdentity(), device: await time.device() });
+    const waiting = await claimAs(federation, other.identity, { device: await time.device(), approvedBy: [1, 2, 3] });
+    await passDelay(waiting);
     await federation.killAll([3, 4, 5]);
     const failure = recover(waiting.device, other);
     await expect(failure).rejects.toMatchObject({

@@ -7,6 +7,7 @@ import { cp } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { openNode } from '../faults/corrupt-guardian.js';
 import { formsOf, hunt, listFiles, readFolder, readProcess, type Place } from '../faults/secret-hunt.js';
+import { replicatedInvite } from './claims/index.js';
 import { callConsole, waitFor, type RunningFederation } from './harness/index.js';
 import { identity, live, memorable, provokeErrors, seed, type Life } from './secrecy/index.js';
 import { WARDKEEP } from './wardkeep.js';
@@ -148,12 +149,13 @@ describe('when nodes that log everything see a whole life', () => {
       writeFileSync(`${folder}/${name}`, content, { mode: 0o600 });
       return `${folder}/${name}`;
     };
-    const { code } = await federation.createInvite({ uses: 2 });
+    const { code } = await replicatedInvite(federation, { uses: 2 });
     const state = ['--state', `${folder}/state`];
     await promisify(execFile)(process.execPath, [WARDKEEP, 'join', code, ...state]);
-    const args = ['--identity-file', file('identity', JSON.stringify(identity)), '--secret-file', file('seed', seed)];
+    // The identity comes from standard input, so that the command cannot end before it has been inspected.
+    const args = ['--identity-file', '-', '--secret-file', file('seed', seed)];
     const more = ['--memorable-file', file('memorable', memorable), ...state, '--json'];
-    const child = spawn(process.execPath, [WARDKEEP, 'enrol', ...args, ...more], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(process.execPath, [WARDKEEP, 'enrol', ...args, ...more], { stdio: 'pipe' });
     let said = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()));
     const ended = once(child, 'close');
@@ -162,6 +164,7 @@ describe('when nodes that log everything see a whole life', () => {
       const places = await readProcess('wardkeep enrol', child.pid ?? 0);
       return places.every(({ bytes }) => bytes.length > 0) && places;
     });
+    child.stdin.end(JSON.stringify(identity));
     expect(await ended).toEqual([0, null]);
     expect(seen[0]?.bytes.toString()).toContain('--memorable-file');
     const kept = await readFolder(`${folder}/state`);

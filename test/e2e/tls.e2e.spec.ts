@@ -7,6 +7,7 @@ import { get as httpGet } from 'node:http';
 import { get as httpsGet } from 'node:https';
 import { connect } from 'node:tls';
 import { makeCertificate, type CertificateFiles } from '../faults/self-signed.js';
+import { replicatedInvite } from './claims/index.js';
 import { RunningFederation, World } from './harness/index.js';
 import { WARDKEEP, type Json } from './wardkeep.js';
 
@@ -89,7 +90,7 @@ describe('when guardians speak TLS with certificates of their own', () => {
   });
 
   it('lets a device join and enrol that trusts the certificate', async () => {
-    const { code: invite } = await federation.createInvite();
+    const { code: invite } = await replicatedInvite(federation);
     const state = ['--state', file('state')];
     expect(await wardkeep(true, 'join', invite, ...state)).toMatchObject({ code: 0, json: { ok: true } });
     const files = ['--identity-file', file('identity'), '--secret-file', file('seed')];

@@ -3,8 +3,9 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeWithVultisigFiles, vultisigFile } from '../vectors/vultisig-files.js';
+import { replicatedInvite, untilKnown } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
-import { wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
 describeWithVultisigFiles('when an owner keeps a vault share with guardians', () => {
   const NAME = 'Test private key vault-6f1d-part1of2.vult';
@@ -31,7 +32,7 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
     write('me', JSON.stringify({ surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1974-08-12' }));
     write('boat', 'the boat we called Margit');
     for (const share of ['GG20_1of2.vult', 'GG20_2of2.vult']) write(share, vultisigFile(share));
-    ({ code: invite } = await federation.createInvite());
+    ({ code: invite } = await replicatedInvite(federation));
     await wardkeep(['join', invite, ...state('phone')]);
   });
   afterAll(() => federation?.close());
@@ -52,9 +53,10 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
   it('gives it back byte for byte, under the name that Vultisig gave it', async () => {
     const at = ['--identity-file', file('me'), ...state('laptop')];
     const { json } = await wardkeep(['claim', 'open', invite, ...at]);
+    await untilKnown(federation, json.claimId, [1, 2]);
     for (const index of [1, 2]) {
       const met = ['--method', 'in-person', '--document', 'passport', '--identity-file', file('me')];
-      await wardkeep(['case', 'approve', json.words.join(' '), '--dir', federation.at(index).folder, ...met]);
+      await mustDo('case', 'approve', json.words.join(' '), '--dir', federation.at(index).folder, ...met);
     }
     await wardkeep(['claim', 'status', '--wait', ...state('laptop')]);
     mkdirSync(file('back'));

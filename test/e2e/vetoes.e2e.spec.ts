@@ -77,8 +77,11 @@ describe('when an owner vetoes', () => {
     const tickets = await raw.ticketsOf([1, 2, 3], fields);
     expect(await failureOf(raw.evaluate(4, fields, alpha, tickets))).toBe('ok');
     await veto(person.device, { claimId: claim.claimId, backupId: person.backupId });
-    await waitFor('guardian 5 to know', async () => (await caseOn(federation, 5, claim.claimId)).status === 'vetoed');
     for (const index of [4, 5]) {
+      await waitFor(
+        'the veto to spread',
+        async () => (await caseOn(federation, index, claim.claimId)).status === 'vetoed',
+      );
       expect(await failureOf(raw.evaluate(index, fields, alpha, tickets))).toBe('RefusedError CLAIM_VETOED');
     }
   });

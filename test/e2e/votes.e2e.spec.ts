@@ -15,7 +15,6 @@ import {
   reject,
   textOf,
   untilApproved,
-  untilKnown,
   untilReleasable,
   type Person,
 } from './claims/index.js';
@@ -33,7 +32,11 @@ describe('when guardians vote on a claim', () => {
   });
   afterAll(() => federation?.close());
 
-  const open = (approvedBy: readonly number[] = []) => claimAs(federation, person.identity, { approvedBy });
+  const open = async (approvedBy: readonly number[] = []) => {
+    const claim = await claimAs(federation, person.identity, { approvedBy });
+    await untilApproved(federation, claim, [1, 2, 3, 4, 5], approvedBy.length);
+    return claim;
+  };
   const voteTextOf = async (claimId: string, index: number, decision = 'approve'): Promise<string> => {
     const { timeline } = await caseOn(federation, index, claimId);
     const votes = (timeline as { type: string; guardian: number; statement: string }[]).filter(
@@ -50,7 +53,6 @@ describe('when guardians vote on a claim', () => {
     const raw = await RawClaimant.of(claim.device);
     const again = resigned(await voteTextOf(claim.claimId, 2), { method: 'video' });
     for (const index of [1, 3, 4, 5]) {
-      await untilApproved(federation, claim, [index], 2);
       expect(await raw.carry(index, again)).toEqual(['ok']);
       expect(await caseOn(federation, index, claim.claimId)).toMatchObject({ status: 'open', approvals: 2 });
     }
@@ -69,7 +71,6 @@ describe('when guardians vote on a claim', () => {
     const approved = await open([1, 2, 3]);
     const waiting = await open();
     const raw = await RawClaimant.of(waiting.device);
-    await untilKnown(federation, waiting.claimId, [4]);
     const votes = await Promise.all([1, 2, 3].map((index) => voteTextOf(approved.claimId, index)));
     expect(await raw.carry(4, ...votes)).toEqual(['ok', 'ok', 'ok']);
     const moved = votes.map((text) => text.replace(approved.claimId, waiting.claimId));
@@ -160,7 +161,6 @@ describe('when guardians vote on a claim', () => {
 
   it('refuses a guardian whose papers name somebody else, with IDENTITY_MISMATCH', async () => {
     const claim = await open();
-    await untilKnown(federation, claim.claimId, [1]);
     const other = { ...(person.identity as { surname: string; givenNames: string; dateOfBirth: string }) };
     const papers = [
       { ...other, dateOfBirth: '1984-02-28' },

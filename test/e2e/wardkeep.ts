@@ -27,10 +27,14 @@ export interface CommandResult {
  * Runs `wardkeep … --json`.
  *
  * @param input - what lies on standard input
- * @param interruptAfterMs - presses Ctrl-C then
+ * @param untilInterrupt - Ctrl-C is pressed when its promise resolves
  */
-export async function wardkeep(args: readonly string[], input = '', interruptAfterMs?: number): Promise<CommandResult> {
-  const result = await wardkeepForPeople([...args, '--json'], input, interruptAfterMs);
+export async function wardkeep(
+  args: readonly string[],
+  input = '',
+  untilInterrupt?: () => Promise<unknown>,
+): Promise<CommandResult> {
+  const result = await wardkeepForPeople([...args, '--json'], input, untilInterrupt);
   const lines = result.stdout.trim().split('\n');
   if (lines.length !== 1) throw new Error(`not one line on standard output: ${result.stdout}\n${result.stderr}`);
   return { ...result, json: JSON.parse(result.stdout) };
@@ -40,14 +44,14 @@ export async function wardkeep(args: readonly string[], input = '', interruptAft
  * Runs `wardkeep` as it is typed, in this process. A command that is to be interrupted gets a process of its own.
  *
  * @param input - what lies on standard input
- * @param interruptAfterMs - presses Ctrl-C then
+ * @param untilInterrupt - Ctrl-C is pressed when its promise resolves
  */
 export async function wardkeepForPeople(
   args: readonly string[],
   input = '',
-  interruptAfterMs?: number,
+  untilInterrupt?: () => Promise<unknown>,
 ): Promise<CommandResult> {
-  if (interruptAfterMs !== undefined) return wardkeepProcess(args, input, interruptAfterMs);
+  if (untilInterrupt !== undefined) return wardkeepProcess(args, input, untilInterrupt);
   const { runCli } = await import(PROGRAM);
   const { terminal, output } = recordingTerminal(input);
   const code: number = await runCli(args, terminal, new AbortController().signal);
@@ -80,7 +84,7 @@ function readOnce(input: string): () => Promise<Buffer> {
 export async function wardkeepProcess(
   args: readonly string[],
   input = '',
-  interruptAfterMs?: number,
+  untilInterrupt?: () => Promise<unknown>,
 ): Promise<CommandResult> {
   const child = spawn(process.execPath, [WARDKEEP, ...args], { stdio: 'pipe' });
   const said = { stdout: '', stderr: '' };
@@ -88,8 +92,8 @@ export async function wardkeepProcess(
   child.stderr.setEncoding('utf8').on('data', (text: string) => (said.stderr += text));
   child.stdin.on('error', () => undefined);
   child.stdin.end(input);
-  if (interruptAfterMs !== undefined) setTimeout(() => child.kill('SIGINT'), interruptAfterMs);
-  const [code] = (await once(child, 'close')) as [number | null];
+  const interrupted = untilInterrupt?.().finally(() => child.kill('SIGINT'));
+  const [[code]] = await Promise.all([once(child, 'close') as Promise<[number | null]>, interrupted]);
   return { code, ...said, json: null };
 }
 
@@ -111,6 +115,8 @@ export async function mustDo(...args: readonly string[]): Promise<Json> {
 export interface Background {
   /** The JSON object that it printed when it was up. */
   readonly json: Json;
+  /** Resolves to its exit code. */
+  readonly ended: Promise<number | null>;
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
@@ -127,7 +133,11 @@ export async function background(script: string, args: readonly string[]): Promi
   const first = once(createInterface({ input: child.stdout }), 'line') as Promise<[string]>;
   const line = await Promise.race([first.then(([text]) => text), ended.then(() => null)]);
   if (line === null) throw new Error(`${script} ended: ${errors}`);
-  return { json: JSON.parse(line), stop: (signal = 'SIGTERM') => stop(child, ended, signal) };
+  return {
+    json: JSON.parse(line),
+    ended: ended.then(([code]) => code),
+    stop: (signal = 'SIGTERM') => stop(child, ended, signal),
+  };
 }
 
 async function stop(child: ChildProcess, ended: Promise<[number | null]>, signal: NodeJS.Signals) {

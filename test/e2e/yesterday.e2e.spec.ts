@@ -127,7 +127,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
 
   it('acts with q - 1 peers, and throws ATTEMPT_TAKEN for every number it had spent', async () => {
     await federation.startAll([3]);
-    await federation.at(1).untilReady();
+    for (const index of [1, 2]) await federation.at(index).untilReady();
     expect(await ready(federation.at(1))).toEqual({ status: 200, acting: true });
     for (const number of [1, 2]) {
       const again = claimant.ticket(1, claimant.attempt(manifestId, number, guesses[2].alpha));
@@ -182,6 +182,7 @@ describe('when a guardian was down all the while', () => {
     await federation.killAll([5]);
     person = await enrolPerson(federation, { minReceipts: 4 });
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2, 3] });
+    await untilApproved(federation, claim, [1, 2, 3, 4]);
     await untilReleasable(claim);
   }, 180_000);
   afterAll(() => federation?.close());

@@ -4,3 +4,4 @@ export * from './shared-time.js';
 export * from './stolen-key.js';
 export * from './lying-guardians.js';
 export * from './heirs.js';
+export * from './replication.js';

@@ -150,7 +150,7 @@ export async function untilReleasable({ device, claimId }: TestClaim): Promise<v
   });
 }
 
-/** Waits until every guardian named counts so many standing approvals. */
+/** Waits until every guardian named counts so many standing approvals, and has looked up the claim's backups. */
 export async function untilApproved(
   federation: RunningFederation,
   { claimId }: Pick<TestClaim, 'claimId'>,
@@ -159,7 +159,8 @@ export async function untilApproved(
 ): Promise<void> {
   for (const index of indexes) {
     await waitFor(`guardian ${String(index)} to know ${String(approvals)} approvals`, async () => {
-      return (await caseOn(federation, index, claimId)).approvals === approvals;
+      const found = await caseOn(federation, index, claimId);
+      return found.approvals === approvals && found.identityStatus !== 'pending';
     });
   }
 }

@@ -30,14 +30,8 @@ export class SpoilingTransport implements GuardianTransport {
   readonly #routes = new Map<string, Deferred>();
   readonly #begun = new Set<string>();
 
-  /**
-   * @param to - beginning of the guardian's URLs; the client must need all guardians for everything
-   * @param pauses - what to do after every fifty spoilt requests, and when all of a route are sent
-   */
-  constructor(
-    private readonly to: string,
-    private readonly pauses: { readonly everyFifty: () => Promise<void>; readonly afterwards: () => Promise<void> },
-  ) {}
+  /** @param to - beginning of the guardian's URLs; the client must need all guardians for everything */
+  constructor(private readonly to: string) {}
 
   async send(request: TransportRequest): Promise<TransportAnswer> {
     const { url, path, method } = request;
@@ -69,10 +63,8 @@ export class SpoilingTransport implements GuardianTransport {
   async #spoil(request: TransportRequest): Promise<Spoiling> {
     const answers = [];
     for (const { how, body } of spoil(request.body)) {
-      if (answers.length % 50 === 49) await this.pauses.everyFifty();
       answers.push({ how, answer: await sendRaw(request.url, contentOf(body)) });
     }
-    await this.pauses.afterwards();
     return { request, answers };
   }
 }

@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { stealFiles } from '../../faults/thief.js';
 import type { Place, Secret } from '../../faults/secret-hunt.js';
-import { approve, untilKnown, untilReleasable } from '../claims/index.js';
+import { approve, replicatedInvite, untilKnown, untilReleasable } from '../claims/index.js';
 import { RunningFederation } from '../harness/index.js';
 
 export const identity = {
@@ -47,7 +47,7 @@ export async function live(): Promise<Life> {
   });
   const traffic = recordTraffic(federation);
   const tokens = await Promise.all(passwords.map((password, at) => logIn(federation, at + 1, password)));
-  const { code } = await federation.createInvite({ uses: 2 });
+  const { code } = await replicatedInvite(federation, { uses: 2 });
   const phone = await deviceIn(federation, 'phone');
   await join(phone, code);
   const [joined] = (await readState(phone)).federations;
