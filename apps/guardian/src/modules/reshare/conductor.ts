@@ -152,12 +152,24 @@ export class Conductor {
 const patienceWith = ({ call }: ReshareRecord, { seenAt }: BatchRecord): number =>
   call === null || seenAt < call.seenAt ? BATCH_MS : LAST_BATCH_MS;
 
+/**
+ * Whether guardians who have not answered a batch count as lacking its backups. With fewer than q answers the conductor itself may be cut
+ * off, and it must not leave every backup behind for that. Waiting costs nothing, because the freeze needs q guardians too.
+ */
+function isOverdue(record: ReshareRecord, batch: BatchRecord, now: number): boolean {
+  const { current, size } = record.membership;
+  const answered = current.guardians
+    .map(({ index }) => index as GuardianIndex)
+    .filter((index) => batch.hasHeardOf(index));
+  return now - batch.seenAt >= patienceWith(record, batch) && size.hasApprovalQuorum(answered);
+}
+
 /** Whether a batch will never have t dealings, or has had its time: its backups are dealt in others. */
 function isLost(record: ReshareRecord, batch: BatchRecord, now: number): boolean {
   if (batch.selected !== null) return false;
   const { guardians, recoverThreshold } = record.membership.size;
   if (guardians - batch.lacking.size < recoverThreshold) return true;
-  return now - batch.seenAt >= patienceWith(record, batch) && batch.dealt.select() === null;
+  return isOverdue(record, batch, now) && batch.dealt.select() === null;
 }
 
 /** Backups that are in no batch that can be dealt, and those that t guardians cannot deal at all. */
@@ -175,7 +187,7 @@ function undealtOf(
   for (const batch of lost)
     for (const { index } of current.guardians) {
       // Who has said nothing in all that time has nothing to deal.
-      const isSilent = !batch.hasHeardOf(index) && now - batch.seenAt >= patienceWith(record, batch);
+      const isSilent = !batch.hasHeardOf(index) && isOverdue(record, batch, now);
       const lacked = batch.lacking.get(index as GuardianIndex) ?? (isSilent ? batch.manifestIds : []);
       for (const id of lacked) lackers.set(id, (lackers.get(id) ?? new Set()).add(index));
     }

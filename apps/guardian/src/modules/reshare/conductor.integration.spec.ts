@@ -1,0 +1,37 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { eventually } from '../../testing/test-federation.js';
+import { Conductor } from './conductor.js';
+import { Dealer } from './dealer.js';
+import { enrolOn } from './enrolled.fixture.js';
+import { Lifetime } from './lifetime.fixture.js';
+import { refresh, shownBy } from './refresh.fixture.js';
+import { Reshares } from './reshares.js';
+
+const lifetime = new Lifetime();
+beforeAll(async () => {
+  await lifetime.found();
+  await enrolOn(lifetime.guardians);
+});
+afterAll(() => lifetime.stop());
+
+describe('a conductor that receives no dealing from the others for ten minutes', () => {
+  it('keeps waiting, and carries the backup over once they deal', async () => {
+    const [conductor, ...others] = lifetime.guardians;
+    let isSilent = true;
+    for (const dealer of others.map((node) => node.get(Dealer))) {
+      const deal = dealer.deal.bind(dealer);
+      dealer.deal = async (...args) => (isSilent ? undefined : deal(...args));
+    }
+    const reshareId = await refresh(lifetime.guardians);
+    const record = async () => (await conductor!.get(Reshares).find(reshareId))!;
+    await eventually(async () => [...(await record()).batches.values()][0]?.hasHeardOf(1) === true);
+
+    lifetime.clock.shift += 11 * 60_000;
+    await conductor!.get(Conductor).lead(await record(), (await record()).agreed!);
+    expect((await record()).call).toBeNull();
+
+    isSilent = false;
+    for (const node of lifetime.guardians) await eventually(async () => (await shownBy(node))?.stage === 'done');
+    expect((await record()).course?.leftBehind).toEqual([]);
+  });
+});
