@@ -62,12 +62,31 @@ export async function findInvitation(node: NodeConsole): Promise<InvitationView 
   return (await node.send({ ...ADMIN_ROUTES.invitation, answer: invitationAnswer })).invitation;
 }
 
-/** Waits where a node has accepted an invitation: it hears of the reshare only when all have agreed. */
-export async function listOnceAgreed(node: NodeConsole, signal: AbortSignal): Promise<readonly ReshareView[]> {
+/**
+ * Lists reshares from the one that this node was invited to. A newcomer hears of that one only when all have agreed, and after any
+ * earlier ones, which it took no part in.
+ */
+async function listSinceInvited(node: NodeConsole): Promise<{ reshares: readonly ReshareView[]; isJoining: boolean }> {
+  const invitation = await findInvitation(node);
+  const all = await listReshares(node);
+  if (invitation?.isAccepted !== true) return { reshares: all, isJoining: false };
+  const reshares = all.filter(({ successor }) => successor.epoch >= invitation.successor.epoch);
+  return { reshares, isJoining: reshares.length === 0 };
+}
+
+/**
+ * The reshares among which `show` chooses when none is named.
+ *
+ * @param wait - whether to wait for the one that this node is joining
+ */
+export async function listOwnReshares(
+  node: NodeConsole,
+  wait: boolean,
+  signal: AbortSignal,
+): Promise<readonly ReshareView[]> {
   for (;;) {
-    const isJoining = (await findInvitation(node))?.isAccepted === true;
-    const reshares = await listReshares(node);
-    if (reshares.length > 0 || !isJoining) return reshares;
+    const { reshares, isJoining } = await listSinceInvited(node);
+    if (!isJoining || !wait) return reshares;
     await sleep(POLL_MS, undefined, { signal });
   }
 }

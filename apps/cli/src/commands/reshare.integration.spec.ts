@@ -99,6 +99,16 @@ describe('when one of several reshares is meant', () => {
     expect(out).toContain('Act in epoch 2: 1 Ada, 2 Bruno, 3 Chen, 4 Dora; missing: 6 Fay');
   });
 
+  it('has a newcomer wait for the one that it is joining, past one that was aborted before', async () => {
+    const { reshareId, reason, deadline } = second;
+    const successor = { ...second.successor, epoch: first.successor.epoch + 1 };
+    const aborted: ReshareView = { ...first, stage: 'aborted' };
+    known.invitation = { reshareId, reason, proposedBy: 1, deadline, successor, isAccepted: true };
+    known.reshares = [[aborted], [{ ...second, successor, stage: 'done' }, aborted]];
+    const { out } = await run(['show', '--wait', '--json']);
+    expect(JSON.parse(out)).toMatchObject({ reshare: { reshareId, stage: 'done' } });
+  });
+
   it('asks for its id among several, and takes the beginning of one', async () => {
     known.reshares = [[first, second]];
     expect(await run(['call-off'])).toMatchObject({ exitCode: 2, err: expect.stringContaining(second.reshareId) });

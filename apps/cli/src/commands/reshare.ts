@@ -32,7 +32,7 @@ import {
   findInvitation,
   findPace,
   knownConfigs,
-  listOnceAgreed,
+  listOwnReshares,
   listReshares,
   namesIn,
   waitForReshare,
@@ -92,7 +92,8 @@ export function addReshareCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, wait: z.boolean().default(false) }),
     async run({ options: { dir, wait }, args: [id], terminal, signal }) {
       const node = consoleOf(dir);
-      const reshares = wait ? await listOnceAgreed(node, signal) : await listReshares(node);
+      const own = await listOwnReshares(node, wait, signal);
+      const reshares = id === undefined ? own : await listReshares(node);
       if (reshares.length === 0 && id === undefined)
         return { json: { reshare: null, pace: null }, text: [noneLine(await findInvitation(node))] };
       const found = chooseReshare(reshares, id, true);
