@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdirSync, readFileSync } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PORTAL_MAXIMUM_FILES, portalFile, type PortalFile } from '@wardkeep/protocol';
 
@@ -24,7 +25,7 @@ export class AppFolder {
     const index = await stat(join(this.path, INDEX)).catch(() => null);
     if (index === null) return null;
     const stamp = `${String(index.mtimeMs)}/${String(index.size)}`;
-    if (this.#listing?.stamp !== stamp) this.#listing = { stamp, files: await this.#read() };
+    if (this.#listing?.stamp !== stamp) this.#listing = { stamp, files: this.#read() };
     return this.#listing.files;
   }
 
@@ -36,16 +37,15 @@ export class AppFolder {
     return readFile(join(this.path, file.path));
   }
 
-  async #read(): Promise<ReadonlyMap<string, PortalFile>> {
-    const entries = await readdir(this.path, { recursive: true, withFileTypes: true });
+  /** Synchronous, so that concurrent requests do not each hash the folder. It takes milliseconds, once per build. */
+  #read(): ReadonlyMap<string, PortalFile> {
+    const entries = readdirSync(this.path, { recursive: true, withFileTypes: true });
     const files = new Map<string, PortalFile>();
     for (const entry of entries) {
       if (!entry.isFile()) continue;
       const absolute = join(entry.parentPath, entry.name);
       const path = absolute.slice(this.path.length + 1).replaceAll('\\', '/');
-      const sha256 = createHash('sha256')
-        .update(await readFile(absolute))
-        .digest('hex');
+      const sha256 = createHash('sha256').update(readFileSync(absolute)).digest('hex');
       const file = portalFile.safeParse({ path, sha256 });
       if (!file.success) throw new Error(`web app has a file that cannot be served: ${path}`);
       files.set(path, file.data);
