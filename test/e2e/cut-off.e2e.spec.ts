@@ -28,7 +28,7 @@ describe('when a device dies at each single step of an enrolment', () => {
   let claim: TestClaim;
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
   }, 300_000);
   afterAll(() => federation?.close());

@@ -25,6 +25,8 @@ describe('when guardians have decided two things, since one of them has signed f
   let reshareId: string;
   beforeAll(async () => {
     federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [LIAR],
       guardians: 5,
       proxied: ALL,
       policies: { recoveryDelaySeconds: 0 },

@@ -19,7 +19,7 @@ describe('when all founders have left, one of them without hearing of it', () =>
   let successors: readonly GuardianNode[];
   let person: Person;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 3 });
+    federation = await RunningFederation.found({ inProcess: true, processes: [3], guardians: 3 });
     founders = federation.nodes;
     const [first, second, third] = founders as [GuardianNode, GuardianNode, GuardianNode];
     person = await enrolPerson(federation);

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp } from '@wardkeep/client';
 import { giveBack } from './claims/give-back.js';
 import { enrolPerson, type Person } from './claims/index.js';
@@ -8,6 +8,9 @@ const MINUTE = 60_000;
 /** Three of them can decide; where two and two are apart nobody can. */
 const ALL = [1, 2, 3, 4];
 const QUORUM = 3;
+/** Longer than a guardian waits for any step of a reshare. */
+const TIMEOUT_MS = 11 * MINUTE;
+const JUMP_EVERY_MS = 15_000;
 
 interface Cut {
   readonly while: string;
@@ -35,6 +38,19 @@ describe('when guardians are cut off from the others in a reshare', () => {
   }, 2 * MINUTE);
   afterAll(() => federation?.close(), MINUTE);
 
+  let shiftMs = 0;
+  const shiftClocks = (ms: number): void => {
+    shiftMs = ms;
+    for (const node of federation.nodes) node.shiftClock(ms);
+  };
+  afterEach(() => shiftClocks(0));
+
+  /** Lets time pass while it waits: a timeout runs from when a guardian hears of a step, which may be after the clocks have jumped. */
+  async function passTimeUntil(what: string, isSo: () => Promise<boolean>): Promise<void> {
+    const timer = setInterval(() => shiftClocks(shiftMs + TIMEOUT_MS), JUMP_EVERY_MS);
+    await waitFor(what, isSo, 2 * MINUTE).finally(() => clearInterval(timer));
+  }
+
   const configOf = async (node: GuardianNode): Promise<string> =>
     (await node.get('/admin/v1/federation')).config.configId;
 
@@ -45,21 +61,24 @@ describe('when guardians are cut off from the others in a reshare', () => {
       const last = federation.at(side.at(-1) ?? 0);
       const stagesOf = (reshareId: string): Promise<string[]> =>
         Promise.all(nodes.map(async (node) => (await shownBy(node, reshareId)).stage));
-      last.cutOffAfter(
-        after,
-        side.map((index) => federation.at(index)),
-      );
+      const larger = ALL.filter((index) => !side.includes(index));
+      // Two and two are parted at the first such statement. Later, three votes may already have reached one side.
+      for (const node of larger.length < QUORUM ? nodes : [last])
+        node.cutOffAfter(
+          after,
+          side.map((index) => federation.at(index)),
+        );
       const reshareId = await agreeAll(nodes, { reason: 'routine' });
       await waitFor('the cut', () => last.isAnyCutOff, MINUTE);
-      for (const node of nodes) node.shiftClock(11 * MINUTE);
-      const larger = ALL.filter((index) => !side.includes(index));
+      for (const node of nodes) node.dieAfter(null);
+      shiftClocks(TIMEOUT_MS);
       const canDecide = larger.length >= QUORUM && after !== 'reshare-dealing self';
       const isDecided = async (): Promise<boolean> => {
         const stages = await stagesOf(reshareId);
         expect(stages.includes('aborted') && stages.some((stage) => ['moving', 'done'].includes(stage))).toBe(false);
         return larger.every((index) => ['aborted', 'moving', 'done'].includes(stages[index - 1] ?? ''));
       };
-      if (canDecide) await waitFor('the larger side to decide', isDecided, MINUTE);
+      if (canDecide) await passTimeUntil('the larger side to decide', isDecided);
       else expect(await isDecided()).toBe(false);
 
       last.cutOff(null);
@@ -67,8 +86,8 @@ describe('when guardians are cut off from the others in a reshare', () => {
         const stages = new Set(await stagesOf(reshareId));
         return stages.size === 1 && (stages.has('aborted') || stages.has('done'));
       };
-      await waitFor('all to end it alike', isOver, 2 * MINUTE);
-      for (const node of nodes) node.shiftClock(0);
+      await passTimeUntil('all to end it alike', isOver);
+      shiftClocks(0);
       expect(new Set(await Promise.all(nodes.map(configOf))).size).toBe(1);
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: ALL.length, isRecoverable: true }]);
     },

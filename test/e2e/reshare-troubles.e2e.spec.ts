@@ -23,6 +23,7 @@ import {
   shownBy,
   startNewcomers,
   untilStage,
+  untilStopped,
   waitFor,
 } from './harness/index.js';
 
@@ -57,6 +58,7 @@ describe('when the conductor dies for good after all have stopped', () => {
       federation.at(1).dieAfter('reshare-course self');
       await federation.at(1).start();
       await waitFor('its death', () => !federation.at(1).isUp, MINUTE);
+      await untilStopped(others, reshareId, 4);
       for (const node of others)
         expect((await shownBy(node, reshareId)).stopped).toEqual(expect.arrayContaining([2, 3, 4]));
       for (const node of others) node.shiftClock(11 * MINUTE);
@@ -94,6 +96,7 @@ describe('when a guardian that stays is away while the others go over', () => {
     federation.at(5).dieAfter('reshare-freeze self');
     const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });
     await waitFor('its death', () => !federation.at(5).isUp, MINUTE);
+    await untilStopped(others, reshareId, others.length);
     for (const node of others) node.shiftClock(2 * MINUTE);
     for (const node of others) {
       const hasAsked = async () => (await shownBy(node, reshareId)).question !== null;

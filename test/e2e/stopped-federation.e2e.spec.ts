@@ -71,7 +71,12 @@ describe('when people come while all guardians have stopped for a reshare', () =
   }
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 4, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [1],
+      guardians: 4,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     [known, guessed] = [await enrolPerson(federation), await enrolPerson(federation)];
     await abortOne();
     late = await claimAs(federation, guessed.identity, { device: await deviceOf('late'), approvedBy: [2, 3, 4] });
@@ -84,14 +89,18 @@ describe('when people come while all guardians have stopped for a reshare', () =
     async () => {
       const honest = fetchTransport();
       let stopping: Promise<string> | undefined;
-      const device = await deviceOf('between', {
-        send: async (call) => {
-          // Guardians stop once they have ticketed, and before any of them evaluates.
-          if (call.path === '/v1/attempts/evaluate')
-            await (stopping ??= stopAll(federation.nodes, { reason: 'routine' }));
-          return honest.send(call);
+      const device = await deviceOf(
+        'between',
+        {
+          send: async (call) => {
+            // Guardians stop once they have ticketed, and before any of them evaluates.
+            if (call.path === '/v1/attempts/evaluate')
+              await (stopping ??= stopAll(federation.nodes, { reason: 'routine' }));
+            return honest.send(call);
+          },
         },
-      });
+        PATIENT,
+      );
       const between = await claimAs(federation, known!.identity, { device, approvedBy: [2, 3, 4] });
       await untilReleasable(between);
       const recovering = recover(device, { memorable: known!.memorable, afterwards: 'nothing' });
@@ -132,11 +141,13 @@ describe('when people come while all guardians have stopped for a reshare', () =
         const { reshares } = await conductor.get('/admin/v1/reshares');
         return reshares.some((shown: Answer) => shown.stage !== 'done' && shown.stopped.length === 3);
       };
+      let commits = 0;
       let cut: Promise<unknown> | undefined;
       let stop: Promise<unknown> | undefined;
       const transport: GuardianTransport = {
         send: async (call) => {
           if (call.path === '/v1/enrolments/commit') {
+            commits += 1;
             await (cut ??= waitFor('the cut', () => conductor.isAnyCutOff, MINUTE));
             if (!isAlone(call.url)) await (stop ??= waitFor('the others to stop', haveStopped, MINUTE));
           }
@@ -155,6 +166,7 @@ describe('when people come while all guardians have stopped for a reshare', () =
       const enrolling = enrolPerson(federation, { device: await deviceOf('committing', transport, PATIENT) });
       const losing = enrolPerson(federation, { device: await deviceOf('losing', lost, PATIENT) });
       for (const work of [enrolling, losing]) work.catch(() => undefined);
+      await waitFor('both devices to have staged', () => commits >= 2 * federation.nodes.length);
       conductor.cutOffAfter('reshare-freeze-call self', [alone]);
       const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });
       await waitFor('both commits', async () => (await committedOn()) === before + 2, MINUTE);

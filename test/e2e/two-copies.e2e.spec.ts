@@ -20,7 +20,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
   const kept = (index: number): string => federation.world.path(`kept-${String(index)}`);
 
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({ inProcess: true, guardians, policies: { recoveryDelaySeconds: 0 } });
     needed = Math.floor(guardians / 2) + 1;
     const person = await enrolPerson(federation);
     ({ manifestId } = person);

@@ -17,7 +17,12 @@ describe('when a conductor sets one course for some guardians and another for th
   let liar: CorruptGuardian;
   let config: SealedConfig;
   beforeAll(async () => {
-    federation = await RunningFederation.found({ guardians: 5, policies: { recoveryDelaySeconds: 0 } });
+    federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [LIAR],
+      guardians: 5,
+      policies: { recoveryDelaySeconds: 0 },
+    });
     person = await enrolPerson(federation);
     liar = await federation.corrupt(LIAR);
     ({ config } = await openFederation(person.device));
@@ -35,8 +40,12 @@ describe('when a conductor sets one course for some guardians and another for th
       await known('reshare-selection'),
       await known('reshare-dealing'),
     ];
-    const last = dealings.map((text) => parseEnvelope(text).id).slice(-3);
-    const otherSelection = liar.resign(selection, 'reshare-selection', (body) => ({ ...body, dealingIds: last }));
+    const ids = dealings.map((text) => parseEnvelope(text).id);
+    const dealingIds = [
+      ...ids.filter((id) => !selection.includes(id)),
+      ...ids.filter((id) => selection.includes(id)),
+    ].slice(0, 3);
+    const otherSelection = liar.resign(selection, 'reshare-selection', (body) => ({ ...body, dealingIds }));
     const selectionIds = [parseEnvelope(otherSelection).id];
     const otherCourse = liar.resign(course, 'reshare-course', (body) => ({ ...body, selectionIds }));
 

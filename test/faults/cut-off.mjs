@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
+import { isCut } from './cut.mjs';
 
 /**
  * Loaded into a node by `--import`: has it reach only those on its own side of a cut. The public ports of one side stand in a file that all
@@ -10,16 +10,7 @@ const ownPort = process.argv[process.argv.indexOf('--public-port') + 1];
 /** Nobody answers there. */
 const NOWHERE = 1;
 
-function isCut(port) {
-  let side;
-  try {
-    side = readFileSync(file, 'utf8').split(' ');
-  } catch {
-    // Nothing is cut.
-    return false;
-  }
-  return side.includes(String(port)) !== side.includes(ownPort);
-}
+const isCutOffFrom = (port) => isCut(file, ownPort, String(port));
 
 if (file !== undefined) {
   const { connect, write } = Socket.prototype;
@@ -31,13 +22,13 @@ if (file !== undefined) {
     const [options] = given;
     if (typeof options === 'object' && options.port !== undefined) {
       ports.set(this, options.port);
-      if (isCut(options.port)) given[0] = { ...options, port: NOWHERE };
+      if (isCutOffFrom(options.port)) given[0] = { ...options, port: NOWHERE };
     }
     return connect.apply(this, args);
   };
   // Connections are kept for later requests.
   Socket.prototype.write = function (...args) {
-    if (ports.has(this) && isCut(ports.get(this))) this.destroy(new Error('cut off by a test'));
+    if (ports.has(this) && isCutOffFrom(ports.get(this))) this.destroy(new Error('cut off by a test'));
     return write.apply(this, args);
   };
 }

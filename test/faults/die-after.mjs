@@ -32,7 +32,7 @@ if (file !== undefined) {
       bound = new Set();
       const ports = sql === 'COMMIT' ? portsAfter(written) : null;
       if (ports !== null) {
-        rmSync(file);
+        rmSync(file, { force: true });
         if (ports === undefined) process.kill(process.pid, 'SIGKILL');
         else writeFileSync(process.env.WARDKEEP_TEST_CUT_FILE, ports);
       }

@@ -5,6 +5,7 @@ import { cp, mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
+import { isCut } from '../../faults/cut.mjs';
 import { startInProcess, type InProcessNode } from './in-process.js';
 import { callConsole, type Answer } from './node-console.js';
 import { waitFor } from './wait.js';
@@ -120,7 +121,10 @@ export class GuardianNode {
   async start(): Promise<void> {
     if (this.isUp) throw new Error(`${this.name} is running already`);
     if (this.plan.inProcess === true) {
-      this.#inProcess = await startInProcess(this.plan, () => this.#clockShiftMs);
+      this.#inProcess = await startInProcess(this.plan, {
+        clockShiftMs: () => this.#clockShiftMs,
+        isCutOffFrom: (port) => isCut(this.#cutFile, String(this.plan.publicPort), port),
+      });
       return;
     }
     const child = this.#spawn(['start', '--dir', this.folder, '--public-port', String(this.plan.publicPort)]);

@@ -12,17 +12,23 @@ export interface InProcessNode {
   stop(): Promise<void>;
 }
 
+/** Conditions that a test changes while the node runs. */
+interface Faults {
+  readonly clockShiftMs: () => number;
+  readonly isCutOffFrom: (port: string) => boolean;
+}
+
 /**
  * Starts a node in this process, with real listeners, console socket and database. Its code is already loaded and optimised, so it
- * costs a fraction of a process. It cannot be crashed, paused or cut off.
- *
- * @param clockShiftMs - how far its clock is ahead now
+ * costs a fraction of a process. It cannot be crashed or paused.
  */
-export async function startInProcess(plan: NodePlan, clockShiftMs: () => number): Promise<InProcessNode> {
+export async function startInProcess(plan: NodePlan, { clockShiftMs, isCutOffFrom }: Faults): Promise<InProcessNode> {
   await import('reflect-metadata');
   const { startNode } = await load('node/start-node.js');
   const { loadConfig } = await load('platform/config/node-config.js');
   const { createLog } = await load('platform/logging/logger.js');
+  const { NodeSeal } = await load('platform/keystore/index.js');
+  const { PeerTransport, PeerUnreachableError } = await load('modules/peers/transport.js');
   const { folder, databaseUrl, publicPort, logFile } = plan;
   const config = await loadConfig({ folder, databaseUrl, publicPort, portalApp: process.env.WARDKEEP_PORTAL_APP });
   let isStopped = false;
@@ -35,6 +41,16 @@ export async function startInProcess(plan: NodePlan, clockShiftMs: () => number)
   });
   const clock = { now: () => Date.now() + clockShiftMs() };
   const node = await startNode(config, { clock, log: createLog(config.file.logLevel, sink) });
+  // A sealed node has no transport.
+  if (!node.app.get(NodeSeal, { strict: false }).isSealed) {
+    const transport = node.app.get(PeerTransport, { strict: false });
+    const send = transport.send.bind(transport);
+    transport.send = async (request: { readonly url: string }) => {
+      if (isCutOffFrom(new URL(request.url).port))
+        throw new PeerUnreachableError('CONNECTION_FAILED', 'cut off by a test');
+      return send(request);
+    };
+  }
   return {
     async stop() {
       await node.stop();

@@ -52,6 +52,15 @@ export async function untilStage(nodes: readonly GuardianNode[], reshareId: stri
     await waitFor(`${node.name}: ${stage}`, async () => (await shownBy(node, reshareId))?.stage === stage, 2 * MINUTE);
 }
 
+/** Waits until each of some nodes knows that that many guardians have stopped, so that its timeouts have begun to run. */
+export async function untilStopped(nodes: readonly GuardianNode[], reshareId: string, count: number): Promise<void> {
+  for (const node of nodes)
+    await waitFor(
+      `${node.name} to see the freeze`,
+      async () => (await shownBy(node, reshareId)).stopped.length >= count,
+    );
+}
+
 /** Has newcomers accept that they are to join. */
 export async function acceptAll(newcomers: readonly GuardianNode[], reshareId: string): Promise<void> {
   for (const node of newcomers) {
@@ -75,8 +84,7 @@ export async function stopAll(
   await acceptAll(newcomers, reshareId);
   await waitFor('its death', () => !conductor.isUp, MINUTE);
   conductor.dieAfter(null);
-  for (const node of others)
-    await waitFor('it to stop', async () => (await shownBy(node, reshareId)).stopped.length >= others.length);
+  await untilStopped(others, reshareId, others.length);
   return reshareId;
 }
 
