@@ -3,6 +3,7 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { waitFor } from './harness/index.js';
 import { background, WARDKEEP, wardkeep, wardkeepForPeople, type Background } from './wardkeep.js';
 
 const NAMES = ['Ada', 'Bruno', 'Chen'];
@@ -186,10 +187,9 @@ describe('when a federation is founded', () => {
   });
 
   it('ends with 1 when its node is killed', async () => {
-    const { json, stop } = running.pop()!;
+    const { json, ended } = running.pop()!;
     process.kill(json.pid, 'SIGKILL');
-    await new Promise((resolve) => setTimeout(resolve, 500));
-    expect(await stop()).toBe(1);
+    expect(await ended).toBe(1);
   });
 
   it('stops a node with a signal', async () => {
@@ -198,14 +198,5 @@ describe('when a federation is founded', () => {
 });
 
 async function eventually(check: () => Promise<void>): Promise<void> {
-  const end = Date.now() + 20_000;
-  for (;;) {
-    try {
-      await check();
-      return;
-    } catch (error) {
-      if (Date.now() > end) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 200));
-  }
+  await waitFor('the expectation to hold', () => check().then(() => true));
 }

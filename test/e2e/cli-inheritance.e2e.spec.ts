@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { caseOn } from './claims/index.js';
+import { caseOn, untilKnown, untilReplicated } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';
 import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
@@ -87,7 +87,7 @@ describe('when an heir claims', () => {
     expect(await wardkeep(open)).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     ({ claimId } = await mustDo(...open, '--inheritance'));
     expect(await recover()).toMatchObject({ code: 4, json: { code: 'NOT_APPROVED' } });
-    await waitFor('guardian 2 to hear of it', () => caseOn(federation, 2, claimId));
+    await untilKnown(federation, claimId, [1, 2, 3]);
     const silent = await wardkeep(['case', 'approve', claimId, ...met(), ...dir(2)]);
     expect(silent).toMatchObject({ code: 7, json: { code: 'DEATH_NOT_STATED' } });
     const death = ['--dead-file', file('anna'), '--date-of-death', '2026-03-01', '--death-check', 'issuer'];
@@ -95,6 +95,7 @@ describe('when an heir claims', () => {
     const match = ['case', 'match', claimId, '--seen', 'death', 'identity'];
     expect(await wardkeep([...match, ...dir(1)])).toMatchObject({ code: 4, json: { code: 'NOT_APPROVED' } });
     await mustDo('case', 'approve', claimId, ...met(), ...death, '--independent', ...dir(2));
+    await untilReplicated(federation);
     for (const index of [1, 2]) {
       await waitFor(
         'the backup to be found',

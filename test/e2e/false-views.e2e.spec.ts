@@ -50,7 +50,7 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
     ['that it was committed in a hundred years', (answer: ClaimQueryAnswer) => withView(answer, { committedAt: 4e12 })],
   ])('does not believe fewer than t guardians that list %s', async (_, lie) => {
     scene.tell(QUERY, lie);
-    const { secrets, manifestId } = await scene.recover();
+    const { secrets, manifestId } = await scene.recoverHearingLiars();
     expect([textOf(secrets), manifestId]).toEqual([scene.person.seed, scene.person.manifestId]);
     for (const { seen } of scene.proxies) expect(seen.some(({ path }) => path === QUERY)).toBe(true);
   });
@@ -103,11 +103,7 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
   });
 
   it('does not wait for those that take their time', async () => {
-    const SLOW_MS = 30_000;
-    for (const proxy of scene.proxies) proxy.delay('/v1/', SLOW_MS);
-    const begun = performance.now();
-    expect(textOf((await scene.recover()).secrets)).toBe(scene.person.seed);
-    expect(performance.now() - begun).toBeLessThan(SLOW_MS / 2);
+    expect(textOf((await scene.recoverDespiteSilence('/v1/')).secrets)).toBe(scene.person.seed);
   });
 });
 

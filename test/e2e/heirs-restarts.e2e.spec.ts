@@ -95,6 +95,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     const { documents } = await sendEvidence(laptop);
     expect(documents.map(({ heldBy }) => heldBy)).toEqual([ALL]);
     await untilOnAll('who has joined', ({ heirs }) => heirs.joins.length === 1);
+    await transport.settled();
   });
 
   it('counts what guardians said just before they were killed, once', async () => {
@@ -117,6 +118,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
       const found = await standing();
       return found?.missing === 'DELAY_NOT_OVER' && found;
     });
+    await transport.settled();
     for (const index of ALL) await federation.at(index).restart();
     for (const index of ALL) await federation.at(index).untilReady();
     expect((await standing())?.at).toBe(at);

@@ -21,6 +21,7 @@ import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
 const isOfDatabase = (name: string): boolean => name.includes('.db');
 const PASSPHRASE = 'correct horse battery staple';
+const { XDG_STATE_HOME } = process.env;
 
 describe('when a guardian comes back from an earlier day', () => {
   let federation: RunningFederation;
@@ -57,7 +58,11 @@ describe('when a guardian comes back from an earlier day', () => {
     passphrase = federation.world.path('passphrase');
     await writeFile(passphrase, `${PASSPHRASE}\n`);
   }, 240_000);
-  afterAll(() => federation?.close());
+  afterAll(async () => {
+    if (XDG_STATE_HOME === undefined) delete process.env.XDG_STATE_HOME;
+    else process.env.XDG_STATE_HOME = XDG_STATE_HOME;
+    await federation?.close();
+  });
 
   it('throws NOT_PUT_BACK for one that only started again', async () => {
     const refused = await wardkeep(['guardian', 'claim', ...dir()]);

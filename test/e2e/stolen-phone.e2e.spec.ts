@@ -92,10 +92,12 @@ describe('when a thief has the phone', () => {
     await override(1, claimId, backupId, identity);
     await override(1, claimId, backupId, identity);
     await override(2, claimId, backupId, identity);
-    await waitFor('guardian 5 to hear of two', async () => {
-      const { timeline } = await caseOn(federation, 5, claimId);
-      return (timeline as { type: string }[]).filter(({ type }) => type === 'override').length === 2;
-    });
+    for (const index of [3, 5]) {
+      await waitFor(`guardian ${String(index)} to hear of two`, async () => {
+        const { timeline } = await caseOn(federation, index, claimId);
+        return (timeline as { type: string }[]).filter(({ type }) => type === 'override').length === 2;
+      });
+    }
     expect((await caseOn(federation, 5, claimId)).backups).toMatchObject([{ overriddenAt: null, isVetoed: true }]);
     const [backup] = (await override(3, claimId, backupId, identity)).backups;
     expect(backup.overriddenAt - time.clock.now()).toBeGreaterThan(WEEK - 60_000);

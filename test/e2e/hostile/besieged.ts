@@ -20,10 +20,19 @@ export class Besieged {
     readonly corrupt: CorruptGuardian,
   ) {}
 
-  /** Founds it. It stands behind a proxy, so that strangers can come from addresses of their own. */
+  /**
+   * Founds it. It stands behind a proxy, so that strangers can come from addresses of their own.
+   * Guardian 1 receives most floods and has a process, so they do not stall the test's event loop.
+   */
   static async found(): Promise<Besieged> {
     const policies = { recoveryDelaySeconds: 1 };
-    const federation = await RunningFederation.found({ guardians: 3, behindProxy: true, policies });
+    const federation = await RunningFederation.found({
+      inProcess: true,
+      processes: [1],
+      guardians: 3,
+      behindProxy: true,
+      policies,
+    });
     const { config } = await openFederation(await joinedDevice(federation));
     return new Besieged(federation, config, await federation.corrupt(CORRUPT));
   }

@@ -37,6 +37,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     const { identity } = await enrolPerson(federation);
     const planter = await enrolPerson(federation, { identity, memorable: 'planted' });
     const claim = await claimAs(federation, identity);
+    await untilApproved(federation, claim, HONEST, 0);
     await siege().during(async () => {
       expect((await checkUp(planter.device)).claims).toEqual([]);
       await approve(federation, 1, claim.claimId, identity);

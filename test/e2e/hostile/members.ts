@@ -12,6 +12,7 @@ import {
   RawClaimant,
   StolenKey,
   textOf,
+  untilApproved,
   untilReleasable,
 } from '../claims/index.js';
 import { CORRUPT, EVERYBODY, HONEST, type Besieged } from './besieged.js';
@@ -36,6 +37,7 @@ export function attacksByMembers(siege: () => Besieged): void {
     const mallory = await enrolPerson(federation);
     const { identity } = await enrolPerson(federation);
     const claim = await claimAs(federation, identity, { approvedBy: HONEST });
+    await untilApproved(federation, claim, [1], HONEST.length);
     const [key, raw] = [await StolenKey.of(mallory.device), await RawClaimant.of(claim.device)];
     const flood = async (sign: (at: number) => string): Promise<Record<string, number>> => {
       const codes: string[] = [];
@@ -60,6 +62,7 @@ export function attacksByMembers(siege: () => Besieged): void {
     const { federation, config, corrupt } = siege();
     const { identity } = await enrolPerson(federation);
     const { claimId } = await claimAs(federation, identity, { approvedBy: HONEST });
+    await untilApproved(federation, { claimId }, [1], HONEST.length);
     const now = Date.now();
     const codes: string[] = [];
     await siege().during(async () => {
@@ -123,6 +126,7 @@ export function attacksByMembers(siege: () => Besieged): void {
     const person = await enrolPerson(federation);
     const thief = await joinedDevice(federation);
     const claim = await claimAs(federation, person.identity, { device: thief, approvedBy: EVERYBODY });
+    await untilApproved(federation, claim, EVERYBODY);
     await veto(person.device, { claimId: claim.claimId, backupId: person.backupId });
     expect(await failureOf(recover(thief, { ...person, afterwards: 'nothing' }))).toBe('ClaimClosedError CLAIM_CLOSED');
   });

@@ -11,8 +11,8 @@ import {
   failureOf,
   joinedDevice,
   RawClaimant,
+  untilApproved,
   untilKnown,
-  untilReleasable,
 } from '../claims/index.js';
 import { waitFor } from '../harness/index.js';
 import { CORRUPT, EVERYBODY, HONEST, type Besieged } from './besieged.js';
@@ -58,8 +58,8 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     const { federation, config } = siege();
     const victim = await enrolPerson(federation);
     const claim = await claimAs(federation, victim.identity, { approvedBy: EVERYBODY });
-    await untilReleasable(claim);
     const raw = await RawClaimant.of(claim.device);
+    await untilReleasableEverywhere(raw);
     const { alpha } = RawClaimant.guess();
     const fields = raw.attempt(victim.manifestId, 1, alpha);
     const tickets = await raw.ticketsOf(HONEST, fields);
@@ -76,6 +76,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     const victim = await enrolPerson(federation);
     await federation.killAll([CORRUPT]);
     const claim = await claimAs(federation, victim.identity, { approvedBy: HONEST });
+    await untilApproved(federation, claim, HONEST, HONEST.length);
     await veto(victim.device, { claimId: claim.claimId, backupId: victim.backupId });
     const raw = await RawClaimant.of(claim.device);
     const fields = raw.attempt(victim.manifestId, 1, RawClaimant.guess().alpha);
@@ -98,8 +99,8 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('the second seed')) }];
     await rotate(device, { backupId, identity, memorable, secrets });
     const claim = await claimAs(federation, identity, { approvedBy: HONEST });
-    await untilReleasable(claim);
     const raw = await RawClaimant.of(claim.device);
+    await untilReleasableEverywhere(raw);
     const fields = raw.attempt(manifestId, 1, RawClaimant.guess().alpha);
     await siege().during(async () => {
       const codes = await Promise.all(EVERYBODY.map((index) => failureOf(raw.ticket(index, fields))));
@@ -117,6 +118,15 @@ export function attacksOnVetoes(siege: () => Besieged): void {
       for (const index of EVERYBODY) expect(await stageOn(siege(), index, taken)).toBe('OWNER_NOT_SHOWN');
     });
   });
+}
+
+/** Each guardian counts the delay for itself, and gives another error until it is over. */
+async function untilReleasableEverywhere(raw: RawClaimant): Promise<void> {
+  for (const index of EVERYBODY) {
+    await waitFor(`the delay of guardian ${String(index)}`, async () =>
+      (await raw.backupsOn(index)).some(({ status }) => status === 'releasable'),
+    );
+  }
 }
 
 /** Reaches one guardian only where a claim is opened. */

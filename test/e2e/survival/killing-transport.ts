@@ -36,6 +36,7 @@ export class KillingTransport implements GuardianTransport {
   readonly #honest = fetchTransport();
   readonly #seen = new Set<string>();
   readonly #restarts = new Map<GuardianNode, Promise<void>>();
+  readonly #inFlight = new Set<Promise<TransportAnswer>>();
   /** `index path` of every killing. */
   readonly killed: string[] = [];
   /** What was answered otherwise after the node was killed: must stay empty. */
@@ -49,7 +50,13 @@ export class KillingTransport implements GuardianTransport {
     private readonly moment: Moment,
   ) {}
 
-  async send(request: TransportRequest): Promise<TransportAnswer> {
+  send(request: TransportRequest): Promise<TransportAnswer> {
+    const sent = this.#send(request).finally(() => this.#inFlight.delete(sent));
+    this.#inFlight.add(sent);
+    return sent;
+  }
+
+  async #send(request: TransportRequest): Promise<TransportAnswer> {
     const node = this.federation.nodes.find(({ url }) => request.url.startsWith(url));
     if (node === undefined) throw new Error(`no node at ${request.url}`);
     const key = `${String(this.federation.nodes.indexOf(node) + 1)} ${request.path}`;
@@ -59,8 +66,9 @@ export class KillingTransport implements GuardianTransport {
     return this.moment === 'answered' ? this.#killAfter(node, key, request) : this.#killDuring(node, key, request);
   }
 
-  /** Waits until every node that was killed acts again. */
+  /** Waits until every node that was killed is ready again. A request that the device no longer waits for may still kill one. */
   async settled(): Promise<void> {
+    await Promise.allSettled(this.#inFlight);
     await Promise.all(this.#restarts.values());
   }
 
