@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, openFederation } from '@wardkeep/client';
 import { membershipOf, parseEnvelope, type SealedConfig, verifyGuardianStatement } from '@wardkeep/protocol';
-import { CorruptGuardian } from '../faults/corrupt-guardian.js';
+import { CorruptGuardian, queryNode } from '../faults/corrupt-guardian.js';
 import { stealFiles, tryToOpen } from '../faults/thief.js';
 import { giveBack } from './claims/give-back.js';
-import { enrolPerson, type Person } from './claims/index.js';
+import { claimAs, enrolPerson, type Person } from './claims/index.js';
 import { isBy, RunningFederation, shownBy, statementsOn, waitFor, type GuardianNode } from './harness/index.js';
 import { mustDo, restoreElsewhere } from './wardkeep.js';
 
@@ -32,6 +32,8 @@ describe('when guardians have decided two things, since one of them has signed f
       policies: { recoveryDelaySeconds: 0 },
     });
     person = await enrolPerson(federation);
+    // Guardians vouch for their votes when they enter an epoch, which puts statements of that epoch into their logs.
+    await claimAs(federation, person.identity, { approvedBy: MOVED });
     liar = await federation.corrupt(LIAR);
     ({ config } = await openFederation(person.device));
   }, 2 * MINUTE);
@@ -79,6 +81,16 @@ describe('when guardians have decided two things, since one of them has signed f
     part();
     await tell(MOVED, vote!, liar.sign(config, 'reshare-held', { reshareId } as never));
     await untilSo(MOVED, 'in the next epoch', async (node) => (await epochOf(node)) > config.epoch);
+    await untilSo(MOVED, 'its vouch', async (node) => {
+      const [vouches, epoch] = [
+        await queryNode(node, "SELECT text FROM statements WHERE type = 'vouch'"),
+        await epochOf(node),
+      ];
+      const index = federation.nodes.indexOf(node) + 1;
+      return vouches
+        .map(({ text }) => String(text))
+        .some((text) => isBy(index, text) && parseEnvelope(text).body.epoch === epoch);
+    });
     await tell(STAYED, liar.sign(config, 'reshare-promise', { reshareId, ballot: 1, lastVoteId: null } as never));
     await untilSo(STAYED, 'all votes against it', async () => (await heardBy(4, 'reshare-abort')).length === 2);
     const promiseIds = (await heardBy(4, 'reshare-promise')).map((text) => parseEnvelope(text).id);

@@ -9,6 +9,7 @@ import { Complaints } from './complaints.js';
 import { Conductor } from './conductor.js';
 import { Dealer } from './dealer.js';
 import { Decider } from './decider.js';
+import { DisputedEpochs } from './disputed-epochs.js';
 import { HistoryWorker } from './history.worker.js';
 import { InvitationController } from './invitation.controller.js';
 import { Invitations } from './invitations.js';
@@ -45,6 +46,7 @@ import { Stopper } from './stopper.js';
     Conductor,
     Dealer,
     Decider,
+    DisputedEpochs,
     HistoryWorker,
     Invitations,
     Inviter,

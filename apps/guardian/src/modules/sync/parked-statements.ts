@@ -47,6 +47,7 @@ export class ParkedStatements implements OnApplicationBootstrap, BeforeApplicati
   readonly #arrived: Referent[] = [];
   readonly #arrivals: RepeatingTask;
   readonly #rounds: RepeatingTask;
+  #isDisputed: (epoch: number) => Promise<boolean> = async () => false;
 
   constructor(
     private readonly db: Database,
@@ -73,6 +74,13 @@ export class ParkedStatements implements OnApplicationBootstrap, BeforeApplicati
   }
 
   /**
+   * Names the epochs whose statements are parked. Statements of any other future epoch hold up replication until this node enters it.
+   */
+  parkEpochs(isDisputed: (epoch: number) => Promise<boolean>): void {
+    this.#isDisputed = isDisputed;
+  }
+
+  /**
    * Keeps a statement that was refused, if the refusal may end.
    *
    * @param carried - As it came.
@@ -81,8 +89,9 @@ export class ParkedStatements implements OnApplicationBootstrap, BeforeApplicati
    * @returns Whether it is on disk now.
    */
   async park(carried: CarriedStatement, origin: PeerOrigin | 'client', code: string): Promise<boolean> {
-    if (!FOR_NOW.has(code)) return false;
+    if (!FOR_NOW.has(code) && code !== 'WRONG_EPOCH') return false;
     const statement = parseEnvelope(carried.text);
+    if (code === 'WRONG_EPOCH' && !(await this.#isDisputed(statement.body.epoch))) return false;
     if (this.registry.find(statement.body.type)?.comesWithParcel === true) return false;
     const attachments = carried.parcels === undefined ? null : JSON.stringify(carried.parcels);
     const { claimId, manifestId, backupId } = refsOf(statement);
@@ -159,7 +168,7 @@ export class ParkedStatements implements OnApplicationBootstrap, BeforeApplicati
       await this.statements.accept(carriedOf(row), origin as StatementOrigin);
     } catch (error) {
       const code = refusalCode(error);
-      if (FOR_NOW.has(code) || code === 'DISK_FULL') return;
+      if (FOR_NOW.has(code) || code === 'DISK_FULL' || code === 'WRONG_EPOCH') return;
       this.log.info({ origin, code, err: error }, 'parked statement was refused for good');
     }
     await this.db.write((tx) => this.parked.drop(tx, seq));
