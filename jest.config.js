@@ -37,7 +37,7 @@ export default {
     }),
     project('e2e', ['test/**/*.e2e.spec.ts'], {
       setupFiles: [support('argon2-light')],
-      globalSetup: support('argon2-light-everywhere'),
+      globalSetup: support('set-up-e2e'),
     }),
     project('browser', ['test/**/*.browser.spec.ts'], {
       setupFiles: [support('argon2-light')],

@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { freemem, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { isAlive, ROOT, runTool } from '../processes.mjs';
 import { STAMPS } from '../stamp.mjs';
 import { emptyTally, failuresOfReport, tallyOfReport } from './tally.mjs';
@@ -35,7 +36,7 @@ export async function runJest(name, { project, args, env, node = process.execPat
     const options = ['--selectProjects', project, '--json', '--outputFile', output, '--passWithNoTests'];
     const code = await runTool('jest/bin/jest.js', [...options, ...args], {
       node,
-      env: { ...env, TMPDIR: scratch },
+      env: { ...env, TMPDIR: scratch, NODE_OPTIONS: nodeOptionsOf(project, env) },
       stdio: ['ignore', 'ignore', 'inherit'],
     });
     if (!existsSync(output)) return { ...emptyResult(), failed: 1 };
@@ -46,6 +47,12 @@ export async function runJest(name, { project, args, env, node = process.execPat
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
   }
+}
+
+/** Unit tests check the cryptography itself, so they get the runtime as it is. */
+function nodeOptionsOf(project, { NODE_OPTIONS = '' }) {
+  if (['unit', 'portable'].includes(project)) return NODE_OPTIONS;
+  return `${NODE_OPTIONS} --import=${pathToFileURL(join(ROOT, 'test/support/cheaper-runtime.mjs')).href}`.trim();
 }
 
 function resultOf(report) {
