@@ -4,7 +4,16 @@ import { reshared } from '../federation/members.fixture.js';
 import { buildPolicy, DEFAULT_INHERITANCE, planKeyOf, type PolicyToSign } from './build-policy.js';
 import { federationOf, ISSUED_AT, OWNER, seededRng } from './enrolment.fixture.js';
 import { backupIdOf, newOrigin } from './backup-id.js';
-import { copyPlanKey, EMPTY_PLAN, openOwnPlan, openPlanKey, openPlanKeyCopy, readPlan, type Plan } from './plan.js';
+import {
+  copyPlanKey,
+  deriveContentKey,
+  EMPTY_PLAN,
+  openOwnPlan,
+  openPlanKey,
+  openPlanKeyCopy,
+  readPlan,
+  type Plan,
+} from './plan.js';
 import { verifyPolicy } from './verify-policy.js';
 
 const FOUNDED = federationOf(3);
@@ -134,5 +143,15 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
       const swapped = parcels.map(({ index }, at) => ({ index, sealed: parcels.at(-1 - at)!.sealed }));
       expect(() => verifyPolicy(policy, swapped, membership, header())).toThrow(code);
     });
+  });
+});
+
+describe("when a plan's key is derived from the bundle's plan key", () => {
+  it('matches the frozen vector', () => {
+    const bundlePlanKey = SecretBytes.from(Uint8Array.from({ length: 32 }, (_, at) => at));
+    const key = deriveContentKey(bundlePlanKey, { backupId: 'backup', number: 3, ownerKey: 'owner' } as never);
+    expect(Buffer.from(key.reveal()).toString('hex')).toBe(
+      '9b7dc85132e72aebf5c2ceefd53da19495b8bb5f78e15ae35497a17819d38a0a',
+    );
   });
 });
