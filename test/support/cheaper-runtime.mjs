@@ -4,9 +4,10 @@ import { setFlagsFromString } from 'node:v8';
 
 /* Loaded by `--import` into the workers, nodes and commands of all but the unit tests. It saves processor time and changes no result. */
 
-// A node or a command ends before optimised code and parallel garbage collection pay off.
-if (/(wardkeep(-guardian)?|apps\/\w+\/dist\/main)\.m?js$/.test(process.argv[1] ?? ''))
-  for (const flag of ['--no-opt', '--no-parallel-scavenge', '--semi-space-growth-factor=16']) setFlagsFromString(flag);
+// A node or a command is short-lived, so only its hottest loops repay the optimising compiler. Later versions of V8 lack these flags.
+const FLAGS = ['--interrupt-budget=8000000', '--no-parallel-scavenge', '--semi-space-growth-factor=16'];
+const isProgram = /(wardkeep(-guardian)?|apps\/\w+\/dist\/main)\.m?js$/.test(process.argv[1] ?? '');
+if (isProgram && process.versions.node.startsWith('20.')) for (const flag of FLAGS) setFlagsFromString(flag);
 
 // In-process nodes all verify the same signatures, and import the same keys at every start.
 const { verify, createPrivateKey } = crypto;
