@@ -9,7 +9,7 @@ import {
   type Collected,
   type JoinedFederation,
 } from './core/index.js';
-import { acrossEpochs } from './refresh.js';
+import { acrossEpochs, saysMoved } from './refresh.js';
 
 type CarriedText = CarryRequest['statements'][number];
 type CarriedStatement = Exclude<CarriedText, string> | { readonly text: string; readonly parcels?: undefined };
@@ -27,7 +27,7 @@ const GRACE_MS = 1000;
 /**
  * Carries signed statements to every guardian, each as patiently as the context says. They tell each other too, so a guardian that
  * is down learns of them later. Where the federation has moved, they are carried to its guardians of now: what owners and claimants
- * sign holds in every epoch. Guardians that stay take them all the same, and say beside it which epoch is in force.
+ * sign holds in every epoch. Every response names the epoch in force, also a rejection by a departed guardian.
  *
  * @param carried - a statement with what travels beside it, or texts of several in the order in which they rest upon each other: the last must be accepted
  * @returns the ids by guardian, and what the others said
@@ -40,15 +40,16 @@ export async function carry(
   options: CarryOptions,
 ): Promise<Collected<string>> {
   const statements = 'text' in carried ? [carried.parcels === undefined ? carried.text : carried] : [...carried];
-  let latestEpoch = 0;
+  let hasSeenLaterEpoch = false;
   const carryTo = async ({ guardians, config }: JoinedFederation) => {
+    hasSeenLaterEpoch = false;
     const need = options.need(config.size);
     const collected = await collect<string>(
       context,
       guardians,
       async (guardian, callOptions) => {
         const { results, epoch } = await guardian.carry({ statements }, callOptions);
-        latestEpoch = Math.max(latestEpoch, epoch);
+        if (epoch > config.epoch) hasSeenLaterEpoch = true;
         const last = results.at(-1);
         if (last?.accepted === true) return last.id;
         const code = last?.code ?? 'STATEMENT_NOT_ACCEPTED';
@@ -57,8 +58,13 @@ export async function carry(
       { step: 'carry', need, graceMs: options.graceMs ?? GRACE_MS },
     );
     if (!collected.enough) throw tooFewOrRefused('carry', need, collected.outcomes);
-    return { collected, mayHaveMoved: latestEpoch > config.epoch || sayMoved(collected.outcomes) };
+    return collected;
   };
-  const { collected } = await acrossEpochs(context, federation, carryTo, ({ mayHaveMoved }) => mayHaveMoved);
-  return collected;
+  return acrossEpochs(
+    context,
+    federation,
+    carryTo,
+    ({ outcomes }) => hasSeenLaterEpoch || sayMoved(outcomes),
+    (error) => hasSeenLaterEpoch || saysMoved(error),
+  );
 }

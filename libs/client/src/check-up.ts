@@ -29,6 +29,7 @@ import {
   readState,
   sayMoved,
   summarizeOutcomes,
+  UnreachableError,
   type StoredBackup,
   type ClientContext,
   type GuardianApi,
@@ -78,13 +79,13 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const healths = asked.flatMap(healthsOf);
   await rememberParts(context, healths);
   const claims = asked.flatMap(claimsIn);
-  await rememberHeirs(context, known.federationId, handedToHeirs(claims, known.config.size));
+  const [one] = asked;
+  await rememberHeirs(context, known.federationId, handedToHeirs(claims, (one?.federation ?? known).config.size));
   const isHeard = asked.every(({ federation, outcomes }) => {
     const answered = outcomes.flatMap(({ kind, index }) => (kind === 'ok' ? [parseGuardianIndex(index)] : []));
     // Who could close a claim by rejecting it is in every quorum that approves one.
     return federation.config.size.hasClosingRejections(answered);
   });
-  const [one] = asked;
   const outcomes = asked.flatMap((each) => each.outcomes);
   // One guardian that speaks of a wrong clock is no reason to doubt what enough others have said.
   const clockAheadMs =
@@ -205,7 +206,7 @@ function findPart(text: string, manifest: SoundManifest, membership: Membership)
 }
 
 function holdingOf(outcome: Outcome<Checked>, manifest: SoundManifest, part: SoundEpochPart | null): Holding {
-  if (outcome.kind === 'moved') return 'stale-epoch';
+  if (outcome.kind === 'moved') return outcome.error.cause instanceof UnreachableError ? 'unreachable' : 'stale-epoch';
   if (outcome.kind === 'invalid') return 'damaged';
   if (outcome.kind !== 'ok') return outcome.kind === 'refused' ? 'refused' : 'unreachable';
   const { health } = outcome.value;

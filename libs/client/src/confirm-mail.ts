@@ -5,6 +5,7 @@ import {
   findOwnerMail,
   parseEnvelopeOf,
   type BackupId,
+  type Body,
   type FederationId,
   type MailCodeResult,
 } from '@wardkeep/protocol';
@@ -15,12 +16,14 @@ import {
   readState,
   type ClientContext,
   type DeviceState,
+  type JoinedFederation,
   type StoredBackup,
 } from './core/index.js';
 import { signCheckUp } from './enrolment/check-up-request.js';
-import { findOwnerKey } from './enrolment/owner-key.js';
+import { findOwnerKey, type DeviceOwnerKey } from './enrolment/owner-key.js';
 import { openOwnBackup } from './owner-word.js';
 import { readPlan } from './plan.js';
+import { acrossEpochs } from './refresh.js';
 
 /** Addresses that a device remembers. */
 const MOST_MAILS = 16;
@@ -79,6 +82,21 @@ export async function sendMailCode(
     return { ...state, mails: [...others, { address, code, confirmedAt }].slice(-MOST_MAILS) };
   });
   const mailCode = { policyId: parseEnvelopeOf(stored.policy, 'policy').id, code };
+  const sent = await acrossEpochs(
+    context,
+    federation,
+    (current) => askInTurn(context, current, owner, mailCode),
+    ({ guardian }) => guardian === null,
+  );
+  return { address, ...sent };
+}
+
+async function askInTurn(
+  context: ClientContext,
+  federation: JoinedFederation,
+  owner: DeviceOwnerKey,
+  mailCode: Body<'check-up-request'>['mailCode'],
+): Promise<Omit<MailCodeSent, 'address'>> {
   const results = new Map<number, MailCodeResult | null>();
   for (const guardian of federation.guardians) {
     context.signal?.throwIfAborted();
@@ -91,9 +109,9 @@ export async function sendMailCode(
       },
     );
     results.set(guardian.index, result);
-    if (result === 'sent') return { address, guardian: guardian.index, results };
+    if (result === 'sent') return { guardian: guardian.index, results };
   }
-  return { address, guardian: null, results };
+  return { guardian: null, results };
 }
 
 /**

@@ -18,6 +18,8 @@ import {
   openFederation,
   readState,
   summarizeOutcomes,
+  TooFewGuardiansError,
+  withEntry,
   type ClientContext,
   type GuardianOutcome,
   type JoinedFederation,
@@ -45,7 +47,7 @@ export interface ClaimJoined {
 
 /**
  * Joins a claim as one of the heirs, from this device. Guardians meet whoever joins, and have the words read to them. Again for the same
- * claim it carries the same join.
+ * claim it carries the same join, unless the guardians have changed before they took it: then a new one, with new words, replaces it.
  *
  * @throws InputError INPUT_INVALID when this is no claim; NOT_JOINED
  * @throws ProtocolError as `normalizeIdentity`; RefusedError such as CLAIM_NOT_FOUND, CLAIM_CLOSED, JOINS_FULL; TooFewGuardiansError
@@ -56,7 +58,29 @@ export async function joinClaim(context: ClientContext, input: JoinClaimInput): 
   if (claimId === undefined) throw new InputError('INPUT_INVALID', 'this is not the code of a claim');
   const federation = await openFederation(context, input.federationId);
   const known = (await readState(context)).joins?.find((each) => each.claimId === claimId);
-  const { join, parcels } = known ?? (await buildAndStore(context, federation, claimId, input));
+  const stored = known ?? (await buildAndStore(context, federation, claimId, input));
+  try {
+    return await sendJoin(context, federation, stored);
+  } catch (error) {
+    if (!isRejectedAsOutdated(error)) throw error;
+    // `carry` has followed the epoch change and stored it.
+    const current = await openFederation(context, federation.federationId);
+    if (parseEnvelopeOf(stored.join, 'join').body.configId === current.config.id) throw error;
+    return sendJoin(context, current, await buildAndStore(context, current, claimId, input));
+  }
+}
+
+/** Only if the other guardians cannot make a quorum: one guardian alone must not make a device discard a join that others hold. */
+function isRejectedAsOutdated(error: unknown): boolean {
+  if (!(error instanceof TooFewGuardiansError)) return false;
+  return error.outcomes.filter(({ kind }) => kind !== 'moved').length < error.needed;
+}
+
+async function sendJoin(
+  context: ClientContext,
+  federation: JoinedFederation,
+  { claimId, join, parcels }: StoredJoin,
+): Promise<ClaimJoined> {
   const carried = { text: join, parcels: [...parcels] };
   const { outcomes } = await during(context, 'carry', () =>
     carry(context, federation, carried, { need: ({ approvalThreshold }) => approvalThreshold }),
@@ -82,6 +106,9 @@ async function buildAndStore(
     signingSeed: built.signing.seed(),
     joinedAt: now,
   };
-  await changeState(context, (state) => ({ ...state, joins: [...(state.joins ?? []), entry] }));
+  await changeState(context, (state) => ({
+    ...state,
+    joins: withEntry(state.joins ?? [], entry, (old) => old.claimId === claimId),
+  }));
   return entry;
 }

@@ -67,6 +67,7 @@ export async function refreshFederation(
  * @param federation - as the device knows it
  * @param work - what to do with the federation as it is; it may be done again
  * @param mayHaveMoved - of what work gave, where it can succeed although guardians have moved
+ * @param failedByMove - of what work threw: whether an epoch change may be the cause
  * @returns what the last round gave
  * @throws what the last round threw, and as {@link refreshFederation}
  */
@@ -75,11 +76,12 @@ export async function acrossEpochs<T>(
   federation: JoinedFederation,
   work: (federation: JoinedFederation) => Promise<T>,
   mayHaveMoved: (result: T) => boolean = () => false,
+  failedByMove: (error: unknown) => boolean = saysMoved,
 ): Promise<T> {
   let current = federation;
   for (let move = 0; ; move++) {
     const done = await attempt(current, work);
-    const isMoved = 'error' in done ? saysMoved(done.error) : mayHaveMoved(done.result);
+    const isMoved = 'error' in done ? failedByMove(done.error) : mayHaveMoved(done.result);
     const after = isMoved && move < MOVES ? await followed(context, current, done) : null;
     if (after !== null) current = after;
     else if ('error' in done) throw done.error;

@@ -9,6 +9,7 @@ import {
 } from './core/index.js';
 import { signCheckUp } from './enrolment/check-up-request.js';
 import { findOwnerKey } from './enrolment/owner-key.js';
+import { acrossEpochs } from './refresh.js';
 
 /** Where a browser takes messages. */
 export interface PushInput {
@@ -24,21 +25,37 @@ export interface PushInput {
  * @returns how many backups the guardian now watches over for this browser
  * @throws InputError NOT_ENROLLED when no backup of the device is with that guardian; RefusedError, UnreachableError
  */
-export async function takePushes(context: ClientContext, { endpoint, page }: PushInput): Promise<number> {
+export async function takePushes(context: ClientContext, input: PushInput): Promise<number> {
   const { backups } = await readState(context);
   let watched = 0;
   for (const federationId of new Set(backups.map((backup) => backup.federationId))) {
-    const federation = await openFederation(context, federationId);
-    const guardian = federation.guardians.find(({ urls }) => urls.some((url) => `${page}/`.startsWith(`${url}/`)));
-    if (guardian === undefined) continue;
-    for (const owner of await ownerKeysOf(context, federation)) {
-      const { request } = signCheckUp(context, federation.config, owner, guardian.index, { push: endpoint });
-      await during(context, 'check-up', () => guardian.checkUp({ request }));
-    }
+    // The guardian of the page may have joined since this device last looked.
+    const isSubscribed = await acrossEpochs(
+      context,
+      await openFederation(context, federationId),
+      (federation) => subscribe(context, federation, input),
+      (isDone) => !isDone,
+    );
+    if (!isSubscribed) continue;
     watched += backups.filter((backup) => backup.federationId === federationId).length;
   }
   if (watched === 0) throw new InputError('NOT_ENROLLED', 'this device has no backup with the guardian of this page');
   return watched;
+}
+
+/** @returns false if no guardian of the federation serves the page */
+async function subscribe(
+  context: ClientContext,
+  federation: JoinedFederation,
+  { endpoint, page }: PushInput,
+): Promise<boolean> {
+  const guardian = federation.guardians.find(({ urls }) => urls.some((url) => `${page}/`.startsWith(`${url}/`)));
+  if (guardian === undefined) return false;
+  for (const owner of await ownerKeysOf(context, federation)) {
+    const { request } = signCheckUp(context, federation.config, owner, guardian.index, { push: endpoint });
+    await during(context, 'check-up', () => guardian.checkUp({ request }));
+  }
+  return true;
 }
 
 async function ownerKeysOf(context: ClientContext, { federationId }: JoinedFederation) {

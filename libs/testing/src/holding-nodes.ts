@@ -16,6 +16,7 @@ import {
 } from '@wardkeep/protocol';
 import { moveOf } from './epochs.js';
 import { guardianAt, type TestFederation } from './federation.js';
+import type { EpochChoices } from './next-epoch.js';
 import { reshare, type HeldBackup } from './reshare.js';
 import { signAsGuardian } from './statements.js';
 import { honestNodes, problem, scriptedTransport, type NodeScript, type ScriptedTransport } from './transport.js';
@@ -44,7 +45,7 @@ export interface HoldingNodes {
   readonly guardians: Map<number, PlayedGuardian>;
   federation: TestFederation;
   /** Leads them into the next epoch, with the versions that are committed; the others are lost. */
-  move(): Promise<TestFederation>;
+  move(choices?: EpochChoices): Promise<TestFederation>;
 }
 
 export function holdingNodes(federation: TestFederation): HoldingNodes {
@@ -52,9 +53,9 @@ export function holdingNodes(federation: TestFederation): HoldingNodes {
     transport: scriptedTransport(),
     guardians: new Map(),
     federation,
-    async move() {
+    async move(choices = moveOf(nodes.federation)) {
       const versions = committedBy(nodes.guardians);
-      const after = await reshare(nodes.federation, versions, moveOf(nodes.federation));
+      const after = await reshare(nodes.federation, versions, choices);
       play(nodes, after.federation);
       for (const { manifest, epochPart, parcels } of after.backups) {
         const part = verifyEpochPart(epochPart, manifest, after.federation.membership);

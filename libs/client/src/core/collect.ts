@@ -1,7 +1,7 @@
 /** Asking several guardians at once. */
 import type { ClientContext, Patience } from './context.js';
 import { report } from './context.js';
-import { UnreachableError } from './errors.js';
+import { MovedError, UnreachableError } from './errors.js';
 import type { GuardianApi } from './guardian-api.js';
 import { outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 import type { ProgressStep } from './progress.js';
@@ -127,7 +127,7 @@ class FanOut<T> {
     const guardian = this.#spare.shift();
     if (guardian === undefined) return;
     this.#ask(guardian).then(
-      (outcome) => this.#settle(outcome),
+      (outcome) => this.#settle(withEpochChange(guardian, outcome)),
       (error: unknown) => this.#fail(error),
     );
   }
@@ -237,6 +237,12 @@ const LONGEST_FREEZE_MS = 15 * 60_000;
 
 /** How somebody refuses who is not the guardian that was asked. */
 const REFUSED_BY_ANOTHER: ReadonlySet<string> = new Set(['WRONG_SUBJECT', 'WRONG_FEDERATION']);
+
+/** A departed guardian that is switched off cannot report the epoch change, so the chain that another one showed does it. */
+function withEpochChange<T>({ index, places }: GuardianApi, outcome: Outcome<T>): Outcome<T> {
+  if (places?.isOutdated !== true || !('error' in outcome) || !mayBeElsewhere(outcome)) return outcome;
+  return { index, kind: 'moved', error: new MovedError(index, 'EPOCH_OVER', { cause: outcome.error }) };
+}
 
 /** Whether nobody answers there, or perhaps somebody else by now: another node, a proxy that was left behind, another server. */
 function mayBeElsewhere(outcome: Outcome<unknown>): boolean {

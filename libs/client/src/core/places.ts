@@ -1,6 +1,6 @@
 /** Where guardians answer now, as their fellows tell: a guardian that moved house while this device was away is found again. */
-import type { FederationId, Membership, UrlAnnouncement } from '@wardkeep/protocol';
-import { collect } from './collect.js';
+import type { FederationAnswer, FederationId, Membership, MembershipRecord, UrlAnnouncement } from '@wardkeep/protocol';
+import { collect, type GuardianCall } from './collect.js';
 import type { ClientContext } from './context.js';
 import { learnAnnouncements, placesOf } from './federation.js';
 import { GuardianApi } from './guardian-api.js';
@@ -24,12 +24,18 @@ export class Places {
   #guardians: readonly GuardianApi[] = [];
   #search: Promise<void> | null = null;
   #isUnsaved = false;
+  #isOutdated = false;
 
   /** @param known - verified announcements by signing key; what is learned is added */
   constructor(membership: Membership, known: Map<string, UrlAnnouncement>) {
     this.#federationId = membership.federationId;
     this.#membership = membership;
     this.#known = known;
+  }
+
+  /** Whether a search has found a verified chain that is longer than the one this operation began with. */
+  get isOutdated(): boolean {
+    return this.#isOutdated;
   }
 
   /** The calls to guardians that lead to their newest places from now on. */
@@ -85,7 +91,12 @@ export class Places {
     const plain = this.#guardians.map(({ index, urls, transport }) => new GuardianApi(index, urls, transport));
     const quiet = { ...context, onProgress: undefined };
     const timeoutMs = Math.min(SEARCH_MS, context.patience.timeoutMs);
-    const { ok } = await collect(quiet, plain, (node, options) => node.federation(options), {
+    const ask: GuardianCall<FederationAnswer> = async (node, options) => {
+      const answer = await node.federation(options);
+      if (this.#isLonger(answer.membership)) this.#isOutdated = true;
+      return answer;
+    };
+    const { ok } = await collect(quiet, plain, ask, {
       step: 'find-federation',
       retries: 0,
       timeoutMs,
@@ -95,6 +106,12 @@ export class Places {
     });
     // Where nobody could be asked, the next one who looks asks again.
     if (ok.length === 0) this.#search = null;
+  }
+
+  /** @throws ProtocolError for a longer chain that does not verify, which discards that guardian's response */
+  #isLonger(record: MembershipRecord): boolean {
+    const { length } = this.#membership.chain;
+    return record.successors.length >= length && verifiedMembership(record, this.#federationId).chain.length > length;
   }
 
   #learn(announcements: readonly string[]): void {

@@ -40,6 +40,7 @@ import {
   reshare,
   scriptedTransport,
   signAsGuardian,
+  type EpochChoices,
   type HeldBackup,
   type NodeScript,
   type ScriptedTransport,
@@ -70,7 +71,7 @@ export interface ReleasingNodes {
   /** Lets one of them answer a route otherwise; `honest` is what it would have answered. */
   corrupt(index: number, route: keyof NodeScript, lie: (honest: () => unknown, body: never) => unknown): void;
   /** Leads them into the next epoch; lies are over then. Returns what they hold there. */
-  move(): Promise<HeldBackup>;
+  move(choices?: EpochChoices): Promise<HeldBackup>;
 }
 
 /** @param replaced - the version before it; it is the first when left out */
@@ -161,8 +162,8 @@ export async function releasingNodes(
         [route]: (body: never, request: never) => lie(() => honest(body, request), body),
       });
     },
-    async move() {
-      const after = await reshare(nodes.federation, [holding], moveOf(nodes.federation));
+    async move(choices = moveOf(nodes.federation)) {
+      const after = await reshare(nodes.federation, [holding], choices);
       [holding] = after.backups as [HeldBackup];
       nodes.federation = after.federation;
       play(after.federation);

@@ -1,0 +1,236 @@
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import {
+  EMPTY_PLAN,
+  parseEnvelope,
+  parseEnvelopeOf,
+  PUBLIC_ROUTES,
+  verificationWords,
+  type BackupId,
+  type CarryRequest,
+} from '@wardkeep/protocol';
+import {
+  buildFederation,
+  drop,
+  dropAnswer,
+  guardianAt,
+  holdingNodes,
+  type Fault,
+  type HoldingNodes,
+  type ScriptedTransport,
+} from '@wardkeep/testing';
+import { ARGUMENTS, type OperationName } from './browser/operations.js';
+import { enrolledOwner } from './enrolled-owner.fixture.js';
+import * as client from './index.js';
+import { deviceOf, inviteTo } from './moves.fixture.js';
+import { openedClaim } from './opened-claim.fixture.js';
+import { IDENTITY, MEMORABLE, SECRET, sealFor, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
+
+const founding = buildFederation({ guardians: 3 });
+/** One founder stays, which is less than a quorum. */
+const REPLACED = { leaving: [2, 3], joining: 2 };
+const NEWCOMER = 'https://guardian-4.example';
+const OTHER_CLAIM = 'A'.repeat(43);
+
+const secret = () => ({ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(SECRET)) });
+const request = () => ({ identity: IDENTITY, memorable: MEMORABLE, secrets: [secret()] });
+const evidence = [{ mediaType: 'application/pdf', bytes: new Uint8Array(300), name: 'will.pdf' }] as const;
+
+/** Only the newcomer has a mail server. */
+const newcomerMails: Fault = async (sent, next) => {
+  const answer = await next(sent);
+  const isAsked = sent.url === `${NEWCOMER}${PUBLIC_ROUTES.checkUp.path}`;
+  return isAsked ? { ...answer, body: { ...(answer.body as object), mailCode: 'sent' } } : answer;
+};
+
+/** Before the first vote, a response about a claim holds nothing that reveals the epoch. */
+const undecided: Fault = async (sent, next) => {
+  const answer = await next(sent);
+  if (sent.path !== PUBLIC_ROUTES.queryClaim.path || answer.status !== 200) return answer;
+  return { ...answer, body: { ...(answer.body as object), status: 'open', votes: [], backups: [] } };
+};
+
+type Row = readonly [
+  name: OperationName,
+  /** Where the newcomer must be asked. */
+  route: keyof typeof PUBLIC_ROUTES,
+  run: (device: client.ClientContext, backupId: BackupId) => Promise<unknown>,
+  faults: readonly Fault[],
+];
+
+const OWNER: readonly Row[] = [
+  ['join', 'currency', (device) => client.join(device, inviteTo(founding)), []],
+  ['refreshFederation', 'currency', (device) => client.refreshFederation(device), []],
+  ['checkUp', 'checkUp', (device) => client.checkUp(device), []],
+  ['checkIn', 'carry', (device, backupId) => client.checkIn(device, backupId), []],
+  ['veto', 'carry', (device, backupId) => client.veto(device, { claimId: OTHER_CLAIM, backupId }), []],
+  ['deleteBackup', 'carry', (device, backupId) => client.deleteBackup(device, backupId), []],
+  ['sendMailCode', 'checkUp', (device, backupId) => client.sendMailCode(device, backupId), [newcomerMails]],
+  [
+    'takePushes',
+    'checkUp',
+    (device) => client.takePushes(device, { endpoint: 'https://push.example/a', page: NEWCOMER }),
+    [],
+  ],
+  [
+    'changePolicy',
+    'carry',
+    (device, backupId) => client.changePolicy(device, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN }),
+    [],
+  ],
+  [
+    'changeOwnerContact',
+    'carry',
+    (device, backupId) => client.changeOwnerContact(device, { backupId, mail: 'new@example.org' }),
+    [],
+  ],
+  ['resumeEnrolment', 'checkUp', (device) => client.resumeEnrolment(device), []],
+  ['enrol', 'commit', (device) => client.enrol(device, request()), []],
+  [
+    'joinAndEnrol',
+    'commit',
+    (device) => client.joinAndEnrol(device, inviteTo(founding), secret(), IDENTITY, MEMORABLE),
+    [],
+  ],
+  ['rotate', 'commit', (device, backupId) => client.rotate(device, { ...request(), backupId }), []],
+];
+
+const CLAIMANT: readonly Row[] = [
+  ['openClaim', 'openClaim', (device) => client.openClaim(device, { identity: IDENTITY }), []],
+  ['joinClaim', 'carry', (device) => client.joinClaim(device, { claim: OTHER_CLAIM, identity: IDENTITY }), []],
+  ['claimStatus', 'queryClaim', (device) => client.claimStatus(device), [undecided]],
+  ['joinStatus', 'queryClaim', (device) => client.joinStatus(device), [undecided]],
+  ['addEvidence', 'nameEvidence', (device) => client.addEvidence(device, { evidence }), [undecided]],
+  ['sendEvidence', 'queryClaim', (device) => client.sendEvidence(device), [undecided]],
+  ['withdrawClaim', 'carry', (device) => client.withdrawClaim(device), []],
+  ['recover', 'carry', (device) => client.recover(device, { memorable: MEMORABLE, afterwards: 'install' }), []],
+];
+
+/** These ask no guardian, or do not start from a stored config. */
+const EXEMPT: readonly OperationName[] = [
+  'confirmMail',
+  'dropClaim',
+  'dropEnrolment',
+  'exportPlainState',
+  'exportState',
+  'federation',
+  'findFederation',
+  'forgetDevice',
+  'importState',
+  'lookAtVaultShares',
+  'nameExecutors',
+  'overview',
+  'readPolicy',
+];
+
+/** Real nodes that have departed reject each statement in a 200 response. */
+function rejectAsDeparted({ nodes }: ScriptedTransport): void {
+  const carry = () => ({ results: [{ id: 'x', accepted: false, code: 'BACKUP_NOT_FOUND' }], epoch: 2 });
+  for (const index of REPLACED.leaving) {
+    const { url } = guardianAt(founding, index);
+    nodes.set(url, { ...nodes.get(url), carry });
+  }
+}
+
+/** Real nodes take a new join only if it is sealed for the config in force. */
+function rejectingOldJoins(configId: string) {
+  return ({ statements }: CarryRequest) => ({
+    epoch: 2,
+    results: statements.map((each) => {
+      const { id, body } = parseEnvelope(typeof each === 'string' ? each : each.text);
+      const isOld = body.type === 'join' && body.configId !== configId;
+      return isOld ? { id, accepted: false, code: 'EPOCH_OVER' } : { id, accepted: true };
+    }),
+  });
+}
+
+const switchedOff = drop(({ url }) =>
+  REPLACED.leaving.some((index) => url.startsWith(guardianAt(founding, index).url)),
+);
+
+describe('when the client has an operation', () => {
+  it('is tested across an epoch change, or is listed as exempt', () => {
+    const listed = [...[...OWNER, ...CLAIMANT].map(([name]) => name), ...EXEMPT];
+    expect(listed.toSorted()).toEqual(Object.keys(ARGUMENTS).toSorted());
+  });
+});
+
+describe.each([
+  ['still run', []],
+  ['are switched off', [switchedOff]],
+] as const)('when two of three guardians were replaced since a device last looked, and %s', (_name, network) => {
+  let holding: HoldingNodes;
+  let releasing: ReleasingNodes;
+  let owner: string;
+  let claimant: string;
+  let backupId: BackupId;
+
+  beforeAll(async () => {
+    holding = holdingNodes(founding);
+    const enrolled = await enrolledOwner(founding, holding);
+    ({ backupId } = enrolled);
+    const store = client.memoryStore(enrolled.enrolled);
+    await client.changeOwnerContact(deviceOf(store, holding.transport), { backupId, mail: 'anna@example.org' });
+    const cutOff = client.enrol(deviceOf(store, holding.transport, dropAnswer(PUBLIC_ROUTES.commit.path)), request());
+    await expect(cutOff).rejects.toThrowCode('TOO_FEW_GUARDIANS');
+    owner = (await store.load())!;
+    await holding.move(REPLACED);
+    rejectAsDeparted(holding.transport);
+  });
+
+  beforeAll(async () => {
+    const { nodes, store, claimId } = await openedClaim({ federation: founding, backup: await sealFor(founding) });
+    await client.joinClaim(deviceOf(store, nodes.transport), { claim: claimId, identity: IDENTITY });
+    claimant = (await store.load())!;
+    await nodes.move(REPLACED);
+    rejectAsDeparted(nodes.transport);
+    const carry = rejectingOldJoins(nodes.federation.config.id);
+    for (const { url } of nodes.federation.guardians)
+      nodes.transport.nodes.set(url, {
+        ...nodes.transport.nodes.get(url),
+        carry,
+        nameEvidence: () => ({ named: true }),
+      });
+    releasing = nodes;
+  });
+
+  async function runStale(state: string, transport: ScriptedTransport, [, route, run, faults]: Row) {
+    const device = deviceOf(client.memoryStore(state), transport, ...network, ...faults);
+    const before = transport.requests.length;
+    await run(device, backupId);
+    const asked = transport.requests.slice(before).map(({ url }) => url);
+    const { epoch } = (await client.openFederation(device)).config;
+    return { epoch, hasAskedNewcomer: asked.includes(`${NEWCOMER}${PUBLIC_ROUTES[route].path}`) };
+  }
+
+  it.each(OWNER)('follows them in the owner’s %s', async (...row) => {
+    expect(await runStale(owner, holding.transport, row)).toEqual({ epoch: 2, hasAskedNewcomer: true });
+  });
+
+  it.each(CLAIMANT)('follows them in the claimant’s %s', async (...row) => {
+    expect(await runStale(claimant, releasing.transport, row)).toEqual({ epoch: 2, hasAskedNewcomer: true });
+  });
+
+  it('keeps only the join that the current guardians took, and returns its words', async () => {
+    const device = deviceOf(client.memoryStore(claimant), releasing.transport, ...network);
+    const { words } = await client.joinClaim(device, { claim: OTHER_CLAIM, identity: IDENTITY });
+    const { joins = [] } = await client.readState(device);
+    const kept = joins
+      .filter(({ claimId }) => claimId === OTHER_CLAIM)
+      .map(({ join }) => parseEnvelopeOf(join, 'join'));
+    expect(kept.map(({ id, body }) => [verificationWords(id), body.configId])).toEqual([
+      [words, releasing.federation.config.id],
+    ]);
+  });
+
+  it('keeps an earlier join when only one guardian rejects it as outdated', async () => {
+    const onlyFounder = drop(
+      ({ url, path }) => path === PUBLIC_ROUTES.carry.path && !url.startsWith(guardianAt(founding, 1).url),
+    );
+    const device = deviceOf(client.memoryStore(claimant), releasing.transport, ...network, onlyFounder);
+    const [before] = (await client.readState(device)).joins!;
+    const joining = client.joinClaim(device, { claim: before!.claimId, identity: IDENTITY });
+    await expect(joining).rejects.toThrowCode('TOO_FEW_GUARDIANS');
+    expect((await client.readState(device)).joins!.map(({ join }) => join)).toEqual([before!.join]);
+  });
+});
