@@ -59,6 +59,24 @@ describe('when a check-up finds that guardians have changed', () => {
     expect(checkUpLines(NOTHING).join('\n')).not.toContain('changed');
   });
 
+  it.each([
+    [[3], true],
+    [[2], false],
+    [[0], false],
+    [[3, 0], false],
+  ])('with backups held by %j of 3, says that nothing needs doing: %s', (counts, isReassured) => {
+    const backups = counts.map((healthy) => ({
+      ...{ backupId: 'b', backupVersion: 1, label: 'wallet', takenOver: null },
+      ...{ healthy, underHeld: healthy < 3, recoverable: healthy >= 2 },
+      guardians: [1, 2, 3].map((index) => ({
+        index,
+        holding: index <= healthy ? ('healthy' as const) : ('missing' as const),
+      })),
+    }));
+    const text = checkUpLines({ ...NOTHING, backups, moved: { from: 1, to: 2, left: [], joined: [] } }).join('\n');
+    expect(text.includes('you need not do anything')).toBe(isReassured);
+  });
+
   it('says so where only keys have changed', () => {
     const [line] = checkUpLines({ ...NOTHING, moved: { from: 1, to: 3, left: [], joined: [] } });
     expect(line).toContain('Left: nobody. Joined: nobody.');

@@ -17,8 +17,10 @@ export function checkUpLines({
 }: Omit<ShownCheckUp, 'guardians'>): string[] {
   // Refusals for a wrong clock say nothing of what guardians hold.
   const checked = clockAheadMs === null ? backups : [];
+  const areAllHeld = checked.length > 0 && checked.every(({ underHeld }) => !underHeld);
   return [
     ...(moved === null ? [] : moveLines(moved)),
+    ...(moved !== null && areAllHeld ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...(attended === null ? [] : attendedLines(attended)),
     ...checked.flatMap(backupLines),
     ...deaths.filter(({ isAnswered }) => !isAnswered).flatMap(deathLines),
@@ -69,11 +71,10 @@ function attendedLines({ guardians, moreGuesses }: NonNullable<ShownCheckUp['att
   ];
 }
 
-/** Guardians that have changed since: nothing is to be done, but the owner should know who they are now. */
+/** Says only who has changed: whether the backup survived depends on the proofs. */
 function moveLines({ from, to, left, joined }: NonNullable<ShownCheckUp['moved']>): string[] {
   const named = (indexes: readonly number[]): string => (indexes.length === 0 ? 'nobody' : indexes.join(', '));
   return [
     `Your guardians have changed: from epoch ${String(from)} to ${String(to)}. Left: ${named(left)}. Joined: ${named(joined)}.`,
-    'Those of now hold your backup; you need not do anything.',
   ];
 }

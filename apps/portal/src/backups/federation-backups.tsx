@@ -11,6 +11,7 @@ import { portalClient } from '../device/client.js';
 import { HandedNotice } from '../family/handed-notice.js';
 import { NO_PROGRESS } from '../device/progress.js';
 import { WindingDownNotice } from '../shell/winding-down-notice.js';
+import { areAllHeld } from './all-held.js';
 import { AttendedNotice } from './attended-notice.js';
 import { BackupHealthList } from './backup-health.js';
 import { CheckInButton } from './check-in-button.js';
@@ -64,7 +65,9 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
   return (
     <Stack gap="lg">
       <WindingDownNotice federation={federation} />
-      {moved === null ? null : <MovedNotice move={moved} federation={federation} />}
+      {moved === null ? null : (
+        <MovedNotice move={moved} federation={federation} areAllHeld={areAllHeld(checkUp.data?.backups)} />
+      )}
       <AttendedNotice attended={checkUp.data?.attended ?? null} federation={federation} />
       {claims.map((claim) => (
         <ClaimAlarm

@@ -6,10 +6,14 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 
 /** Says that guardians have joined or left. Those who left are counted only: the device no longer knows their names. */
-export function MovedNotice(props: { readonly move: Move; readonly federation: FederationView }): React.JSX.Element {
+export function MovedNotice(props: {
+  readonly move: Move;
+  readonly federation: FederationView;
+  readonly areAllHeld: boolean;
+}): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { move, federation } = props;
+  const { move, federation, areAllHeld } = props;
   const joined = federation.guardians.filter(({ index }) => move.joined.includes(index)).map(({ name }) => name);
   const changes = [
     joined.length === 0 ? '' : t('backups.movedJoined', { names: format.list(joined), count: joined.length }),
@@ -19,7 +23,7 @@ export function MovedNotice(props: { readonly move: Move; readonly federation: F
     <Alert color="blue" variant="light" icon={<Icon name="info" />} title={t('backups.moved')} role="status">
       <Stack gap="xs">
         {changes.length === 0 ? null : <Text size="sm">{changes.join(' ')}</Text>}
-        <Text size="sm">{t('backups.movedText')}</Text>
+        <Text size="sm">{t(areAllHeld ? 'backups.movedText' : 'backups.movedUnproven')}</Text>
         <div>
           <Button
             size="sm"
