@@ -38,7 +38,8 @@ interface FoundFederation {
  * Asks a node which federation it belongs to, for somebody who has no invite left but knows where a guardian answers.
  *
  * Nothing vouches for the answer: whoever controls the URL can show a federation of their own. A person must compare the
- * fingerprint with what a guardian reads to them before anything is done with the invite.
+ * fingerprint with what a guardian reads to them, or with their own papers, before anything is done with the invite: `findFingerprint`
+ * also accepts the words of earlier configs.
  *
  * @param url - where the node answers, as somebody typed or pasted it
  * @returns the federation, and an invite to it

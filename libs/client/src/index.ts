@@ -5,6 +5,8 @@ export * from './core/index.js';
 export { join } from './join.js';
 export { acrossEpochs, refreshFederation } from './refresh.js';
 export { findFederation } from './find-federation.js';
+export { earlierFingerprints, findFingerprint, type EpochFingerprint } from './fingerprints.js';
+export { inviteVia } from './invite-via.js';
 export { takePushes, type PushInput } from './take-pushes.js';
 export { changeOwnerContact, type ChangeOwnerContactInput } from './change-owner-contact.js';
 export { checkIn, type CheckInResult } from './check-in.js';

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
-import { inviteFor } from './claim-target.js';
+import { inviteFor, TARGET_OPTIONS } from './claim-target.js';
 import { STATE_OPTION, stateField, withDevice } from './person-state.js';
 
 /** `claim join`: further heirs, each from a device of their own. */
@@ -16,20 +16,21 @@ export function defineJoin(group: Command, session: Session): void {
       ...STATE_OPTION,
       '--identity-file <file>': 'your identity, - for standard input; asked for when left out',
       '--contact <text>': 'how guardians reach you to check your papers; only they can read it',
-      '--fingerprint <words>': 'with a URL: the twelve words as a guardian reads them to you, in one argument',
+      ...TARGET_OPTIONS,
     },
     schema: z.strictObject({
       state: stateField,
       identityFile: z.string().optional(),
       contact: z.string().optional(),
       fingerprint: z.string().optional(),
+      address: z.string().optional(),
     }),
     async run(call) {
-      const { state, identityFile, contact = '', fingerprint } = call.options;
+      const { state, identityFile, contact = '' } = call.options;
       const [target = '', claim = ''] = call.args;
       const { input: identity } = await readIdentity(identityFile, call.terminal);
       const { claimId, words, guardians } = await withDevice(call, state, async (context) => {
-        const { federationId } = await join(context, await inviteFor(context, target, fingerprint, call.terminal));
+        const { federationId } = await join(context, await inviteFor(context, target, call.options, call.terminal));
         return joinClaim(context, { claim, identity, contact, federationId });
       });
       return {

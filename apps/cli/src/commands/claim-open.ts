@@ -10,7 +10,7 @@ import { showLength } from '../input/length-of-time.js';
 import { readInput, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { readEvidence } from './claim-evidence.js';
-import { inviteFor } from './claim-target.js';
+import { inviteFor, TARGET_OPTIONS } from './claim-target.js';
 import { STATE_OPTION, stateField, withDevice } from './person-state.js';
 
 /** Other names of one dead person (protocol.md §7). */
@@ -29,7 +29,7 @@ const OPTIONS = {
   '--contact <text>': 'how guardians reach you to check your papers; only they can read it',
   '--evidence <file...>': 'documents for the guardians: PDF, PNG or JPEG; sent once a guardian has asked for them',
   '--admission-code <file>': 'file with a one-time code of a guardian, when too many claims are open',
-  '--fingerprint <words>': 'with a URL: the twelve words as a guardian reads them to you, in one argument',
+  ...TARGET_OPTIONS,
 } as const;
 const fields = {
   state: stateField,
@@ -40,6 +40,7 @@ const fields = {
   evidence: z.array(z.string()).default([]),
   admissionCode: z.string().optional(),
   fingerprint: z.string().optional(),
+  address: z.string().optional(),
 };
 type OpenCall = Call<z.output<z.ZodObject<typeof fields>>>;
 
@@ -85,7 +86,7 @@ function readClaimId(typed: string): StatementId {
 /** @param continues - The claim that an heir goes on with. */
 async function open(call: OpenCall, isForHeirs: boolean, continues?: StatementId): Promise<CommandOutcome> {
   const { options, terminal } = call;
-  const { state, identityFile, contact = '', fingerprint, admissionCode: codeFile } = options;
+  const { state, identityFile, contact = '', admissionCode: codeFile } = options;
   requireOneStandardInput(identityFile, codeFile, options.heirFile, ...options.otherNameFile, ...options.evidence);
   const evidence = await readEvidence(options.evidence, terminal);
   const whose = isForHeirs ? 'the person who has died' : undefined;
@@ -97,7 +98,7 @@ async function open(call: OpenCall, isForHeirs: boolean, continues?: StatementId
     ...(heir === null ? {} : { heir: { ...heir, continues } }),
   };
   const { opened, joined } = await withDevice(call, state, async (context) => {
-    const invite = await inviteFor(context, call.args[0] ?? '', fingerprint, terminal);
+    const invite = await inviteFor(context, call.args[0] ?? '', options, terminal);
     const federation = await join(context, invite);
     const { federationId } = federation;
     return {

@@ -55,7 +55,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   NOT_APPROVED: 'Ask the guardians, read them the six words, and come back: wardkeep claim status',
   DELAY_NOT_OVER: 'The waiting time still runs: wardkeep claim status shows when it ends.',
   PATH_LOCKED: 'Only the guardians can allow more guesses: wardkeep case unlock',
-  TOO_FEW_GUARDIANS: 'Nothing is lost. Try again when more guardians can be reached; what was done is kept.',
+  TOO_FEW_GUARDIANS:
+    'Nothing is lost. Try again when more guardians can be reached; what was done is kept. If their addresses have changed, ask a guardian for a current one: wardkeep join INVITE --address URL',
   SCRIPT_NOT_SUPPORTED: 'Type the names as in the Latin line of the passport.',
   BACKUP_AMBIGUOUS:
     'Nothing was guessed. Name the one from before the device was lost: wardkeep claim recover --backup ID',

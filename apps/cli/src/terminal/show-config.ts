@@ -1,3 +1,4 @@
+import type { EpochFingerprint } from '@wardkeep/client';
 import type { ConfigView, FederationPolicies, TermsProposalView, WindingDownView } from '@wardkeep/protocol';
 import { showLength } from '../input/length-of-time.js';
 import { showTime } from './advice.js';
@@ -58,6 +59,15 @@ export function fingerprintLines(words: readonly string[]): string[] {
   return [
     'Fingerprint, to be read aloud among the guardians:',
     ...table([numbered.slice(0, 4), numbered.slice(4, 8), numbered.slice(8, 12)]),
+  ];
+}
+
+/** The words that papers from before a reshare show; nothing for a federation that has had none. */
+export function earlierFingerprintLines(earlier: readonly EpochFingerprint[]): string[] {
+  if (earlier.length === 0) return [];
+  return [
+    'Older papers of the same federation show these words:',
+    ...earlier.map(({ epoch, words }) => `  epoch ${String(epoch)}: ${words.join(' ')}`),
   ];
 }
 

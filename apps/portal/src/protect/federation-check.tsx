@@ -21,6 +21,8 @@ export function FederationCheck(props: FederationCheckProps): React.JSX.Element 
   const { t } = useTranslation();
   const { federation, mustCompare, onBack, onDone, loading = false } = props;
   const [isCompared, setCompared] = useState(false);
+  const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
+  const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
   return (
     <Stack gap="lg">
       <WindingDownNotice federation={federation} />
@@ -35,18 +37,39 @@ export function FederationCheck(props: FederationCheckProps): React.JSX.Element 
       </SectionCard>
       <SectionCard title={t('federation.fingerprint')} text={t('federation.fingerprintText')}>
         <SixWords words={federation.fingerprint} label={t('federation.fingerprint')} />
+        <EarlierWords federation={federation} />
         <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
           {t('federation.otherWords')}
         </Alert>
         <Checkbox
           size="md"
-          label={t(mustCompare ? 'federation.compared' : 'federation.comparedOrKnown')}
+          label={t(mustCompare ? compared : 'federation.comparedOrKnown')}
           checked={isCompared}
           onChange={(event) => setCompared(event.currentTarget.checked)}
         />
       </SectionCard>
       <BackAndNext onBack={onBack} onNext={onDone} disabled={!isCompared} loading={loading} />
     </Stack>
+  );
+}
+
+/** Papers from before a reshare show other words than the guardians read today. */
+function EarlierWords({ federation }: { readonly federation: FederationView }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const { earlierFingerprints = [] } = federation;
+  if (earlierFingerprints.length === 0) return null;
+  return (
+    <details className="ward-details">
+      <summary>{t('federation.earlier')}</summary>
+      <Stack gap="sm">
+        <Text size="sm">{t('federation.earlierText')}</Text>
+        {earlierFingerprints.map(({ epoch, words }) => (
+          <Text key={epoch} fw={600} translate="no">
+            {words.join(' ')}
+          </Text>
+        ))}
+      </Stack>
+    </details>
   );
 }
 

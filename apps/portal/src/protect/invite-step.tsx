@@ -1,11 +1,13 @@
 import { Button, Stack, Text } from '@mantine/core';
-import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { inviteVia, type DeviceOverview, type FederationView } from '@wardkeep/client/browser';
 import { looksLikeAddress } from '@wardkeep/protocol';
-import { ErrorNotice, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
+import { errorCode, ErrorNotice, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { forgetOpenedCode, openedCode } from '../links/opened-link.js';
+import { CurrentAddress } from './current-address.js';
 import { HomeFederation } from './home-federation.js';
 
 /** Takes an invite, or a federation that this device knows already. */
@@ -20,17 +22,28 @@ interface InviteStepProps {
 export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
-  const take = (text: string): boolean => {
+  // An invite whose guardians did not respond, kept to be tried at another address.
+  const [unanswered, setUnanswered] = useState<string | null>(null);
+  const join = (invite: string, address?: string): void => {
     void task.run(async (client, options) => {
-      if (onFound !== undefined && looksLikeAddress(text)) {
-        const found = await client.findFederation(text, options);
-        onFound(found.federation, found.invite);
-      } else {
-        const joined = await client.join(text, options);
+      try {
+        const joined = await client.join(address === undefined ? invite : inviteVia(invite, address), options);
         forgetOpenedCode();
         onJoined(joined, false);
+      } catch (error) {
+        if (errorCode(error) === 'TOO_FEW_GUARDIANS') setUnanswered(invite);
+        throw error;
       }
     });
+  };
+  const take = (text: string): boolean => {
+    setUnanswered(null);
+    if (onFound !== undefined && looksLikeAddress(text)) {
+      void task.run(async (client, options) => {
+        const found = await client.findFederation(text, options);
+        onFound(found.federation, found.invite);
+      });
+    } else join(text);
     return false;
   };
   const choose = (known: FederationView): void => {
@@ -45,6 +58,7 @@ export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): Re
     // Hidden, not left out: what was typed is still there when it comes to nothing.
     <Stack gap="lg" display={task.isRunning ? 'none' : undefined}>
       {task.error === null ? null : <ErrorNotice error={task.error} />}
+      {unanswered === null ? null : <CurrentAddress onAddress={(address) => join(unanswered, address)} />}
       {onFound === undefined ? null : <HomeFederation known={overview.federations} onFound={onFound} />}
       {overview.federations.length === 0 ? null : (
         <SectionCard title={t('join.known')}>

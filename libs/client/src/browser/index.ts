@@ -2,6 +2,7 @@
  * The client in a browser: a worker that computes, a page that calls it, and a store in IndexedDB. A page imports from here; the
  * worker's file is `client.worker.js` beside it.
  */
+export { inviteVia } from '../invite-via.js';
 export { connectClient, type BrowserClient, type CallOptions, type WorkerEnd } from './browser-client.js';
 export { BrowserError, type BrowserErrorCode } from './errors.js';
 export { type OperationName, type Operations } from './operations.js';

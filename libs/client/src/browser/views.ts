@@ -25,6 +25,7 @@ import {
   type JoinedFederation,
 } from '../core/index.js';
 import { mailOf, type OwnMail } from '../confirm-mail.js';
+import { earlierFingerprints, type EpochFingerprint } from '../fingerprints.js';
 import { sentDetailsOf, type SentDetails } from '../recovery/sent-details.js';
 import { hasLaterRound } from '../enrolment/vault-shares.js';
 
@@ -47,6 +48,8 @@ export interface FederationView {
   readonly guardians: readonly GuardianContactView[];
   /** Twelve words that every guardian can read to the person. */
   readonly fingerprint: readonly string[];
+  /** The words on papers from before a reshare, newest first. They identify the same federation. */
+  readonly earlierFingerprints?: readonly EpochFingerprint[];
   /** Milliseconds since 1970; null for a federation that this device has not joined. */
   readonly joinedAt: number | null;
   /** When q guardians last said that the config is current. */
@@ -171,6 +174,7 @@ export function viewOfMembership(
       return { index, name, contact: contacts.get(index) ?? contact, signingKey, urls: urls.get(index) ?? [] };
     }),
     fingerprint: fingerprintOf(config.id),
+    earlierFingerprints: earlierFingerprints(membership),
     joinedAt: stored?.joinedAt ?? null,
     checkedAt: stored?.checkedAt ?? null,
     canEnrol: stored !== undefined && stored.token !== null,

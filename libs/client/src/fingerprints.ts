@@ -1,0 +1,35 @@
+/** Fingerprints of every config in a chain: each reshare makes a new one, and papers keep the one that they were printed with. */
+import { fingerprintOf, type Membership } from '@wardkeep/protocol';
+
+/** The twelve words of one config. */
+export interface EpochFingerprint {
+  readonly epoch: number;
+  readonly words: readonly string[];
+}
+
+/** @returns the fingerprints of the configs before the current one, newest first */
+export function earlierFingerprints(membership: Membership): readonly EpochFingerprint[] {
+  return fingerprintsOf(membership).slice(1);
+}
+
+/**
+ * Compares twelve words from a paper or a guardian with every config of a verified chain. A match with an earlier config identifies
+ * the federation as an invite of that epoch does, because a quorum of each config has signed the next one.
+ *
+ * @example
+ * ```ts
+ * const found = await findFederation(context, address);
+ * if (findFingerprint(found.membership, wordsOnPaper) !== null) await join(context, found.invite);
+ * ```
+ *
+ * @param typed - case, numbering and punctuation are ignored
+ * @returns null if the words belong to no config of this federation
+ */
+export function findFingerprint(membership: Membership, typed: string): EpochFingerprint | null {
+  const wanted = (typed.toLowerCase().match(/[a-z]+/g) ?? []).join(' ');
+  return fingerprintsOf(membership).find(({ words }) => words.join(' ') === wanted) ?? null;
+}
+
+function fingerprintsOf({ chain }: Membership): readonly EpochFingerprint[] {
+  return chain.map(({ config }) => ({ epoch: config.epoch, words: fingerprintOf(config.id) })).toReversed();
+}

@@ -1,0 +1,59 @@
+import { describe, expect, it } from '@jest/globals';
+import { parseInvite } from '@wardkeep/protocol';
+import { buildFederation, honestNodes, nextEpoch, scriptedTransport, type TestFederation } from '@wardkeep/testing';
+import { memoryStore, readState } from './core/index.js';
+import { inviteVia } from './invite-via.js';
+import { join } from './join.js';
+import { deviceOf, inviteTo } from './moves.fixture.js';
+import { refreshFederation } from './refresh.js';
+
+const founding = buildFederation({ guardians: 3 });
+const second = nextEpoch(founding, { leaving: [1, 2], joining: 2 });
+const current = nextEpoch(second, { leaving: [3], joining: 1 });
+const paper = inviteTo(founding);
+const ADDRESS = 'Guardian-6.example/';
+
+/** Reaches only the current guardians of a federation. */
+function deviceAt(federation: TestFederation, store = memoryStore()) {
+  return deviceOf(store, scriptedTransport(honestNodes({ ...federation, former: null })));
+}
+
+describe('when every address on a paper is dead', () => {
+  it('joins through a current address', async () => {
+    const device = deviceAt(current);
+    await expect(join(device, paper)).rejects.toThrowCode('TOO_FEW_GUARDIANS');
+    const { config, urls } = await join(device, inviteVia(paper, ADDRESS));
+    expect([config.id, [...urls.keys()]]).toEqual([current.config.id, [4, 5, 6]]);
+  });
+
+  it('reconnects a device that knows only those addresses', async () => {
+    const store = memoryStore();
+    await join(deviceAt(founding, store), paper);
+    const device = deviceAt(current, store);
+    await expect(refreshFederation(device)).rejects.toThrowCode('TOO_FEW_GUARDIANS');
+    await join(device, inviteVia(paper, ADDRESS));
+    expect((await refreshFederation(device)).config.id).toBe(current.config.id);
+  });
+
+  it('changes nothing in the invite but its addresses', () => {
+    const guardianUrls = ['https://guardian-6.example'];
+    expect(parseInvite(inviteVia(paper, ADDRESS))).toEqual({ ...parseInvite(paper), guardianUrls });
+  });
+
+  it.each([
+    ['another federation', 'WRONG_FEDERATION', buildFederation({ guardians: 3, seed: 'another' })],
+    ['a chain without the paper’s config', 'WRONG_CONFIG', nextEpoch(founding, { seed: 'fork' })],
+    ['a chain that ends before the paper’s config', 'EPOCH_STALE', founding],
+  ])('rejects an address that shows %s with %s, and stores nothing', async (_name, code, shown) => {
+    const device = deviceAt(shown);
+    await expect(join(device, inviteVia(inviteTo(second), 'guardian-1.example'))).rejects.toThrowCode(code);
+    expect((await readState(device)).federations).toEqual([]);
+  });
+
+  it.each([
+    ['the third guardian', 'ADDRESS_INVALID'],
+    ['http://guardian-6.example', 'ADDRESS_INSECURE'],
+  ])('rejects the address %s with %s', (address, code) => {
+    expect(() => inviteVia(paper, address)).toThrow(expect.objectContaining({ code }));
+  });
+});
