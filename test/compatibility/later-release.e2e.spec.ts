@@ -131,6 +131,13 @@ describe('a later release with a new migration', () => {
     expect(snapshotsOf(node)).toEqual([]);
   });
 
+  it('has its database moved aside when this release restores over it with --replace', async () => {
+    const restore = ['guardian', 'restore', frozen.shareFile(1), '--dir', node.folder, ...frozen.passphraseOptions(1)];
+    const { oldDatabase } = await frozen.cli.run(...restore, '--replace', node.name);
+    expect(readFileSync(join(oldDatabase, 'guardian.db'), 'latin1')).toContain(MIGRATION);
+    expect(await labelOn(node)).toBe(BEFORE);
+  });
+
   it('deletes an expired snapshot while the node is sealed', async () => {
     node = frozen.at(2);
     expect((await migrate()).stdout).toContain('migration applied');

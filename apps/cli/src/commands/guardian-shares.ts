@@ -59,9 +59,16 @@ interface Report {
   readonly versions: number;
   readonly damaged: number;
   readonly opensAtStart: boolean;
+  readonly oldDatabase: string | null;
 }
 
-const restoredLines = (folder: string, { opensAtStart }: Report): string[] => [
+const restoredLines = (folder: string, { opensAtStart, oldDatabase }: Report): string[] => [
+  ...(oldDatabase === null
+    ? []
+    : [
+        `The unreadable database was moved to ${oldDatabase}`,
+        'It may hold shares that the file lacks. Delete it when you no longer need it, at the latest after the next reshare.',
+      ]),
   `Restored. Start it: wardkeep guardian start --dir ${folder}`,
   ...(opensAtStart
     ? [
@@ -107,7 +114,8 @@ export function addShareFileCommands(program: Command, session: Session): void {
     options: {
       ...DIR_OPTION,
       '--check': 'only look: say what is in the file, compare every part with what its owner signed, change nothing',
-      '--replace <guardian>': 'name of the guardian that this machine is, to be given up for the one of the file',
+      '--replace <guardian>':
+        'name of the guardian on this machine: replace it even if shares are lost; a damaged or newer SQLite database is moved aside',
       ...PASSPHRASE_OPTIONS,
       ...INIT_OPTIONS,
     },

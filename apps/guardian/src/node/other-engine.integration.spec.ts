@@ -5,6 +5,7 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import { loadConfig } from '../platform/config/node-config.js';
+import { openDatabase } from '../platform/database/open-database.js';
 import {
   eventually,
   FederationNode,
@@ -53,5 +54,22 @@ describeOnPostgres('when a guardian is restored to another engine', () => {
   it('goes on with PostgreSQL, and with SQLite again, and knows all that it knew', async () => {
     expect(await moveTo('on postgresql', await server.createDatabase('moved'))).toEqual(['on postgresql']);
     expect(await moveTo('on sqlite again')).toEqual(['on postgresql', 'on sqlite again']);
+  });
+
+  it('leaves a newer PostgreSQL database as it is, and restores into an empty one as the error advises', async () => {
+    const folder = join(present.folder, '..', 'newer');
+    const { file } = await backUpNode(await loadConfig(present.place), `${folder}.share`, null);
+    const listener = { host: '127.0.0.1', port: 0 };
+    const node = { publicUrl: 'http://127.0.0.1:1', public: listener, admin: listener };
+    const request = { file, passphrase: null, node, replace: 'Guardian 1', isCheck: false };
+    const restoreInto = (databaseUrl: string) => restoreNode({ ...request, options: { folder, databaseUrl } });
+    const url = await server.createDatabase('newer');
+    await restoreInto(url);
+    const database = await openDatabase({ provider: 'postgresql', url });
+    await database.write((tx) => tx.execute("UPDATE _prisma_migrations SET migration_name = '9' || migration_name"));
+    await database.close();
+    const message = expect.stringContaining('create an empty database');
+    await expect(restoreInto(url)).rejects.toMatchObject({ code: 'DATABASE_NEWER', message });
+    expect(await restoreInto(await server.createDatabase('empty'))).toMatchObject({ folder, oldDatabase: null });
   });
 });

@@ -9,6 +9,7 @@ import { RootKey } from '../platform/keystore/root-key.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
 import { codeOf } from '../platform/system-fault.js';
+import { type HeldShares, listHeldShares } from './held-shares.js';
 import { openOffline } from './offline-node.js';
 
 /** Where a machine sits today. */
@@ -31,15 +32,23 @@ interface Replaced {
  * Looks into the database that is about to go, wherever it is. Nobody has to open the keys of this machine for that: a guardian's root
  * key never changes, so that of the file opens its own database.
  *
+ * @returns The shares that the file must contain; null when there are none, or the operator has given them up.
  * @throws StartError as {@link requireSuccessor}
  */
-export async function requirePlace({ config, replace, isNode }: Replaced, file: OpenShareFile): Promise<void> {
-  if (isNode && replace === config.file.name) return;
-  if (await isEmptyDatabase(config.database)) return;
-  await readDatabase(config.database, async (database) => {
+export async function requirePlace(
+  { config, replace, isNode }: Replaced,
+  file: OpenShareFile,
+): Promise<HeldShares | null> {
+  if (isNode && replace === config.file.name) return null;
+  if (await isEmptyDatabase(config.database)) return null;
+  return readDatabase(config.database, async (database) => {
     const name = isNode ? config.file.name : await findName(database);
     const present = name === null || replace === name ? null : await findPlace(config, database, file);
-    if (name !== null && present !== null) requireSuccessor(present, file.header, name);
+    if (name === null || present === null) return null;
+    requireSuccessor(present, file.header, name);
+    // A file of a later epoch makes the shares here obsolete.
+    const epoch = present.seat?.epoch;
+    return epoch !== undefined && epoch === file.header.place?.epoch ? listHeldShares(database, name, epoch) : null;
   });
 }
 

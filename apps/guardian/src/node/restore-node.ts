@@ -15,6 +15,7 @@ import { withPrivateFiles } from '../platform/config/private-files.js';
 import { loadCertificate } from '../platform/config/tls-files.js';
 import { removeTornFiles, writeWholeFile } from '../platform/config/whole-file.js';
 import { removeSnapshots } from '../platform/database/migration-snapshot.js';
+import type { DatabaseLocation } from '../platform/database/migrations.js';
 import { isEmptyDatabase } from '../platform/database/open-database.js';
 import { readDatabase } from '../platform/database/read-older.js';
 import { UnfinishedDatabase } from '../platform/database/unfinished-database.js';
@@ -26,9 +27,11 @@ import { StartError } from '../platform/start-error.js';
 import { noteOfRestore } from '../platform/starts/start-count.js';
 import { toStartError } from '../platform/system-fault.js';
 import { type CheckedParts, checkParts } from './check-parts.js';
+import { type HeldShares, requireSharesKept } from './held-shares.js';
 import { makeFolder } from './make-folder.js';
 import { openOffline } from './offline-node.js';
 import { requirePlace } from './present-guardian.js';
+import { findDatabaseToMove, replaceMovingAside } from './unusable-database.js';
 
 /** What a restore does for minutes where there are many backups. */
 export type RestoreStep = 'write' | 'check';
@@ -42,7 +45,7 @@ interface RestoreOptions {
   readonly passphrase: string | null;
   /** Content of `node.json` where the folder has none; its name comes from the file unless given. */
   readonly node: object;
-  /** Name of the guardian that this machine is, if it shall be another's from now on. */
+  /** Name of the guardian on this machine, to confirm that its database may be replaced whatever it holds. */
   readonly replace: string | null;
   /** Only look: nothing changes. */
   readonly isCheck: boolean;
@@ -57,6 +60,19 @@ interface RestoreReport extends CheckedParts {
   readonly folder: string | null;
   /** Whether it will start without anybody: a key that was not here before lies in a file, whatever kept it elsewhere. */
   readonly opensAtStart: boolean;
+  /** Folder to which a damaged or newer database was moved; null when there was none. */
+  readonly oldDatabase: string | null;
+}
+
+/** The outcome of replacing the database. */
+type Replacement = CheckedParts & Pick<RestoreReport, 'oldDatabase'>;
+
+/** Where the rows of a share file are written, and what they replace. */
+interface Target {
+  readonly location: DatabaseLocation;
+  /** Whether no guardian is replaced. Only then are damaged parts accepted. */
+  readonly isNew: boolean;
+  readonly held: HeldShares | null;
 }
 
 /**
@@ -64,7 +80,7 @@ interface RestoreReport extends CheckedParts {
  * Whatever ends it before all parts were compared leaves what was there, and the same call begins again.
  *
  * @throws ProtocolError as `openShareFile`; StartError SHARE_OF_OTHER_GUARDIAN, SHARE_OF_OTHER_FEDERATION, SHARE_STALE,
- *   SHARE_SUPERSEDED, SHARE_DAMAGED, ALREADY_RUNNING, and what making a node can throw.
+ *   SHARE_SUPERSEDED, SHARE_DAMAGED, SHARES_WOULD_BE_LOST, ALREADY_RUNNING, and what making a node can throw.
  */
 export async function restoreNode(request: RestoreOptions): Promise<RestoreReport> {
   await cryptoReady();
@@ -99,7 +115,8 @@ async function checkOnly(request: RestoreOptions, file: OpenShareFile): Promise<
       databaseUrl: undefined,
       folder,
     });
-    return { header: file.header, folder: null, opensAtStart: false, ...(await fillDatabase(config, file, request)) };
+    const checked = await fillDatabase(config, { location: config.database, isNew: true, held: null }, file, request);
+    return { header: file.header, folder: null, opensAtStart: false, oldDatabase: null, ...checked };
   });
 }
 
@@ -116,9 +133,11 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
     throw new StartError('ALREADY_RUNNING', 'a node or another restore runs in this folder: stop it first');
   try {
     await removeTornFiles(folder);
-    await requirePlace({ config, replace, isNode: isThere }, file);
-    await prepareRootKey(config, file.rootKey);
-    const checked = await replaceDatabase(lock, config, file, request);
+    const unusable = await findDatabaseToMove(config.database, config.file.name, replace);
+    const checked = await (unusable === null
+      ? replaceInPlace(lock, { config, isNode: isThere }, file, request)
+      : replaceUnusable(unusable, config, file, request));
+    await activateRootKey(lock, config, file);
     const content = { ...config.file, name: file.header.guardian };
     await writeWholeFile(join(folder, CONFIG_FILE), `${JSON.stringify(content, null, 2)}\n`);
     // Its count is of the database that has gone.
@@ -131,33 +150,53 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
   }
 }
 
-async function replaceDatabase(
+async function replaceInPlace(
   lock: FolderLock,
-  config: NodeConfig,
+  { config, isNode }: { readonly config: NodeConfig; readonly isNode: boolean },
   file: OpenShareFile,
   request: RestoreOptions,
-): Promise<CheckedParts> {
-  const checked = await fillDatabase(config, file, request).catch(async (error: unknown) => {
+): Promise<Replacement> {
+  const held = await requirePlace({ config, replace: request.replace, isNode }, file);
+  const target = { location: config.database, isNew: await isEmptyDatabase(config.database), held };
+  await prepareRootKey(config, file.rootKey);
+  const checked = await fillDatabase(config, target, file, request).catch(async (error: unknown) => {
     // No key is left lying about that is not needed. Where even this fails, the next start or restore sees to it.
     await settleDatabase(lock, config).catch(() => undefined);
     throw error;
   });
+  return { ...checked, oldDatabase: null };
+}
+
+async function replaceUnusable(
+  path: string,
+  config: NodeConfig,
+  file: OpenShareFile,
+  request: RestoreOptions,
+): Promise<Replacement> {
+  const { filled, movedTo } = await replaceMovingAside(config, path, file.rootKey, (location) =>
+    fillDatabase(config, { location, isNew: false, held: null }, file, request),
+  );
+  return { ...filled, oldDatabase: movedTo };
+}
+
+async function activateRootKey(lock: FolderLock, config: NodeConfig, file: OpenShareFile): Promise<void> {
   await settleDatabase(lock, config);
-  if (await new KeySource(config, systemRng).keeps(new RootKey(file.rootKey))) return checked;
+  if (await new KeySource(config, systemRng).keeps(new RootKey(file.rootKey))) return;
   throw new StartError('KEY_FILE_INVALID', 'the new root key has gone from this folder meanwhile: do the same again');
 }
 
 /** Puts the rows of a file in the place of what is there, once each part was compared: a sound guardian never gives way to damaged parts. */
 async function fillDatabase(
   config: NodeConfig,
+  { location, isNew, held }: Target,
   file: OpenShareFile,
   { onProgress }: RestoreOptions,
 ): Promise<CheckedParts> {
-  const isNew = await isEmptyDatabase(config.database);
-  return importShareFile(config.database, file, async (tx) => {
+  return importShareFile(location, file, async (tx) => {
+    if (held !== null) await requireSharesKept(tx, held);
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
     onProgress?.('check', 0);
-    const database = new UnfinishedDatabase(config.database.provider, tx);
+    const database = new UnfinishedDatabase(location.provider, tx);
     const node = await openOffline(config, database, new RootKey(file.rootKey));
     const checked = await checkParts(node, (done) => onProgress?.('check', done));
     if (isNew || checked.damaged === 0) return checked;

@@ -21,6 +21,12 @@ export class BackupPartRepository {
     return reader.list('backup_parts', { manifest_id: manifestId, epoch }, { shape: PART, orderBy: 'path' });
   }
 
+  /** Versions that have parts in an epoch. */
+  async listManifestIds(reader: Reads, epoch: number): Promise<string[]> {
+    const sql = 'SELECT DISTINCT manifest_id FROM backup_parts WHERE epoch = ?';
+    return (await reader.query(sql, [epoch], { manifest_id: 'text' })).map((row) => row.manifest_id);
+  }
+
   async insert(tx: Tx, manifestId: string, part: BackupPartRow): Promise<void> {
     await tx.insert('backup_parts', { manifest_id: manifestId, ...part });
   }

@@ -59,7 +59,8 @@ async function copyDatabase(database: string, target: string, time: Date): Promi
   }
 }
 
-async function syncFolder(path: string): Promise<void> {
+/** Makes renames and deletions in a folder durable. */
+export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r');
   try {
     await folder.sync();

@@ -1,0 +1,44 @@
+// Keeps a restore from destroying shares that the share file does not have.
+import { BackupPartRepository } from '../modules/enrolment/backup-part.repository.js';
+import { isLive } from '../modules/enrolment/backup-status.js';
+import { BackupRepository } from '../modules/enrolment/backup.repository.js';
+import type { Reads } from '../platform/database/reader.js';
+import { StartError } from '../platform/start-error.js';
+
+const [backups, parts] = [new BackupRepository(), new BackupPartRepository()];
+
+/** The backup versions of which a node holds shares in one epoch. */
+export interface HeldShares {
+  /** The guardian's name, as `--replace` takes it. */
+  readonly guardian: string;
+  readonly epoch: number;
+  readonly manifestIds: readonly string[];
+}
+
+/** Reads what a restore is about to replace. */
+export async function listHeldShares(database: Reads, guardian: string, epoch: number): Promise<HeldShares> {
+  return { guardian, epoch, manifestIds: await parts.listManifestIds(database, epoch) };
+}
+
+/**
+ * Compares by version, not by count: a file can hold as many backups as the node and still lack a renewal.
+ *
+ * @param restored - The share file's rows, not yet committed.
+ * @throws StartError SHARES_WOULD_BE_LOST
+ */
+export async function requireSharesKept(restored: Reads, { guardian, epoch, manifestIds }: HeldShares): Promise<void> {
+  const kept = new Set(await parts.listManifestIds(restored, epoch));
+  let lost = 0;
+  for (const manifestId of manifestIds) {
+    if (kept.has(manifestId)) continue;
+    // A file that is newer than the database may record that the version was deleted or replaced.
+    const version = await backups.find(restored, manifestId);
+    if (version === null || isLive(version)) lost++;
+  }
+  if (lost === 0) return;
+  throw new StartError(
+    'SHARES_WOULD_BE_LOST',
+    `this node holds shares of ${String(lost)} backup ${lost === 1 ? 'version' : 'versions'} that the file lacks: ` +
+      `use a newer file; to destroy those shares, repeat this with --replace "${guardian}"`,
+  );
+}
