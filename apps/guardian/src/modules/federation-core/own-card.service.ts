@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url, type SigningKey } from '@wardkeep/crypto';
 import {
   type Body,
   type CardBundle,
@@ -108,21 +108,33 @@ export class OwnCardService implements OnModuleInit {
   }
 
   /**
+   * Where this node answers now: the announcement of its newest key that has one. Older keys are no guide, because an erased key
+   * cannot announce a change and another instance's key announces another machine.
+   */
+  findAnnouncement(): Promise<UrlAnnouncement | null> {
+    const held = this.keystore.epochs.flatMap((epoch) => this.keystore.signingKeyTexts(epoch));
+    return this.announcements.findFirst([...held.toReversed(), this.key]);
+  }
+
+  /**
    * Signs announcements that are newer than all before them, whatever the clock says; they are not stored yet. There is one under
-   * each key that this node has, since guardians do not move to a new epoch at the same moment.
+   * each key that this node has: guardians do not move to a new epoch at the same moment, and a card keeps its first generation's key.
    *
    * @param place - One to four URLs, in order of preference; how people reach the guardian stays as announced when left out.
    * @throws ProtocolError STATEMENT_MALFORMED when a URL is not one that a node may have.
    */
   async announce({ urls, contact: changed }: UrlsRequest): Promise<UrlAnnouncement[]> {
+    const contact = changed ?? (await this.findAnnouncement())?.body.contact;
+    const keys = this.keystore.epochs.flatMap((epoch) =>
+      this.keystore.signingKeys(epoch).map((key) => ({ epoch, key })),
+    );
     return Promise.all(
-      this.keystore.epochs.map(async (epoch) => {
-        const signerKey = encodeBase64url(this.keystore.signingKey(epoch).publicKey);
+      keys.map(async ({ epoch, key }) => {
+        const signerKey = encodeBase64url(key.publicKey);
         const last = await this.announcements.find(signerKey);
         const issuedAt = Math.max(this.clock.now(), (last?.body.issuedAt ?? -1) + 1);
-        const contact = changed ?? last?.body.contact;
         const fields = { urls, ...(contact === undefined ? {} : { contact }), issuedAt };
-        const { text } = this.#sign('url-announcement', epoch, fields);
+        const { text } = this.#sign('url-announcement', epoch, fields, key);
         return verifyUrlAnnouncement(text, signerKey);
       }),
     );
@@ -141,7 +153,7 @@ export class OwnCardService implements OnModuleInit {
     }
     const { card: last, announcement } = await this.bundle();
     const { name } = last.body;
-    const { urls, contact = last.body.contact } = announcement.body;
+    const { urls, contact = last.body.contact } = ((await this.findAnnouncement()) ?? announcement).body;
     const card = verifyCard(this.#makeCard(name, contact, epoch).text);
     const announced = (await this.announce({ urls })).find(({ body }) => body.signer.key === card.body.signer.key);
     if (announced === undefined) throw new Error('node has no key of the epoch that it makes a card for');
@@ -174,8 +186,12 @@ export class OwnCardService implements OnModuleInit {
     });
   }
 
-  #sign(type: 'guardian-card' | 'url-announcement', epoch: number, fields: object) {
-    const key = this.keystore.signingKey(epoch);
+  #sign(
+    type: 'guardian-card' | 'url-announcement',
+    epoch: number,
+    fields: object,
+    key: SigningKey = this.keystore.signingKey(epoch),
+  ) {
     const signer = { role: 'node', key: encodeBase64url(key.publicKey) };
     const body = { type, version: 1, federationId: null, epoch, signer, ...fields };
     return signStatement(body as unknown as Body<typeof type>, key);

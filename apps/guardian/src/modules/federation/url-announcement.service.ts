@@ -53,7 +53,7 @@ export class UrlAnnouncementService implements OnApplicationBootstrap {
   /** Tells the others what they may not have heard yet: known announcements are passed over. */
   async #publish(): Promise<void> {
     const keys = await this.#ownKeys();
-    const newest = await this.announcements.findFirst([...keys, this.own.key]);
+    const newest = await this.own.findAnnouncement();
     if (keys.length === 0 || newest === null) return;
     const made = new Map((await this.own.announce(newest.body)).map((each) => [each.body.signer.key as string, each]));
     for (const key of keys) {

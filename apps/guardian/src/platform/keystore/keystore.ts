@@ -158,11 +158,14 @@ export class Keystore {
     return key;
   }
 
-  /**
-   * @returns Public keys of all generations of this node in it, the newest last: one that others have not acknowledged yet too.
-   */
+  /** @returns This node's keys of all generations in an epoch, acknowledged or not, the newest last. */
+  signingKeys(epoch: number): readonly SigningKey[] {
+    return [...this.#signing(epoch).values()];
+  }
+
+  /** @returns The public keys of {@link signingKeys}, base64url. */
   signingKeyTexts(epoch: number): readonly string[] {
-    return [...this.#signing(epoch).values()].map(({ publicKey }) => encodeBase64url(publicKey));
+    return this.signingKeys(epoch).map(({ publicKey }) => encodeBase64url(publicKey));
   }
 
   /** @returns The X25519 key that opens what is sealed to this node in an epoch, or in the reshare that leads to it. */
@@ -212,12 +215,7 @@ export class Keystore {
     }
   }
 
-  /**
-   * Finds a value without storing it: equal input gives equal output on this node only.
-   *
-   * @param bytes - For example a lookup id.
-   * @returns 32 bytes of HMAC-SHA-256.
-   */
+  /** @returns HMAC-SHA-256 under a key of this node only, to find a value such as a lookup id without storing it. */
   lookupHmac(bytes: Uint8Array): Uint8Array {
     return hmacSha256(this.#keys.lookup.reveal(), bytes);
   }

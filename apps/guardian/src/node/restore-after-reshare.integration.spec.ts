@@ -1,0 +1,85 @@
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { FederationStatus } from '@wardkeep/protocol';
+import { findFreePort } from '@wardkeep/testing/free-ports';
+import { AnnouncementRepository } from '../modules/federation-core/announcement.repository.js';
+import { FederationService } from '../modules/federation-core/federation.service.js';
+import { refresh, shownBy } from '../modules/reshare/refresh.fixture.js';
+import { loadConfig } from '../platform/config/node-config.js';
+import {
+  eventually,
+  FederationNode,
+  isActing,
+  type NodeFederation,
+  startTestFederation,
+} from '../testing/test-federation.js';
+import { backUpNode } from './back-up-node.js';
+import { restoreNode } from './restore-node.js';
+
+const HOST = '127.0.0.1';
+const urlOf = (port: number): string => `http://${HOST}:${String(port)}`;
+const statusOf = (node: FederationNode): Promise<FederationStatus> => node.admin('GET', '/federation');
+
+describe('a guardian that is restored after a reshare', () => {
+  let federation: NodeFederation;
+  /** The machine that runs guardian 1. */
+  let machine: FederationNode;
+  let second: FederationNode;
+  let third: FederationNode;
+  let count = 0;
+
+  const newPath = (): string => join(dirname(second.folder), `path-${String(count++)}`);
+  const backUp = async (): Promise<string> => (await backUpNode(await loadConfig(machine.place), newPath(), null)).file;
+  const seenByPeer = async () => (await statusOf(second)).peers.find(({ index }) => index === 1);
+
+  async function reshareTo(epoch: number): Promise<void> {
+    const nodes = [second, third, machine];
+    const reshareId = await refresh(nodes);
+    for (const node of nodes)
+      await eventually(async () => {
+        const shown = await shownBy(node);
+        return shown?.reshareId === reshareId && shown.erased.length === 3;
+      });
+    expect((await statusOf(machine)).config?.epoch).toBe(epoch);
+  }
+
+  async function restore(file: string, port: number, folder = newPath()): Promise<void> {
+    await machine.stop();
+    const node = { publicUrl: urlOf(port), public: { host: HOST, port }, admin: { host: HOST, port: 0 } };
+    await restoreNode({ options: { folder }, file, passphrase: null, node, replace: null, isCheck: false });
+    machine = new FederationNode(folder, port, {});
+    await machine.start();
+  }
+
+  beforeAll(async () => {
+    federation = await startTestFederation(3);
+    [machine, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
+    await reshareTo(2);
+  });
+  afterAll(async () => {
+    await machine?.stop();
+    await federation?.stop();
+  });
+
+  it.each([2, 3])('announces its new address as generation %d', async (generation) => {
+    const port = await findFreePort();
+    await restore(await backUp(), port);
+    await eventually(() => isActing(machine));
+    // The key of the new generation announces last, and peers prefer it to all earlier keys.
+    await eventually(async () => (await announcedByNewestKey(generation)) !== undefined);
+    expect(await announcedByNewestKey(generation)).toEqual([urlOf(port)]);
+    expect(await seenByPeer()).toMatchObject({ urls: [urlOf(port)], problem: null });
+    expect((await machine.admin('GET', '/card')).urls).toEqual([urlOf(port)]);
+  });
+
+  async function announcedByNewestKey(generation: number): Promise<readonly string[] | undefined> {
+    const membership = await second.get(FederationService).current();
+    const key = membership.findKey(membership.current, membership.getMember(1).guardian, generation);
+    return key === null ? undefined : (await second.get(AnnouncementRepository).find(key))?.body.urls;
+  }
+
+  it('keeps that address through the next reshare', async () => {
+    await reshareTo(3);
+    expect(await seenByPeer()).toMatchObject({ urls: [urlOf(machine.port)], problem: null });
+  });
+});
