@@ -17,6 +17,7 @@ import { runNodeProgram, startNodeProgram } from '../node-process/guardian-progr
 import { qrLines } from '../terminal/qr.js';
 import { windingDownLines } from '../terminal/show-config.js';
 import { mailProblemLines, mailStatusLines } from '../terminal/show-mail.js';
+import { outdatedKeysLines } from '../terminal/show-outdated-keys.js';
 import { table } from '../terminal/table.js';
 import { consoleOf, DIR_OPTION, dirField, nodeFolder } from './folder-option.js';
 import { addKeySourceCommands } from './key-source.js';
@@ -181,6 +182,7 @@ function statusLines(status: FederationStatus): string[] {
     ...(config.guardians.some((each) => each.self)
       ? [`Guardian ${String(self)} of ${config.name}, epoch ${String(config.epoch)}.`, actingLine(status)]
       : [`It was guardian ${String(self)} of ${config.name}, and has left: wardkeep reshare show`]),
+    ...outdatedKeysLines(status),
     ...attendedLines(instances),
     ...windingDownLines(windingDown),
     ...table(shown),
@@ -195,8 +197,9 @@ const attendedLines = (instances: FederationStatus['instances']): string[] =>
         `Guardian ${String(guardian)} was restored on its operator's word alone: until the guardians renew their shares it counts as one that may be wrong.`,
     );
 
-function actingLine({ acting, putBack, superseded }: FederationStatus): string {
+function actingLine({ acting, putBack, superseded, outdatedKeysEpoch }: FederationStatus): string {
   if (acting) return 'It acts: votes, counts guesses and releases.';
+  if (outdatedKeysEpoch !== undefined) return 'It does not act, and waiting will not change that.';
   if (superseded) return 'It does not act: another machine goes on as this guardian. Switch this one off.';
   if (putBack === null) return 'It does not act yet: it waits to hear from its peers.';
   const { isRestored, acknowledged, needed, isSplit, missing } = putBack;

@@ -27,12 +27,15 @@ describe('a guardian that is restored after a reshare', () => {
   let second: FederationNode;
   let third: FederationNode;
   let count = 0;
+  /** Share files of guardian 1, by epoch. */
+  const files = new Map<number, string>();
 
   const newPath = (): string => join(dirname(second.folder), `path-${String(count++)}`);
   const backUp = async (): Promise<string> => (await backUpNode(await loadConfig(machine.place), newPath(), null)).file;
   const seenByPeer = async () => (await statusOf(second)).peers.find(({ index }) => index === 1);
 
   async function reshareTo(epoch: number): Promise<void> {
+    files.set(epoch - 1, await backUp());
     const nodes = [second, third, machine];
     const reshareId = await refresh(nodes);
     for (const node of nodes)
@@ -81,5 +84,20 @@ describe('a guardian that is restored after a reshare', () => {
   it('keeps that address through the next reshare', async () => {
     await reshareTo(3);
     expect(await seenByPeer()).toMatchObject({ urls: [urlOf(machine.port)], problem: null });
+    files.set(3, await backUp());
+  });
+
+  it.each([1, 2])('reports outdated keys on both sides when the share file is of epoch %d', async (epoch) => {
+    await restore(files.get(epoch)!, machine.port);
+    await eventually(async () => (await statusOf(machine)).config?.epoch === 3);
+    expect(await statusOf(machine)).toMatchObject({ acting: false, putBack: null, outdatedKeysEpoch: epoch });
+    expect(await seenByPeer()).toMatchObject({ problem: 'KEYS_OUTDATED' });
+  });
+
+  it('acts again once a share file of the current epoch is restored over it', async () => {
+    await restore(files.get(3)!, machine.port, machine.folder);
+    await eventually(() => isActing(machine));
+    expect(await statusOf(machine)).not.toHaveProperty('outdatedKeysEpoch');
+    expect(await seenByPeer()).toMatchObject({ problem: null });
   });
 });

@@ -199,6 +199,8 @@ export const federationStatus = z.object({
   putBack: newInstanceView.nullable(),
   /** Whether another machine has taken this guardian's place: this one acts no more. */
   superseded: z.boolean(),
+  /** Present when the config in force lists this guardian but this node lacks its keys: the epoch of the keys that it has. */
+  outdatedKeysEpoch: z.int().optional(),
   /** Guardians of the config in force that go on as a later instance than their first. */
   instances: z.array(instanceView),
   /** Index of this node; null before the federation is sealed. */

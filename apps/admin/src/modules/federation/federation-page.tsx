@@ -8,7 +8,7 @@ import { ConfigFacts } from './config-facts.js';
 import { ConfigHistory } from './config-history.js';
 import { findSelf, hasLeft } from './find-self.js';
 import { PeerRow } from './peer-row.js';
-import { PutBack } from './put-back.js';
+import { isExplained, PutBack } from './put-back.js';
 import { TermsSection } from './terms-section.js';
 import { UrlForm } from './url-form.js';
 import { WindingDown } from './winding-down.js';
@@ -30,7 +30,7 @@ export default function FederationPage(): React.JSX.Element {
       <ErrorNotice error={federation.error} />
       {found === undefined ? <Loader role="status" aria-label={t('common.loading')} /> : null}
       {found === undefined ? null : <PutBack status={found} isAdmin={isAdmin} />}
-      {found?.acting === false && found.putBack === null && !found.superseded ? (
+      {found?.acting === false && !isExplained(found) ? (
         <Alert
           color="yellow"
           icon={<Icon name="clock" />}

@@ -13,6 +13,13 @@ function Reachability({ peer }: { readonly peer: PeerView }): React.JSX.Element 
       </Badge>
     );
   }
+  if (peer.problem === 'KEYS_OUTDATED') {
+    return (
+      <Badge color="red" leftSection={<Icon name="cross" size={14} />}>
+        {t('peer.outdatedKeys')}
+      </Badge>
+    );
+  }
   if (peer.reachable === null) return <Badge color="gray">{t('peer.unknown')}</Badge>;
   return (
     <Badge
@@ -77,6 +84,7 @@ export function PeerRow(props: {
           </Group>
         </Group>
         <Facts facts={facts} />
+        {peer.problem === 'KEYS_OUTDATED' ? <Text size="sm">{t('peer.outdatedKeysText')}</Text> : null}
         {peer.problem === null ? null : (
           <Text size="sm" c="dimmed">
             {t('peer.problem')} <span className="ward-mono">{peer.problem}</span>

@@ -15,7 +15,14 @@ interface Props {
 /** Why a node does not act that was restored, put back or superseded, how far it is, and what its administrator can do. */
 export function PutBack({ status, isAdmin }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { putBack, superseded, config } = status;
+  const { putBack, superseded, config, outdatedKeysEpoch } = status;
+  if (outdatedKeysEpoch !== undefined) {
+    return (
+      <Alert color="red" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">
+        <Text size="sm">{t('putBack.outdatedText', { epoch: outdatedKeysEpoch })}</Text>
+      </Alert>
+    );
+  }
   if (putBack === null && !superseded) return null;
   return (
     <Alert color="red" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">
@@ -33,7 +40,12 @@ export function PutBack({ status, isAdmin }: Props): React.JSX.Element | null {
 
 type Translate = ReturnType<typeof useTranslation>['t'];
 
-function titleOf({ putBack }: FederationStatus, t: Translate): string {
+/** Whether {@link PutBack} explains why the node does not act. */
+export const isExplained = ({ putBack, superseded, outdatedKeysEpoch }: FederationStatus): boolean =>
+  putBack !== null || superseded || outdatedKeysEpoch !== undefined;
+
+function titleOf({ putBack, outdatedKeysEpoch }: FederationStatus, t: Translate): string {
+  if (outdatedKeysEpoch !== undefined) return t('putBack.outdatedTitle');
   if (putBack === null) return t('putBack.supersededTitle');
   return t(putBack.isRestored ? 'putBack.restoredTitle' : 'putBack.title');
 }
@@ -94,7 +106,7 @@ export function PutBackElsewhere(): React.JSX.Element | null {
   const { t } = useTranslation();
   const status = useFederation().data;
   const isHere = useLocation().pathname === '/federation';
-  if (isHere || status === undefined || (status.putBack === null && !status.superseded)) return null;
+  if (isHere || status === undefined || !isExplained(status)) return null;
   return (
     <Alert color="red" mb="md" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">
       <Text size="sm">{t('putBack.elsewhere')}</Text>

@@ -1,6 +1,7 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto';
 import {
+  hasGuardian,
   parseGuardianIndex,
   signStatement,
   verifyGuardianStatement,
@@ -102,6 +103,18 @@ export class FederationService implements OnModuleInit {
     const self = this.findSelf(current);
     const inForce = self === null ? null : this.membership.findKey(current, self);
     return inForce !== null && !this.keystore.signingKeyTexts(current.epoch).includes(inForce);
+  }
+
+  /**
+   * Detects a node whose data predates a reshare in which its guardian stayed. The new keys are in no older share file or database
+   * copy, so the node can never act. Indexes are not reused, which tells this apart from having left.
+   *
+   * @returns The epoch of the keys that it has; null for any other node.
+   */
+  findOutdatedEpoch(membership: Membership): number | null {
+    const { current } = membership;
+    const { index, epoch } = this.seat(membership);
+    return epoch < current.epoch && hasGuardian(current, index) ? epoch : null;
   }
 
   /** Whether this guardian was away while the others went over into the epoch in force, and has no parts of it yet. */

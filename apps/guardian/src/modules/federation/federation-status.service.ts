@@ -100,11 +100,20 @@ export class FederationStatusService {
       const isAttended = membership.attended.includes(index);
       return generation === 1 ? [] : [{ guardian: index, generation, isAttended }];
     });
+    const readiness = await this.#readiness(membership);
+    return { sealed: true, ...readiness, instances, self, config: view, peers, node, windingDown };
+  }
+
+  /** Whether this node acts, and if not, why. */
+  async #readiness(
+    membership: Membership,
+  ): Promise<Pick<FederationStatus, 'acting' | 'putBack' | 'superseded' | 'outdatedKeysEpoch'>> {
+    const outdatedKeysEpoch = this.federation.findOutdatedEpoch(membership);
+    if (outdatedKeysEpoch !== null) return { acting: false, putBack: null, superseded: false, outdatedKeysEpoch };
     // Whoever has left is up to date, and does nothing any more.
     const acting = this.gate.isActing && this.federation.findSelf(membership.current) !== null;
     const putBack = await this.instance.describe(membership);
-    const superseded = putBack === null && this.federation.isSuperseded;
-    return { sealed: true, acting, putBack, superseded, instances, self, config: view, peers, node, windingDown };
+    return { acting, putBack, superseded: putBack === null && this.federation.isSuperseded };
   }
 
   /** @returns Every config that was in force, the newest first. */
@@ -128,7 +137,7 @@ export class FederationStatusService {
       await Promise.all(
         others.map(async (index): Promise<readonly [number, string | null]> => {
           try {
-            const greeting = await this.hello.greet(membership.keysOfMember(index), GREETING_MS);
+            const greeting = await this.hello.greetMember(membership, index, GREETING_MS);
             await this.status.answered(index, greeting);
             return [index, null];
           } catch (error) {

@@ -18,6 +18,8 @@ export class HelloController {
   @Get('hello')
   @Access({ listener: 'public', who: 'peer' })
   async hello(): Promise<HelloAnswer> {
-    return greetingOf(await this.own.bundle(), await this.federation.find(), this.clock.now());
+    // Read first: during an epoch transition, the old card beside the new config would look like outdated keys.
+    const membership = await this.federation.find();
+    return greetingOf(await this.own.bundle(), membership, this.clock.now());
   }
 }

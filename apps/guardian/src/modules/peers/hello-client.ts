@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { helloAnswer, parseEnvelopeOf, PROTOCOL_VERSION, verifyUrlAnnouncement } from '@wardkeep/protocol';
+import {
+  hasGuardian,
+  helloAnswer,
+  type Membership,
+  parseEnvelopeOf,
+  PROTOCOL_VERSION,
+  verifyUrlAnnouncement,
+} from '@wardkeep/protocol';
 import { isEarlyCard } from '@wardkeep/protocol/early-format';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
@@ -9,6 +16,7 @@ import { NodeClient } from './node-client.js';
 import { PeerRefusedError, PeerUnreachableError, type UnreachableCode } from './transport.js';
 
 const helloVersion = helloAnswer.pick({ protocolVersion: true });
+type Hello = { readonly card: string; readonly configId: string | null };
 
 /** What a node says of itself to anybody who asks. */
 interface Greeting {
@@ -24,6 +32,7 @@ type GreetingCode =
   | UnreachableCode
   | 'ANSWER_INVALID'
   | 'CARD_DIFFERS'
+  | 'KEYS_OUTDATED'
   | 'NODE_EARLY_FORMAT'
   | 'SEALED'
   | 'VERSION_DIFFERS';
@@ -49,12 +58,28 @@ export class HelloClient {
   ) {}
 
   /**
+   * Greets a member of the federation, and checks that it has its keys of the config in force.
+   *
+   * @throws GreetingError; KEYS_OUTDATED when it knows that config but shows its card of an earlier one.
+   */
+  greetMember(membership: Membership, index: number, timeoutMs: number): Promise<Greeting> {
+    const { current, chain } = membership;
+    const formerKeys = chain
+      .slice(0, -1)
+      .flatMap(({ config }) => config.guardians.filter((each) => each.index === index).map((each) => each.signingKey));
+    const isOutdated = ({ card, configId }: Hello): boolean =>
+      configId === current.id && hasGuardian(current, index) && isCardOf(card, formerKeys);
+    return this.greet(membership.keysOfMember(index), timeoutMs, isOutdated);
+  }
+
+  /**
    * @param keys - Signing keys, base64url, of the guardian who is expected to answer; the one in force first.
    * @param timeoutMs - For each of its URLs, milliseconds.
+   * @param isOutdated - See {@link greetMember}.
    * @returns What it said.
    * @throws GreetingError.
    */
-  async greet(keys: readonly string[], timeoutMs: number): Promise<Greeting> {
+  async greet(keys: readonly string[], timeoutMs: number, isOutdated?: (hello: Hello) => boolean): Promise<Greeting> {
     const announcement = await this.announcements.findFirst(keys);
     const answer = await this.nodes
       .call(announcement?.body.urls ?? [], '/peer/v1/hello', { method: 'GET', timeoutMs })
@@ -71,6 +96,7 @@ export class HelloClient {
     const hello = helloAnswer.safeParse(answer.body);
     if (!hello.success) throw new GreetingError('ANSWER_INVALID');
     const { card, softwareVersion, configId, time } = hello.data;
+    if (isOutdated?.(hello.data) === true) throw new GreetingError('KEYS_OUTDATED');
     if (!isCardOf(card, keys)) throw new GreetingError(isEarlyCard(card) ? 'NODE_EARLY_FORMAT' : 'CARD_DIFFERS');
     if (hello.data.announcement !== announcement?.text) await this.#learn(hello.data.announcement, keys);
     // It runs, and does nothing that a guardian is asked for.
