@@ -31,3 +31,11 @@ export { openReshare } from './open-reshare.js';
 export { MISCONDUCTS, misconductIn, type Misconduct } from './misconduct.js';
 export { prepareBackup, type PreparedBackup, type SelectedDealing } from './prepare.js';
 export { shortfallOf, type Shortfall } from './shortfall.js';
+export {
+  planReshare,
+  type ReshareAction,
+  type ReshareFacts,
+  type ReshareLocalState,
+  type ResharePhase,
+  type ResharePlan,
+} from './state-machine.js';

@@ -22,6 +22,7 @@ import { PartsProgress } from './parts-progress.js';
 import { Preparer } from './preparer.js';
 import { Questions } from './questions.js';
 import { Recipient } from './recipient.js';
+import { ReshareActionsService } from './reshare-actions.service.js';
 import { ReshareAdminController } from './reshare-admin.controller.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
 import { ReshareContents } from './reshare-contents.js';
@@ -58,6 +59,7 @@ import { Stopper } from './stopper.js';
     Preparer,
     Questions,
     Recipient,
+    ReshareActionsService,
     ReshareBatchRepository,
     ReshareContents,
     ReshareProposalHandler,
