@@ -188,3 +188,13 @@ describe('SqliteConnection, of faults', () => {
     });
   });
 });
+
+describe('SqliteConnection, with a damaged statement', () => {
+  it('reads text that is not UTF-8 with replacement characters, in the order asked for', () => {
+    sqlite.run(`CREATE TABLE signed (id INTEGER PRIMARY KEY, text TEXT);
+      INSERT INTO signed VALUES (1, CAST(x'61e16200' AS TEXT)), (2, 'Löwe'), (3, ''), (4, NULL)`);
+    const texts = sqlite.query('SELECT id, text FROM signed ORDER BY id DESC').map(({ text }) => text);
+    expect(texts).toEqual([null, '', 'Löwe', 'a\uFFFDb\uFFFD']);
+    expect(sqlite.query('SELECT text FROM signed WHERE id = ? LIMIT 1', [1])).toEqual([{ text: texts[3] }]);
+  });
+});

@@ -11,6 +11,11 @@ const CACHED_STATEMENTS = 500;
 const OF_ONE_ROW = ' LIMIT 1';
 const OPEN_FAILED = /: (\d+)"\)$/;
 const SQLITE_CANTOPEN = 14;
+/**
+ * Columns that hold statements, which are nearly all text on disk. They are read as bytes, because the driver aborts the process on
+ * text that is not UTF-8, and one flipped bit can cause that. The statement's signature then shows the damage.
+ */
+const STATEMENT_COLUMNS: ReadonlySet<string> = new Set(['attachments', 'manifest', 'policy', 'receipt', 'text']);
 
 /** A row as the driver gives it. */
 type SqlRow = Record<string, string | number | Buffer | null>;
@@ -19,6 +24,8 @@ type Prepared = {
   readonly statement: Sqlite.Statement;
   /** Names of the columns; null when it gives no rows. */
   readonly columns: readonly string[] | null;
+  /** Those of them that are text, and are read as bytes. */
+  readonly decoded: readonly string[];
   readonly isOfOneRow: boolean;
 };
 
@@ -76,14 +83,14 @@ export class SqliteConnection {
    * @returns All rows.
    */
   query(sql: string, params: readonly SqlValue[] = []): SqlRow[] {
-    const { statement, columns, isOfOneRow } = this.#prepare(sql);
+    const { statement, columns, decoded, isOfOneRow } = this.#prepare(sql);
     if (columns === null) throw new Error('statement gives no rows');
     if (isOfOneRow) {
       const row = statement.get(bind(params));
-      return row === undefined ? [] : [rowOf(columns, row)];
+      return row === undefined ? [] : [rowOf(columns, decoded, row)];
     }
     const rows: unknown[] = statement.all(bind(params));
-    return rows.map((row) => rowOf(columns, row));
+    return rows.map((row) => rowOf(columns, decoded, row));
   }
 
   /**
@@ -115,11 +122,16 @@ export class SqliteConnection {
     const raw = this.#open();
     let prepared = this.#prepared.get(sql);
     if (prepared === undefined) {
-      const statement = raw.prepare(sql);
-      const columns = statement.reader ? statement.columns().map(({ name }) => name) : null;
+      const plain = raw.prepare(sql);
+      const described = plain.reader ? plain.columns() : null;
+      const columns = described?.map(({ name }) => name) ?? null;
+      const decoded = (sql.startsWith('SELECT ') ? (described ?? []) : [])
+        .filter(({ name, type }) => type === 'TEXT' && STATEMENT_COLUMNS.has(name))
+        .map(({ name }) => name);
+      const statement = decoded.length === 0 ? plain : raw.prepare(asBytes(sql, columns ?? [], decoded));
       // As lists: in the driver's own records a blob is something else than in its lists.
       if (columns !== null) statement.raw();
-      prepared = { statement, columns, isOfOneRow: sql.endsWith(OF_ONE_ROW) };
+      prepared = { statement, columns, decoded, isOfOneRow: sql.endsWith(OF_ONE_ROW) };
       if (this.#prepared.size < CACHED_STATEMENTS) this.#prepared.set(sql, prepared);
     }
     return prepared;
@@ -143,12 +155,23 @@ function bind(params: readonly SqlValue[]): (string | number | bigint | Uint8Arr
   });
 }
 
-function rowOf(columns: readonly string[], values: unknown): SqlRow {
+/** SQLite keeps the order of a subquery when the outer query neither joins, sorts nor aggregates. */
+function asBytes(sql: string, columns: readonly string[], decoded: readonly string[]): string {
+  const selected = columns.map((name) => (decoded.includes(name) ? `CAST("${name}" AS BLOB)` : `"${name}"`));
+  return `SELECT ${selected.join(', ')} FROM (${sql})`;
+}
+
+function rowOf(columns: readonly string[], decoded: readonly string[], values: unknown): SqlRow {
   if (!Array.isArray(values)) throw new Error('driver gave no row');
   const row: SqlRow = {};
   columns.forEach((column, at) => {
     row[column] = cellOf(values[at]);
   });
+  for (const column of decoded) {
+    const bytes = row[column];
+    // Without NUL, so that the text can be written again.
+    if (Buffer.isBuffer(bytes)) row[column] = bytes.toString('utf8').replaceAll('\0', '\uFFFD');
+  }
   return row;
 }
 
