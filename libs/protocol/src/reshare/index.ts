@@ -10,6 +10,13 @@ export {
   type SelectionRecord,
 } from './batch-record.js';
 export { provenAttempt, requireWholeCourse, type Course, type Freeze } from './course.js';
+export {
+  batchDueAt,
+  dealingProgress,
+  type DealingFacts,
+  type DealingProgress,
+  type UndealtBackup,
+} from './dealing-progress.js';
 export { DealtBatch, type Selection } from './dealt-batch.js';
 export { answerComplaint, dealBatch, type Dealer, type Dealing, type DealingContent } from './deal.js';
 export {

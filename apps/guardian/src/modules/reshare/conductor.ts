@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import {
   BATCH_BACKUPS,
+  batchDueAt,
   type BatchRecord,
+  dealingProgress,
+  type DealingProgress,
   type FreezeRecord,
-  type GuardianIndex,
   type ReshareRecord,
   type SealedConfig,
   shortfallOf,
@@ -20,24 +22,12 @@ import { Questions } from './questions.js';
 
 /** Batches that may be on their way at once: what is dealt and not selected yet lies on every disk. */
 const MOST_OPEN = 4;
-/** How long a batch waits for all guardians, milliseconds. */
-const BATCH_MS = 10 * 60_000;
-/** The same once all have stopped: nobody can enrol or recover meanwhile, and after ten minutes they would give up. */
-const LAST_BATCH_MS = 3 * 60_000;
 /** How long guardians get to stop beyond the q that have to, milliseconds. */
 const STOP_MS = 15_000;
 /** How long one look at all backups does, milliseconds: what is enrolled meanwhile is dealt later, at the latest after the call to stop. */
 const LIST_MS = 10_000;
 /** Points of a backup's commitments that fit into a batch, so that a dealing fits into an answer of a peer. */
 const BATCH_POINTS = 12_000;
-
-/** What is still to be dealt. */
-interface Undealt {
-  /** Each to be dealt by itself: the same guardians lack all of it. */
-  readonly groups: readonly (readonly StatementId[])[];
-  /** Too few guardians have sound parts of them. */
-  readonly leftBehind: readonly StatementId[];
-}
 
 /** Guardians that have stopped, and what they had committed. */
 interface Stopped {
@@ -68,16 +58,16 @@ export class Conductor {
    */
   async lead(record: ReshareRecord, agreed: SealedConfig): Promise<boolean> {
     const { id: reshareId, call } = record;
-    for (const batch of record.batches.values()) await this.#select(record, batch);
-    if (record.courses.size > 0) return false;
-    const now = this.clock.now();
-    const lost = [...record.batches.values()].filter((batch) => isLost(record, batch, now));
-    const open = [...record.batches.values()].filter((batch) => batch.selected === null && !lost.includes(batch));
-    if (open.length >= MOST_OPEN) return false;
+    const progress = dealingProgress(record, this.clock.now());
+    const { open } = progress;
+    // The record is stale after a selection, whose statement starts the next run.
+    for (const batch of open) if (await this.#select(record, batch)) return false;
+    if (record.courses.size > 0 || open.length >= MOST_OPEN) return false;
     const own = await this.#ownCommitted(reshareId);
-    const stopped = call === null ? { committed: own, freezeIds: [] } : await this.#stopped(record, call.seenAt, own);
+    const stopped =
+      call === null ? { committed: own, freezeIds: [] } : await this.#stopped(record, call.seenAt, own, progress);
     if (stopped === null) return false;
-    const { groups, leftBehind } = undealtOf(record, lost, stopped.committed, now);
+    const groups = groupsOf(record, progress, stopped.committed);
     if (groups.length > 0) await this.#announce(record, groups, MOST_OPEN - open.length);
     if (open.length > 0 || groups.length > 0) return false;
     if (call === null) {
@@ -88,8 +78,9 @@ export class Conductor {
       return false;
     }
     const selectionIds = [...record.batches.values()].flatMap(({ selected }) => selected?.id ?? []);
-    const { freezeIds } = stopped;
-    await this.words.say('reshare-course', { reshareId, freezeIds, selectionIds, leftBehind: [...leftBehind] });
+    const { freezeIds, committed } = stopped;
+    const leftBehind = progress.leftBehind.map(({ manifestId }) => manifestId).filter((id) => committed.has(id));
+    await this.words.say('reshare-course', { reshareId, freezeIds, selectionIds, leftBehind });
     return false;
   }
 
@@ -107,7 +98,12 @@ export class Conductor {
    * @param own - What this guardian has committed.
    * @returns What those who stopped had committed; null until enough have, and the others had their time.
    */
-  async #stopped(record: ReshareRecord, calledAt: number, own: ReadonlySet<StatementId>): Promise<Stopped | null> {
+  async #stopped(
+    record: ReshareRecord,
+    calledAt: number,
+    own: ReadonlySet<StatementId>,
+    { absent }: DealingProgress,
+  ): Promise<Stopped | null> {
     const { size, current } = record.membership;
     const committed = new Set<StatementId>();
     const counted: FreezeRecord[] = [];
@@ -119,23 +115,25 @@ export class Conductor {
       counted.push(freeze);
       for (const id of listed) committed.add(id);
     }
-    const isWaiting = counted.length < current.guardians.length && this.clock.now() - calledAt < STOP_MS;
+    const present = new Set<number>([...counted.map(({ index }) => index), ...absent]);
+    const isWaiting = present.size < current.guardians.length && this.clock.now() - calledAt < STOP_MS;
     if (isWaiting || !size.hasApprovalQuorum(counted.map(({ index }) => index))) return null;
     return { committed, freezeIds: counted.map(({ id }) => id) };
   }
 
-  async #select(record: ReshareRecord, batch: BatchRecord): Promise<void> {
+  /** @returns Whether it has signed a selection. */
+  async #select(record: ReshareRecord, batch: BatchRecord): Promise<boolean> {
     const { id: reshareId, membership } = record;
-    const selection = batch.selected === null ? batch.dealt.select() : null;
-    if (selection === null || !membership.size.hasRecoverQuorum(selection.dealers)) return;
+    const selection = batch.dealt.select();
+    if (selection === null || !membership.size.hasRecoverQuorum(selection.dealers)) return false;
     // Who had its time in one batch is waited for in no other.
     const { missing } = shortfallOf(record);
     const isWaiting = selection.away.some((index) => !missing.includes(index));
-    if (isWaiting && this.clock.now() - batch.seenAt < patienceWith(record, batch)) return;
+    if (isWaiting && this.clock.now() < batchDueAt(record, batch)) return false;
     const dealingIds = [...batch.dealings.values()]
       .filter(({ dealer }) => selection.dealers.includes(dealer))
       .map(({ id }) => id);
-    await this.words.say('reshare-selection', { reshareId, batchId: batch.id, dealingIds });
+    return this.words.say('reshare-selection', { reshareId, batchId: batch.id, dealingIds });
   }
 
   async #announce(record: ReshareRecord, groups: readonly (readonly StatementId[])[], most: number): Promise<void> {
@@ -149,59 +147,22 @@ export class Conductor {
   }
 }
 
-const patienceWith = ({ call }: ReshareRecord, { seenAt }: BatchRecord): number =>
-  call === null || seenAt < call.seenAt ? BATCH_MS : LAST_BATCH_MS;
-
-/**
- * Whether guardians who have not answered a batch count as lacking its backups. With fewer than q answers the conductor itself may be cut
- * off, and it must not leave every backup behind for that. Waiting costs nothing, because the freeze needs q guardians too.
- */
-function isOverdue(record: ReshareRecord, batch: BatchRecord, now: number): boolean {
-  const { current, size } = record.membership;
-  const answered = current.guardians
-    .map(({ index }) => index as GuardianIndex)
-    .filter((index) => batch.hasHeardOf(index));
-  return now - batch.seenAt >= patienceWith(record, batch) && size.hasApprovalQuorum(answered);
-}
-
-/** Whether a batch will never have t dealings, or has had its time: its backups are dealt in others. */
-function isLost(record: ReshareRecord, batch: BatchRecord, now: number): boolean {
-  if (batch.selected !== null) return false;
-  const { guardians, recoverThreshold } = record.membership.size;
-  if (guardians - batch.lacking.size < recoverThreshold) return true;
-  return isOverdue(record, batch, now) && batch.dealt.select() === null;
-}
-
-/** Backups that are in no batch that can be dealt, and those that t guardians cannot deal at all. */
-function undealtOf(
+/** Groups the committed backups that need a batch, so that the same guardians can deal all backups of a group. */
+function groupsOf(
   record: ReshareRecord,
-  lost: readonly BatchRecord[],
+  { retry }: DealingProgress,
   committed: ReadonlySet<StatementId>,
-  now: number,
-): Undealt {
-  const { current, size } = record.membership;
-  const taken = new Set(
-    [...record.batches.values()].filter((batch) => !lost.includes(batch)).flatMap((batch) => batch.manifestIds),
-  );
-  const lackers = new Map<StatementId, Set<number>>();
-  for (const batch of lost)
-    for (const { index } of current.guardians) {
-      // Who has said nothing in all that time has nothing to deal.
-      const isSilent = !batch.hasHeardOf(index) && isOverdue(record, batch, now);
-      const lacked = batch.lacking.get(index as GuardianIndex) ?? (isSilent ? batch.manifestIds : []);
-      for (const id of lacked) lackers.set(id, (lackers.get(id) ?? new Set()).add(index));
-    }
+): StatementId[][] {
+  const announced = new Set<StatementId>();
+  for (const { manifestIds } of record.batches.values()) for (const id of manifestIds) announced.add(id);
   const groups = new Map<string, StatementId[]>();
-  const leftBehind: StatementId[] = [];
-  for (const id of committed) {
-    if (taken.has(id)) continue;
-    const missing = [...(lackers.get(id) ?? [])];
-    if (current.guardians.length - missing.length < size.recoverThreshold) leftBehind.push(id);
-    else {
-      const group = groups.get(missing.join(' ')) ?? [];
-      groups.set(missing.join(' '), group);
-      group.push(id);
-    }
-  }
-  return { groups: [...groups.values()], leftBehind };
+  const put = (key: string, id: StatementId): void => {
+    const group = groups.get(key) ?? [];
+    groups.set(key, group);
+    group.push(id);
+  };
+  for (const { manifestId, lacking, silent } of retry)
+    if (committed.has(manifestId)) put([...lacking, ...silent].join(' '), manifestId);
+  for (const id of committed) if (!announced.has(id)) put('', id);
+  return [...groups.values()];
 }
