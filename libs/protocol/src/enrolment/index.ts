@@ -40,6 +40,7 @@ export {
   type Receipt,
 } from './receipts.js';
 export {
+  requireParcel,
   requireParts,
   verifyEnrolment,
   type EnrolmentRequest,

@@ -47,7 +47,12 @@ export const COMMITTED = {
 } as const satisfies Shape;
 
 export const HELD = { manifest_id: 'text', manifest: 'text' } as const satisfies Shape;
-export const SEALED = { ...HELD, lookup_sealed: 'blob', lookup_epoch: 'integer' } as const satisfies Shape;
+export const SEALED = {
+  ...HELD,
+  lookup_tag: 'blob',
+  lookup_sealed: 'blob',
+  lookup_epoch: 'integer',
+} as const satisfies Shape;
 export const LOOKUP = { manifest_id: 'text', lookup_sealed: 'blob', lookup_epoch: 'integer' } as const satisfies Shape;
 /** A sealed lookup id, and under which epoch's key. */
 export type LookupRow = RowOf<typeof LOOKUP>;

@@ -255,6 +255,11 @@ export class BackupRepository {
     return reader.query(sql, [epoch, limit], LOOKUP);
   }
 
+  /** Overwrites damaged columns with verified values. */
+  async repair(tx: Tx, { manifest_id: manifestId, ...columns }: RowOf<typeof SEALED>): Promise<void> {
+    await tx.update('backups', columns, { manifest_id: manifestId });
+  }
+
   async setLookup(tx: Tx, { manifest_id: manifestId, ...lookup }: LookupRow): Promise<void> {
     await tx.update('backups', lookup, { manifest_id: manifestId });
   }

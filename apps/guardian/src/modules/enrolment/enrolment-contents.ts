@@ -5,7 +5,7 @@ import { Keystore } from '../../platform/keystore/keystore.js';
 import { type EpochContents, HoldsEpochContents } from '../federation-core/epoch-contents.js';
 import { BackupPartRepository } from './backup-part.repository.js';
 import { BackupRepository } from './backup.repository.js';
-import { decryptLookup, encryptLookup } from './parts-at-rest.js';
+import { encryptLookup, findLookup } from './parts-at-rest.js';
 
 /** What enrolment keeps under an epoch's storage key. */
 @Injectable()
@@ -19,9 +19,11 @@ export class EnrolmentContents implements EpochContents {
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
     const rows = await this.backups.listLookupsBefore(tx, toEpoch, limit);
-    for (const { manifest_id, lookup_epoch, lookup_sealed } of rows) {
-      const lookup = decryptLookup(this.keystore, lookup_epoch, manifest_id, lookup_sealed);
-      const sealed = encryptLookup(this.keystore, toEpoch, manifest_id, lookup);
+    for (const row of rows) {
+      const { manifest_id } = row;
+      const lookup = findLookup(this.keystore, row);
+      // A damaged row stays as it is until a reshare repairs it. It must not keep the old keys from being erased.
+      const sealed = lookup === null ? row.lookup_sealed : encryptLookup(this.keystore, toEpoch, manifest_id, lookup);
       await this.backups.setLookup(tx, { manifest_id, lookup_sealed: sealed, lookup_epoch: toEpoch });
     }
     return rows.length;

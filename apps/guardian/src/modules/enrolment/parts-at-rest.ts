@@ -1,4 +1,4 @@
-import { concatBytes } from '@wardkeep/crypto';
+import { concatBytes, CryptoError } from '@wardkeep/crypto';
 import {
   decodeHeldParts,
   encodeHeldParts,
@@ -9,6 +9,7 @@ import {
   type Path,
 } from '@wardkeep/protocol';
 import type { Keystore } from '../../platform/keystore/keystore.js';
+import type { LookupRow } from './backup-rows.js';
 
 /*
  * What lies encrypted in the database. Lookup: lookupId (32) ‖ nonce (32). The context names table, column and row, so that a row put
@@ -96,4 +97,15 @@ export function decryptLookup(
 ): { readonly lookupId: LookupId; readonly nonce: Uint8Array } {
   const plain = keystore.decryptAtRest(epoch, lookupContext(manifestId), sealed).reveal();
   return { lookupId: parseLookupId(plain.slice(0, LOOKUP_BYTES)), nonce: plain.slice(LOOKUP_BYTES) };
+}
+
+/** As {@link decryptLookup}, but returns null for a damaged row. */
+export function findLookup(keystore: Keystore, row: LookupRow): ReturnType<typeof decryptLookup> | null {
+  if (!keystore.opensEpoch(row.lookup_epoch)) return null;
+  try {
+    return decryptLookup(keystore, row.lookup_epoch, row.manifest_id, row.lookup_sealed);
+  } catch (error) {
+    if (error instanceof CryptoError) return null;
+    throw error;
+  }
 }

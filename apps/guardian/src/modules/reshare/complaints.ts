@@ -81,8 +81,14 @@ export class Complaints {
     const known = batchOf(record, batch, agreed, await this.backups.find(record, batch.manifestIds));
     if (known === null) return;
     const text = await this.backups.asDealer(record, known.backups, dealer, (secrets) =>
-      Promise.resolve(answerComplaint(known, secrets, recipient, bad)),
+      Promise.resolve(
+        // A share that was damaged after it was dealt cannot be shown. Other complaints are still answered.
+        known.backups.every(({ manifest: { id } }) => secrets.held.has(id) || !bad.includes(id))
+          ? answerComplaint(known, secrets, recipient, bad)
+          : null,
+      ),
     );
+    if (text === null) return;
     const digest = nameOf(text);
     await this.words.say('reshare-answer', { reshareId: record.id, checkId, digest }, undefined, (tx) =>
       this.contents.save(tx, record.id, digest, text),

@@ -1,14 +1,18 @@
 // Backups of a batch, with what this guardian holds of them.
 import { setImmediate } from 'node:timers/promises';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
+import { CryptoError } from '@wardkeep/crypto';
 import {
   type Batch,
   type BatchRecord,
   type Dealer,
+  type HeldParts,
+  isProtocolError,
   type KnownBackup,
   mapInTurns,
   type Parcel,
   type Path,
+  requireParcel,
   type ReshareRecord,
   type SealedConfig,
   type SealingKeyText,
@@ -18,10 +22,12 @@ import {
 } from '@wardkeep/protocol';
 import { Database } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
+import { LOG, type Log } from '../../platform/logging/logger.js';
 import { BackupPartRepository } from '../enrolment/backup-part.repository.js';
+import type { LookupRow } from '../enrolment/backup-rows.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
 import { EpochPartRepository } from '../enrolment/epoch-part.repository.js';
-import { decryptLookup, decryptParts, wipeParts } from '../enrolment/parts-at-rest.js';
+import { decryptParts, findLookup, wipeParts } from '../enrolment/parts-at-rest.js';
 
 /** Batches that are kept in memory: those that may be on their way at once, and the next one. */
 const MOST_KEPT = 5;
@@ -43,9 +49,10 @@ export class KnownBackups {
     private readonly backups: BackupRepository,
     private readonly epochParts: EpochPartRepository,
     private readonly parts: BackupPartRepository,
+    @Inject(LOG) private readonly log: Log,
   ) {}
 
-  /** @returns Those that this node has, with their parts' commitments in the epoch that is left, by manifest. */
+  /** @returns Those that this node has intact, with their parts' commitments in the epoch that is left, by manifest. */
   async find(record: ReshareRecord, manifestIds: readonly StatementId[]): Promise<Known> {
     const kept = this.#kept.get(manifestIds);
     if (kept !== undefined) return kept;
@@ -66,8 +73,13 @@ export class KnownBackups {
     const found = await mapInTurns(rows, setImmediate, (row) => {
       const text = texts.get(row.manifest_id);
       if (text === undefined) return [];
-      const manifest = verifyManifest(row.manifest, { federationId });
-      return [[manifest.id, { manifest, epochPart: verifyEpochPart(text, manifest, membership) }] as const];
+      try {
+        const manifest = verifyManifest(row.manifest, { federationId });
+        return [[manifest.id, { manifest, epochPart: verifyEpochPart(text, manifest, membership) }] as const];
+      } catch (error) {
+        this.#logDamage(row.manifest_id, error);
+        return [];
+      }
     });
     return new Map(found.flat());
   }
@@ -88,7 +100,7 @@ export class KnownBackups {
     index: number,
     work: (dealer: Dealer) => Promise<T>,
   ): Promise<T> {
-    const held = await this.#held(record, backups);
+    const held = await this.#held(record, backups, index);
     const seed = this.keystore.dealingSeed(record.membership.current.epoch, record.id);
     try {
       return await work({ index, seed, held });
@@ -98,33 +110,54 @@ export class KnownBackups {
     }
   }
 
-  /** @returns What this guardian itself holds of backups in the epoch that is left, by manifest. */
+  /** @returns This guardian's intact shares in the old epoch, by manifest. */
   async #held(
     { membership }: ReshareRecord,
     backups: readonly KnownBackup[],
+    index: number,
   ): Promise<ReadonlyMap<StatementId, Parcel>> {
-    const { epoch } = membership.current;
-    const rows = new Map(
-      (
-        await this.backups.listSealed(
-          this.db,
-          backups.map(({ manifest }) => manifest.id),
-        )
-      ).map((row) => [row.manifest_id, row]),
-    );
+    const ids = backups.map(({ manifest }) => manifest.id);
+    const rows = new Map((await this.backups.listSealed(this.db, ids)).map((row) => [row.manifest_id, row]));
     const held = new Map<StatementId, Parcel>();
-    for (const { manifest, epochPart } of backups) {
+    for (const known of backups) {
       await setImmediate();
-      const sealed = await this.parts.list(this.db, manifest.id, epoch);
-      const row = rows.get(manifest.id);
-      if (row === undefined || sealed.length < epochPart.paths.size) continue;
-      const lookup = decryptLookup(this.keystore, row.lookup_epoch, manifest.id, row.lookup_sealed);
-      const paths = sealed.map(({ path, sealed: bytes }) => {
-        return [path, decryptParts(this.keystore, epoch, manifest.id, path, bytes)] as const;
-      });
-      held.set(manifest.id, { ...lookup, paths: new Map<Path, ReturnType<typeof decryptParts>>(paths) });
+      const row = rows.get(known.manifest.id);
+      const parcel = row === undefined ? null : await this.#findParcel(known, row, membership.current.epoch, index);
+      if (parcel !== null) held.set(known.manifest.id, parcel);
     }
     return held;
+  }
+
+  /** Verifies the shares first: dealing a wrong one would make the dealing of the whole batch invalid. */
+  async #findParcel(
+    { manifest, epochPart }: KnownBackup,
+    row: LookupRow,
+    epoch: number,
+    index: number,
+  ): Promise<Parcel | null> {
+    const paths = new Map<Path, HeldParts>();
+    try {
+      for (const path of epochPart.paths.keys()) {
+        const stored = await this.parts.find(this.db, manifest.id, path, epoch);
+        if (stored !== null) paths.set(path, decryptParts(this.keystore, epoch, manifest.id, path, stored.sealed));
+      }
+      if (paths.size === 0) return null;
+      const lookup = findLookup(this.keystore, row);
+      if (lookup === null) throw new CryptoError('AEAD_FAILED', 'stored lookup id does not decrypt');
+      const parcel = { ...lookup, paths };
+      requireParcel(parcel, manifest, epochPart.paths, index);
+      return parcel;
+    } catch (error) {
+      for (const parts of paths.values()) wipeParts(parts);
+      this.#logDamage(manifest.id, error);
+      return null;
+    }
+  }
+
+  /** Rethrows any error that is not a failed verification. */
+  #logDamage(manifestId: string, error: unknown): void {
+    if (!isProtocolError(error) && !(error instanceof CryptoError)) throw error;
+    this.log.warn({ manifestId, err: error }, 'stored backup is damaged: this guardian cannot deal it');
   }
 }
 

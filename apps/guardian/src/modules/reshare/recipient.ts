@@ -25,6 +25,7 @@ import { EpochPartRepository } from '../enrolment/epoch-part.repository.js';
 import { encryptParts, wipeParts } from '../enrolment/parts-at-rest.js';
 import { BackupFetcher } from './backup-fetcher.js';
 import { Complaints } from './complaints.js';
+import { DamagedRows } from './damaged-rows.js';
 import { batchOf, KnownBackups } from './known-backups.js';
 import { OwnWords } from './own-words.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
@@ -49,6 +50,7 @@ export class Recipient {
     private readonly complaints: Complaints,
     private readonly contents: ReshareContents,
     private readonly words: OwnWords,
+    private readonly damaged: DamagedRows,
   ) {}
 
   /**
@@ -142,7 +144,8 @@ export class Recipient {
       const lookup = first?.opened.parts.get(manifest.id);
       if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, epoch, from))) hasAll = false;
     }
-    if (!hasAll) return;
+    if (!hasAll || first === undefined) return;
+    await this.damaged.repair(batch, record.membership.current.epoch, first.opened.parts);
     const quarantined: StatementId[] = [];
     const made: {
       readonly manifestId: StatementId;

@@ -7,6 +7,7 @@ import { BackupSources } from './backup-sources.js';
 import { Carried } from './carried.js';
 import { Complaints } from './complaints.js';
 import { Conductor } from './conductor.js';
+import { DamagedRows } from './damaged-rows.js';
 import { Dealer } from './dealer.js';
 import { Decider } from './decider.js';
 import { DisputedEpochs } from './disputed-epochs.js';
@@ -45,6 +46,7 @@ import { Stopper } from './stopper.js';
     Carried,
     Complaints,
     Conductor,
+    DamagedRows,
     Dealer,
     Decider,
     DisputedEpochs,
