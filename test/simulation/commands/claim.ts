@@ -1,0 +1,80 @@
+import { openClaim, sendEvidence } from '@wardkeep/client';
+import fc from 'fast-check';
+import { EVIDENCE } from '../invariants/cases.js';
+import type { Life } from '../life.js';
+import type { Kind } from '../oracle/history.js';
+import { EXECUTORS, identityOf, IMPOSTOR, type Owner, type RealClaim, STRANGER, THIEF } from '../people.js';
+import { collectApprovals, VOTERS, type Voters } from './approve.js';
+import { command } from './command.js';
+import { decide, inTurn } from './decision.js';
+import { hasWill } from './owner-key.js';
+
+/** Bounds the cost of an audit, which probes every open claim. */
+const MAX_OPEN_CLAIMS = 4;
+
+const claimable = (life: Life): Owner[] =>
+  life.openClaims.length >= MAX_OPEN_CLAIMS
+    ? []
+    : life.recentOwners.filter((owner) => life.openClaims.filter((claim) => claim.owner === owner).length < 2);
+
+/** A living owner claims on a new device. */
+export const claimAsOwner = command({
+  name: 'claim-as-owner',
+  weight: 4,
+  args: VOTERS,
+  targets: (life) => claimable(life).filter(({ diedAt }) => diedAt === null),
+  run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: owner.name }, voters),
+});
+
+export const claimAsImpostor = command({
+  name: 'claim-as-impostor',
+  weight: 2,
+  args: VOTERS,
+  targets: claimable,
+  run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: IMPOSTOR }, voters),
+});
+
+/** Somebody who knows the phrase for heirs claims, named or not. Unless `isFraud` is set, the owner has really died. */
+export const claimAsHeir = command({
+  name: 'claim-as-heir',
+  weight: 6,
+  args: fc.record({
+    claimant: fc.constantFrom<string>(...EXECUTORS, ...EXECUTORS, ...EXECUTORS, STRANGER, THIEF),
+    isFraud: fc.constantFrom(false, false, false, true),
+    voters: VOTERS,
+  }),
+  targets: (life, { isFraud }) =>
+    claimable(life).filter((owner) => hasWill(owner) && isFraud === (owner.diedAt === null)),
+  run: (life, owner, { claimant, voters }) => open(life, owner, { kind: 'inheritance', claimant }, voters),
+});
+
+export async function open(
+  life: Life,
+  owner: Owner,
+  who: { kind: Kind; claimant: string },
+  voters: Voters,
+): Promise<void> {
+  const device = life.federation.site.network.device();
+  const isHeir = who.kind === 'inheritance';
+  const evidence = [{ mediaType: 'application/pdf', kind: 'death', bytes: EVIDENCE }] as const;
+  const input = {
+    identity: identityOf(owner.name),
+    ...(isHeir && { heir: { identity: identityOf(who.claimant) }, evidence }),
+  };
+  const openedAt = Date.now();
+  const { claimId } = await life.onDevice(device, () => openClaim(device, input));
+  const name = `${owner.name}'s claim ${owner.claims.length + 1} by ${who.claimant}`;
+  const claim: RealClaim = {
+    ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [], overrides: [] },
+    ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, isReleased: false, auditsLeft: 3 },
+  };
+  owner.claims.push(claim);
+  await life.settle();
+  if (isHeir) {
+    const admit = () => decide(life, { guardian: inTurn(life, voters.first)[0]!, claim }, 'admission');
+    if ((await admit()) === null) await life.finishReshare().then(admit);
+    await life.settle();
+    await life.onDevice(device, () => sendEvidence(device));
+  }
+  await collectApprovals(life, claim, voters);
+}

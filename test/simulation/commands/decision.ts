@@ -1,0 +1,49 @@
+// What the commands have in common in which an operator decides on a case.
+import { type CaseView, parseEnvelope } from '@wardkeep/protocol';
+import type { Life } from '../life.js';
+import type { Decision } from '../oracle/history.js';
+import { identityOf, IMPOSTOR, type RealClaim } from '../people.js';
+import { type Guardian, OperatorError } from '../world/guardian.js';
+
+/** Tolerance: a node signs nothing while it is frozen, has left, or is catching up with the new epoch (protocol.md §9). */
+const DURING_RESHARE = ['FEDERATION_FROZEN', 'FEDERATION_MOVED', 'NOT_ACTING'];
+
+/** The papers that a claimant shows. An impostor's are good enough. */
+export const papersOf = ({ claimant, owner }: RealClaim) => ({
+  identity: identityOf(claimant === IMPOSTOR ? owner.name : claimant),
+  method: 'in-person',
+  documents: ['passport'],
+});
+
+/**
+ * Has an operator act on an open case. Any error that is not excused violates liveness.
+ * @returns what the node signed, or null if it refused
+ */
+export async function decide(
+  life: Life,
+  { guardian, claim, excused = [] }: { guardian: Guardian; claim: RealClaim; excused?: readonly string[] },
+  route: string,
+  body?: object,
+): Promise<Decision | null> {
+  const at = Date.now();
+  try {
+    const { timeline }: CaseView = await guardian.operate('POST', `/cases/${claim.claimId}/${route}`, body);
+    const own = timeline.findLast(({ type, origin }) => type === route && origin === 'console');
+    const epoch = own === undefined ? life.federation.current.epoch : parseEnvelope(own.statement).body.epoch;
+    return { guardian: guardian.name, epoch, at };
+  } catch (error) {
+    if (!(error instanceof OperatorError)) throw error;
+    if (!excused.includes(error.code) && !(life.reshare !== null && DURING_RESHARE.includes(error.code)))
+      life.fail('liveness', `${error.message}, although ${claim.name} is open`);
+    return null;
+  }
+}
+
+/** The guardians that are up, beginning with any of them. */
+export function inTurn(life: Life, first: number): Guardian[] {
+  const { up } = life.federation;
+  return up.map((_, at) => up[(first + at) % up.length]!);
+}
+
+export const hasSigned = (decisions: readonly Decision[], { name }: Guardian): boolean =>
+  decisions.some(({ guardian }) => guardian === name);

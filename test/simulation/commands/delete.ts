@@ -1,0 +1,17 @@
+import { deleteBackup } from '@wardkeep/client';
+import { command, NO_ARGS } from './command.js';
+import { activeOwners, actOf } from './owner-key.js';
+
+/** The owner, or a thief, deletes the backup. */
+export const remove = command({
+  name: 'delete',
+  weight: 2,
+  args: NO_ARGS,
+  targets: activeOwners,
+  async run(life, owner) {
+    const act = actOf(owner);
+    await life.onDevice(owner.device, (device) => deleteBackup(device, owner.backupId!));
+    owner.deletions.push(act);
+    await life.settle();
+  },
+});

@@ -1,0 +1,33 @@
+import { ClientError, recover, WrongMemorableError } from '@wardkeep/client';
+import fc from 'fast-check';
+import { checkReleases } from '../invariants/releases.js';
+import { expectation, GUESS_LIMIT } from '../oracle/release.js';
+import { targetOf } from '../people.js';
+import { command } from './command.js';
+
+/** A claimant tries wrong phrases. */
+export const guess = command({
+  name: 'guess',
+  weight: 4,
+  args: fc.record({ times: fc.constantFrom<number>(1, 1, 2, 4, 11) }),
+  targets: (life) =>
+    life.openClaims.filter(
+      (claim) => expectation(life.situationOf(claim.owner), claim, targetOf(claim)).verdict !== 'never',
+    ),
+  async run(life, claim, { times }) {
+    const version = targetOf(claim);
+    for (let time = 0; time < times; time++) {
+      const input = { memorable: `a wrong guess at ${Date.now()}`, backup: version.manifestId };
+      const outcome = await life
+        .onDevice(claim.device, (device) => recover(device, input))
+        .catch((error: unknown) => error);
+      if (!(outcome instanceof Error)) life.fail('safety', `a wrong phrase opened ${version.name}`);
+      else if (!(outcome instanceof ClientError)) throw outcome;
+      if (!(outcome instanceof WrongMemorableError)) break;
+      if (++version.wrongGuesses[claim.kind] > GUESS_LIMIT)
+        life.fail('guesses', `guardians evaluated wrong guess ${version.wrongGuesses[claim.kind]} at ${version.name}`);
+    }
+    await life.settle();
+    await checkReleases(life, claim);
+  },
+});

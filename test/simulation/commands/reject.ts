@@ -1,0 +1,29 @@
+import fc from 'fast-check';
+import { checkReleases } from '../invariants/releases.js';
+import type { Life } from '../life.js';
+import type { RealClaim } from '../people.js';
+import { command } from './command.js';
+import { decide, hasSigned, inTurn } from './decision.js';
+
+function rejection(name: string, hasApproved: boolean) {
+  const voters = (life: Life, claim: RealClaim, first: number) =>
+    inTurn(life, first).filter(
+      (each) => hasSigned(claim.approvals, each) === hasApproved && !hasSigned(claim.rejections, each),
+    );
+  return command({
+    name,
+    weight: 1,
+    args: fc.record({ first: fc.nat(4) }),
+    targets: (life) => life.openClaims.filter((claim) => voters(life, claim, 0).length > 0),
+    async run(life, claim, { first }) {
+      const guardian = voters(life, claim, first)[0]!;
+      const rejected = await decide(life, { guardian, claim }, 'vote', { decision: 'reject' });
+      if (rejected !== null) claim.rejections.push(rejected);
+      await life.settle();
+      await checkReleases(life, claim);
+    },
+  });
+}
+
+export const reject = rejection('reject', false);
+export const withdrawApproval = rejection('withdraw-approval', true);

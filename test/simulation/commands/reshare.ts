@@ -1,0 +1,59 @@
+import type { ReshareStage } from '@wardkeep/protocol';
+import fc from 'fast-check';
+import type { Life } from '../life.js';
+import { DAY } from '../oracle/history.js';
+import type { Guardian } from '../world/guardian.js';
+import { Reshare } from '../world/reshare.js';
+import { command, EVERYBODY } from './command.js';
+
+/** The stage at which the next commands begin to run beside the reshare. It completes before any day passes. */
+const UNTIL = fc.constantFrom<ReshareStage>('done', 'proposed', 'dealing', 'dealing', 'stopping', 'stopping', 'moving');
+
+/** Guardians that are offline are declared lost and go first, then the longest-serving. */
+export async function beginReshare(life: Life, count: number, until: ReshareStage): Promise<void> {
+  const { federation } = life;
+  const offline = federation.guardians.filter(({ isUp }) => !isUp);
+  const leaving = [...offline, ...federation.up].slice(0, Math.max(count, offline.length));
+  const joining: Guardian[] = [];
+  while (joining.length < leaving.length) joining.push(await federation.recruit());
+  const plan = life.planReshare(leaving, joining);
+  life.reshare = new Reshare(federation, await Reshare.propose(federation, plan), plan);
+  await life.reshare.runUntil(until);
+  if (until === 'done') await life.finishReshare();
+}
+
+/** The same guardians get new keys and shares. */
+export const refresh = command({
+  name: 'refresh',
+  weight: 1,
+  args: fc.record({ until: UNTIL }),
+  targets: ({ reshare, federation }) =>
+    reshare === null && federation.up.length === federation.history.n ? EVERYBODY : [],
+  run: (life, _, { until }) => beginReshare(life, 0, until),
+});
+
+export const replace = command({
+  name: 'replace',
+  weight: 2,
+  args: fc.record({ count: fc.constantFrom<number>(1, 1, 2, 2, 2, 3), until: UNTIL }),
+  targets: ({ reshare }) => (reshare === null ? EVERYBODY : []),
+  run: (life, _, { count, until }) => beginReshare(life, count, until),
+});
+
+/** Guardians are replaced while no report reaches the newcomers, and days pass before the first one does. */
+export const replaceWithoutReports = command({
+  name: 'replace-without-reports',
+  weight: 1,
+  args: fc.record({ count: fc.constantFrom<number>(1, 2), days: fc.constantFrom<number>(2, 10, 40) }),
+  targets: (life) => (life.reshare === null && life.openClaims.length > 0 ? EVERYBODY : []),
+  async run(life, _, { count, days }) {
+    const { site, history } = life.federation;
+    const from = Date.now();
+    site.network.areReportsLost = true;
+    await beginReshare(life, count, 'done');
+    await life.passUntil(Date.now() + days * DAY);
+    site.network.areReportsLost = false;
+    history.outages.push({ from, to: Date.now() + DAY });
+    await life.passUntil(Date.now() + DAY);
+  },
+});

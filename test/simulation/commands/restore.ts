@@ -1,0 +1,40 @@
+import { audit } from '../invariants/audit.js';
+import { readHoldings } from '../invariants/holdings.js';
+import { command, NO_ARGS } from './command.js';
+
+/** An operator saves a share file. It is good until the next reshare. */
+export const saveShareFile = command({
+  name: 'save-share-file',
+  weight: 3,
+  args: NO_ARGS,
+  targets: ({ federation }) => federation.up.filter(({ shareFile }) => shareFile === null),
+  run: (_, guardian) => guardian.saveShareFile(),
+});
+
+/** A machine dies, and its operator restores an old share file on a new one. */
+export const restore = command({
+  name: 'restore',
+  weight: 2,
+  args: NO_ARGS,
+  targets(life) {
+    const { guardians, up, history } = life.federation;
+    const isAcknowledged = (others: number): boolean => others >= Math.min(history.q, history.n - 1);
+    return guardians.filter(
+      (each) =>
+        life.reshare === null &&
+        each.shareFile !== null &&
+        isAcknowledged(up.filter((other) => other !== each).length) &&
+        life.tolerates(each),
+    );
+  },
+  async run(life, guardian) {
+    const { federation } = life;
+    guardian.downSince = null;
+    await guardian.restore();
+    const holdingOf = await readHoldings(life, guardian);
+    for (const version of life.owners.flatMap(({ versions }) => versions))
+      if (holdingOf(version) !== 'intact' && !version.isErased) version.damagedOn.set(guardian, Date.now());
+    await federation.untilCaughtUp(guardian);
+    await audit(life);
+  },
+});

@@ -1,0 +1,19 @@
+import { ClientError, deleteBackup } from '@wardkeep/client';
+import { command, NO_ARGS } from './command.js';
+
+/** A thief tries to delete a backup with a key that a recovery has replaced. The oracle records nothing, so it must have no effect. */
+export const useReplacedKey = command({
+  name: 'use-replaced-key',
+  weight: 1,
+  args: NO_ARGS,
+  targets: (life) => life.recentOwners.filter(({ replacedDevice }) => replacedDevice !== null),
+  async run(life, owner) {
+    try {
+      await life.onDevice(owner.replacedDevice!, (device) => deleteBackup(device, owner.backupId!));
+    } catch (error) {
+      if (error instanceof ClientError) return life.settle();
+      throw error;
+    }
+    life.fail('safety', `a quorum accepted a deletion by a replaced key of ${owner.name}`);
+  },
+});

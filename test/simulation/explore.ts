@@ -1,0 +1,36 @@
+import fc from 'fast-check';
+import { Coverage } from './coverage.js';
+import { RANDOM_LIFE, toScript } from './random-life.js';
+import { type Outcome, runLife, type RunOptions } from './run-life.js';
+import { realNow } from './world/virtual-time.js';
+
+const invariantOf = ({ failure }: Outcome): string | undefined => failure?.split(':')[0];
+
+/**
+ * Runs the life of one seed. If it fails, fast-check looks for a shorter one that violates the same invariant.
+ * @param shrinkSeconds - no further attempt begins after this much real time
+ */
+export async function explore(seed: number, shrinkSeconds: number, options: RunOptions) {
+  const outcomes: Outcome[] = [];
+  let deadline = Infinity;
+  const property = fc.asyncProperty(RANDOM_LIFE, async (generated) => {
+    // fast-check's own time limits need a real timer.
+    if (realNow() > deadline) return true;
+    const [first] = outcomes;
+    const quiet = { ...options, coverage: new Coverage([]), verbose: false, logs: false };
+    const outcome = await runLife(toScript(generated), seed, first === undefined ? options : quiet);
+    if (first !== undefined && invariantOf(outcome) !== invariantOf(first)) return true;
+    deadline = Math.min(deadline, realNow() + shrinkSeconds * 1000);
+    outcomes.push(outcome);
+    return outcome.failure === null;
+  });
+  const { errorInstance } = await fc.check(property, {
+    seed,
+    numRuns: 1,
+    unbiased: true,
+    endOnFailure: shrinkSeconds === 0,
+  });
+  const [outcome] = outcomes;
+  if (outcome === undefined) throw errorInstance;
+  return { outcome, shortest: outcomes.reduce((a, b) => (b.story.length < a.story.length ? b : a)) };
+}

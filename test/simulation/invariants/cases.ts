@@ -1,0 +1,46 @@
+// What the people around a claim get to see: the owner a notice, each operator the plan and the evidence.
+import type { CaseView } from '@wardkeep/protocol';
+import type { Life } from '../life.js';
+import { addressesToNotify } from '../oracle/release.js';
+import { newestOf, type RealClaim } from '../people.js';
+import { type Guardian, OperatorError } from '../world/guardian.js';
+
+/** The death certificate that every heir uploads. */
+export const EVIDENCE = Buffer.from('%PDF-1.7 death certificate');
+
+/** Those who have no excuse: they hold the backup, and have had time to fetch what belongs to it. */
+function informedGuardians(life: Life, { owner }: RealClaim): Guardian[] {
+  const isQuiet = life.reshare === null && !life.federation.site.network.areReportsLost;
+  const isThere =
+    !newestOf(owner).isLost && !newestOf(owner).isErased && owner.deletions.every(({ at }) => at < newestOf(owner).at);
+  return isQuiet && isThere ? life.holdersOf(newestOf(owner)) : [];
+}
+
+/** Call it after the first approval of a claim. */
+export function checkNotices(life: Life, claim: RealClaim): void {
+  const sent = life.federation.site.network.mail.filter(({ at }) => at >= claim.openedAt);
+  for (const { name } of informedGuardians(life, claim))
+    for (const address of addressesToNotify(life.situationOf(claim.owner), claim))
+      if (!sent.some(({ from, to }) => from === name && to === address))
+        life.fail('notice', `${name} has not told ${address} of ${claim.name}`);
+}
+
+/** Call it for an open claim of heirs. */
+export async function checkAttachments(life: Life, claim: RealClaim): Promise<void> {
+  for (const guardian of informedGuardians(life, claim)) {
+    const missing = await findMissing(guardian, claim).catch((error: unknown) => {
+      if (error instanceof OperatorError) return `the case (${error.message})`;
+      throw error;
+    });
+    if (missing !== null) life.fail('attachments', `${guardian.name} cannot read ${missing} of ${claim.name}`);
+  }
+}
+
+async function findMissing(guardian: Guardian, { claimId }: RealClaim): Promise<string | null> {
+  const { backups, evidence, identity }: CaseView = await guardian.operate('GET', `/cases/${claimId}`);
+  if (identity === null) return 'the identity';
+  if (backups.some(({ heirs, isSuperseded }) => !isSuperseded && heirs?.instruction === null)) return 'the plan';
+  if (evidence[0]?.isHere !== true) return 'the evidence';
+  const { content } = await guardian.operate('GET', `/cases/${claimId}/evidence/${evidence[0].digest}`);
+  return EVIDENCE.equals(Buffer.from(content, 'base64url')) ? null : 'the evidence';
+}

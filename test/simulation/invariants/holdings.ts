@@ -1,0 +1,54 @@
+// Retention and erasure: what is in each guardian's database.
+import type { Life } from '../life.js';
+import { mustBeErased, mustBeKept } from '../oracle/retention.js';
+import type { Owner, RealVersion } from '../people.js';
+import type { Guardian } from '../world/guardian.js';
+import { PIECES, readPieces } from '../world/storage.js';
+
+type Holding = 'intact' | 'damaged' | 'absent';
+
+export async function readHoldings(life: Life, guardian: Guardian): Promise<(version: RealVersion) => Holding> {
+  const pieces = await Promise.all(PIECES.map((piece) => readPieces(guardian, piece, life.flipped)));
+  return ({ manifestId }) => {
+    const found = pieces.map((each) => each.get(manifestId));
+    return found.every((each) => each === true)
+      ? 'intact'
+      : found.every((each) => each === undefined)
+        ? 'absent'
+        : 'damaged';
+  };
+}
+
+export async function checkHoldings(life: Life): Promise<void> {
+  const { guardians, up } = life.federation;
+  const holdings = new Map<Guardian, (version: RealVersion) => Holding>();
+  for (const guardian of up) holdings.set(guardian, await readHoldings(life, guardian));
+  for (const owner of life.owners)
+    for (const version of owner.versions) {
+      for (const [guardian, holdingOf] of holdings) check(life, { owner, version, guardian }, holdingOf(version));
+      for (const guardian of version.damagedOn.keys())
+        if (!guardians.includes(guardian)) version.damagedOn.delete(guardian);
+      version.isErased ||= guardians.every((guardian) => holdings.get(guardian)?.(version) === 'absent');
+    }
+}
+
+function check(life: Life, about: { owner: Owner; version: RealVersion; guardian: Guardian }, holding: Holding): void {
+  const { version, guardian } = about;
+  const situation = life.situationOf(about.owner);
+  const found = `${version.name} is ${holding} on ${guardian.name}`;
+  if (holding === 'intact') version.damagedOn.delete(guardian);
+  if (holding !== 'intact' && !version.isLost && !version.isErased && !version.damagedOn.has(guardian)) {
+    if (mustBeKept(situation, version)) life.fail('retention', `${found}, but has to be kept`);
+  }
+  if (holding === 'absent') return;
+  // Tolerance: an old share file brings erased data back. The restored node has to erase it again, and must not release it.
+  if (version.isErased && !guardian.wasRestored) life.fail('erasure', `${found}, after all guardians had erased it`);
+  if (mustBeErased(situation, version, guardian.heldSince)) life.fail('erasure', `${found}, but its time is over`);
+}
+
+/** A guardian that has left keeps neither shares nor payloads. */
+export async function checkDeparted(life: Life, guardian: Guardian): Promise<void> {
+  const holdingOf = await readHoldings(life, guardian);
+  const kept = life.owners.flatMap(({ versions }) => versions).find((version) => holdingOf(version) !== 'absent');
+  if (kept !== undefined) life.fail('departure', `${guardian.name} has left and still has data of ${kept.name}`);
+}

@@ -1,0 +1,46 @@
+// Redundancy returns without the owner: operators do no more than accept the repair that their nodes offer.
+import type { ReshareView } from '@wardkeep/protocol';
+import { dayOf, type Life } from '../life.js';
+import { DAY, HOUR } from '../oracle/history.js';
+import { mustBeKept } from '../oracle/retention.js';
+import { Reshare } from '../world/reshare.js';
+import { sleep } from '../world/virtual-time.js';
+
+/** Scrub is monthly. */
+const NOTICED_WITHIN = 33 * DAY;
+/** Scrub, anti-entropy and the proposal may each wait for their own daily run. */
+const REPAIR_DAYS = 4;
+
+function findOverdue(life: Life): string | null {
+  for (const owner of life.owners)
+    for (const version of owner.versions.filter((each) => !each.isLost && mustBeKept(life.situationOf(owner), each)))
+      for (const [guardian, since] of version.damagedOn)
+        if (Date.now() > since + NOTICED_WITHIN)
+          return `${guardian.name} has lacked ${version.name} since ${dayOf(since)}`;
+  return null;
+}
+
+export async function checkRedundancy(life: Life): Promise<void> {
+  const { federation } = life;
+  // A refresh needs every guardian.
+  if (federation.up.length < federation.history.n || life.options.ignored.includes('redundancy')) return;
+  for (let day = 0; day < REPAIR_DAYS && findOverdue(life) !== null; day++) {
+    await sleep(5000);
+    const proposal = await findProposal(life);
+    if (proposal !== null) {
+      life.record('repair', 'by the refresh that a node proposes');
+      life.reshare = new Reshare(federation, proposal, life.planReshare([], []));
+      await life.reshare.runUntil('done');
+    }
+    await life.passUntil(Date.now() + DAY + HOUR);
+  }
+  const overdue = findOverdue(life);
+  if (overdue !== null) life.fail('redundancy', `${overdue}, and no repair is offered`);
+}
+
+async function findProposal({ federation }: Life): Promise<string | null> {
+  const { reshares }: { reshares: ReshareView[] } = await federation.up[0]!.operate('GET', '/reshares');
+  return (
+    reshares.find(({ stage, deadline }) => stage === 'proposed' && deadline > Date.now() + HOUR)?.reshareId ?? null
+  );
+}

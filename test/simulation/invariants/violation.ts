@@ -1,0 +1,26 @@
+/** What a life checks. */
+export const INVARIANTS = {
+  safety: 'no guardian releases earlier than the oracle allows, or to anybody else',
+  retention: 'no guardian erases or loses a version that has to be kept',
+  liveness: 'while q honest guardians respond, rightful requests succeed',
+  'fail-closed': 'safety and retention also hold while reports are withheld',
+  isolation: 'a damaged backup does not make a reshare leave another one behind',
+  redundancy: 'every guardian holds every backup again, without its owner',
+  'check-up': 'a check-up counts exactly the guardians that hold the backup intact',
+  guesses: 'no path allows more than ten wrong guesses',
+  notice: 'each guardian notifies the owner, at every address that counts',
+  attachments: 'each guardian can read the plan and the evidence of an open claim',
+  erasure: 'deleted and replaced versions are erased, and stay erased',
+  departure: 'a guardian that has left erases its shares and payloads',
+} as const;
+
+export type Invariant = keyof typeof INVARIANTS;
+
+export class Violation extends Error {
+  constructor(
+    readonly invariant: Invariant,
+    detail: string,
+  ) {
+    super(`${invariant}: ${detail}`);
+  }
+}

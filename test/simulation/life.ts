@@ -1,0 +1,141 @@
+import { type ClientContext, TooFewGuardiansError } from '@wardkeep/client';
+import type { Coverage } from './coverage.js';
+import { audit } from './invariants/audit.js';
+import { checkDeparted } from './invariants/holdings.js';
+import { type Invariant, Violation } from './invariants/violation.js';
+import { standingOverrides } from './oracle/decisions.js';
+import { DAY, MARGIN, type Situation } from './oracle/history.js';
+import { surelyOpenUntil } from './oracle/window.js';
+import type { Owner, RealClaim, RealVersion } from './people.js';
+import type { Federation } from './world/federation.js';
+import type { Guardian } from './world/guardian.js';
+import type { Reshare, ResharePlan } from './world/reshare.js';
+import type { Flipped } from './world/storage.js';
+import { skip, sleep, START } from './world/virtual-time.js';
+
+/** Long enough for a statement to be logged, pushed and acted on. */
+const SETTLE_MS = 1200;
+
+export const dayOf = (at: number): string => `day ${((at - START) / DAY).toFixed(1)}`;
+
+export interface LifeOptions {
+  readonly coverage: Coverage;
+  /** Invariants whose violations are not reported, to look past a known fault. */
+  readonly ignored: readonly string[];
+  readonly onStep: (line: string) => void;
+}
+
+/** The state of one life: the real federation, its people, and what the oracle knows of them. */
+export class Life {
+  readonly owners: Owner[] = [];
+  readonly flipped: Flipped = new Set();
+  reshare: Reshare | null = null;
+
+  constructor(
+    readonly federation: Federation,
+    readonly options: LifeOptions,
+  ) {}
+
+  situationOf(owner: Owner): Situation {
+    return { federation: this.federation.history, backup: owner, now: Date.now() };
+  }
+
+  /** Claims that no guardian may have closed yet, those of the most recently active owner first. */
+  get openClaims(): RealClaim[] {
+    return this.recentOwners
+      .flatMap(({ claims }) => claims)
+      .filter((claim) => !claim.isReleased && Date.now() < surelyOpenUntil(this.situationOf(claim.owner), claim));
+  }
+
+  get recentOwners(): Owner[] {
+    return this.owners.toSorted((a, b) => b.activeAt - a.activeAt);
+  }
+
+  /** The guardians that are up and hold a version intact. */
+  holdersOf(version: RealVersion): Guardian[] {
+    return this.federation.up.filter((guardian) => !version.damagedOn.has(guardian));
+  }
+
+  /** Whether one more guardian may fail, in general or for one version, while q honest ones still serve every backup. */
+  tolerates(guardian: Guardian, versions = this.owners.flatMap((owner) => owner.versions)): boolean {
+    const isSound = (each: Guardian): boolean => each !== guardian && each.lie === null;
+    const kept = versions.filter(({ isErased, isLost }) => !isErased && !isLost);
+    const holders = [this.federation.up, ...kept.map((version) => this.holdersOf(version))];
+    return holders.every((each) => each.filter(isSound).length >= this.federation.history.q);
+  }
+
+  /** Prints a line of the life's story, and counts the event. */
+  record(event: string, detail: string, subject: Owner | null = null): void {
+    const stage = this.reshare?.isOver === false ? this.reshare.stage : null;
+    if (subject !== null) subject.activeAt = Date.now();
+    this.options.coverage.count(event, subject?.name ?? null, stage !== null);
+    this.options.onStep(`${dayOf(Date.now()).padEnd(12)} ${event} ${detail}${stage === null ? '' : ` [${stage}]`}`);
+  }
+
+  fail(invariant: Invariant, detail: string): void {
+    const isBlind = this.federation.site.network.areReportsLost && ['safety', 'retention'].includes(invariant);
+    if (!this.options.ignored.includes(invariant)) throw new Violation(isBlind ? 'fail-closed' : invariant, detail);
+  }
+
+  settle(): Promise<void> {
+    return sleep(SETTLE_MS);
+  }
+
+  /** Runs a client operation. Tolerance: during a reshare too few guardians may be ready, and the person tries again afterwards. */
+  async onDevice<T>(device: ClientContext, operation: (device: ClientContext) => Promise<T>): Promise<T> {
+    try {
+      return await operation(await this.federation.connect(device));
+    } catch (error) {
+      if (this.reshare === null || !(error instanceof TooFewGuardiansError)) throw error;
+      await this.#switchGuardians();
+      return operation(await this.federation.connect(device));
+    }
+  }
+
+  /** Operators consent to leave behind what is beyond repair, and nothing else. */
+  planReshare(leaving: readonly Guardian[], joining: readonly Guardian[]): ResharePlan {
+    const onLeftBehind = (count: number): void => {
+      const lost = this.owners.flatMap(({ versions }) => versions).filter(({ isLost }) => isLost).length;
+      if (count > lost)
+        this.fail('isolation', `the reshare would leave ${count} versions behind, but ${lost} are beyond repair`);
+    };
+    return { leaving, joining, onLeftBehind };
+  }
+
+  async finishReshare(): Promise<void> {
+    if (this.reshare === null) return;
+    await this.#switchGuardians();
+    await audit(this);
+  }
+
+  async #switchGuardians(): Promise<void> {
+    const reshare = this.reshare!;
+    await reshare.finish();
+    this.reshare = null;
+    for (const guardian of reshare.plan.leaving) {
+      if (guardian.isUp) await checkDeparted(this, guardian);
+      await guardian.discard();
+    }
+  }
+
+  /** Lets time pass without any command, and then checks every invariant. */
+  async passUntil(end: number): Promise<void> {
+    await this.finishReshare();
+    // Running nodes notice within a minute that an override has taken effect, and a certificate may date from then.
+    const stops = this.owners
+      .flatMap((owner) => standingOverrides(this.situationOf(owner), 'inheritance', 'earliest'))
+      .map(({ effectiveAt }) => effectiveAt + MARGIN / 2)
+      .filter((at) => at > Date.now() && at < end);
+    for (const stop of [...stops.sort((a, b) => a - b), end]) {
+      skip(Math.max(0, Math.round(stop - Date.now())));
+      await this.settle();
+      this.noteClosedClaims();
+    }
+    await audit(this);
+  }
+
+  noteClosedClaims(): void {
+    const open = this.openClaims;
+    for (const claim of this.owners.flatMap(({ claims }) => claims)) claim.mayBeClosed = !open.includes(claim);
+  }
+}

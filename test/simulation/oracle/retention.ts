@@ -1,0 +1,45 @@
+// When a version has to be kept, and when it has to be gone (protocol.md §5, §6.7, §7).
+import { standingApprovals, standingOverrides } from './decisions.js';
+import { type Claim, DAY, learnedAt, MARGIN, type Situation, type Version } from './history.js';
+import { surelyOpenUntil } from './window.js';
+
+/** No claim of the simulation lives longer: its delays end after 20 days, and its wills are locked for at most five years. */
+const LONGEST_CLAIM_DAYS = { recovery: 30 + 20 + 30, inheritance: 7 * 365 };
+
+/** How long a replaced or deleted version is kept. */
+const keptFor = ({ policy }: Version): number => (policy.will === null ? 7 : 120) * DAY;
+
+/** When a version was first replaced or deleted, not counting acts before a given time. Infinity if it was not. */
+function retiredAt({ backup }: Situation, version: Version, after = 0): number {
+  const times = [...backup.versions, ...backup.deletions].map(({ at }) => at);
+  return Math.min(...times.filter((at) => at > version.at && at >= after));
+}
+
+export function mustBeKept(situation: Situation, version: Version): boolean {
+  const due = retiredAt(situation, version) + keptFor(version);
+  const isInTime = (at: number): boolean => at + MARGIN < due;
+  const holdsItUp = (claim: Claim): boolean => {
+    if (situation.now >= surelyOpenUntil(situation, claim)) return false;
+    if (claim.kind === 'recovery') return isInTime(claim.openedAt);
+    return claim.vetoes.length === 0 && standingApprovals(claim).some(({ at }) => isInTime(at));
+  };
+  const isOverridden = standingOverrides(situation, 'inheritance', 'earliest').some(
+    ({ key, at }) => key === situation.backup.key.key && isInTime(at),
+  );
+  return situation.now < due || isOverridden || situation.backup.claims.some(holdsItUp);
+}
+
+/** @param heldSince - when the guardian joined or was restored */
+export function mustBeErased(situation: Situation, version: Version, heldSince: number): boolean {
+  const { backup, now } = situation;
+  // A recovery cancels what the replaced key had asked for, and an override suspends it.
+  const askedAt = learnedAt(situation, retiredAt(situation, version, backup.key.at), 'latest');
+  if (backup.claims.some(({ overrides }) => overrides.some(({ key }) => key === backup.key.key))) return false;
+  const ends = backup.claims.map(
+    ({ kind, openedAt }) => learnedAt(situation, openedAt, 'latest') + LONGEST_CLAIM_DAYS[kind] * DAY,
+  );
+  // Tolerance: the 7 or 120 days may start when a guardian learns of the deletion, since erasing late is safe (protocol.md §9).
+  const due = Math.max(askedAt, heldSince) + keptFor(version);
+  // Tolerance: a day for the sync that precedes an erasure.
+  return now > Math.max(due, ...ends) + DAY;
+}

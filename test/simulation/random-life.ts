@@ -1,0 +1,87 @@
+// A random life: ten owners enrol, six periods of five years pass, and at the end every backup is claimed.
+import fc from 'fast-check';
+import { open } from './commands/claim.js';
+import { type Command, execute, perform, toArbitrary } from './commands/command.js';
+import * as commands from './commands/index.js';
+import { hasWill } from './commands/owner-key.js';
+import { dueDate } from './commands/wait.js';
+import { checkRedundancy } from './invariants/redundancy.js';
+import type { Life } from './life.js';
+import { DAY } from './oracle/history.js';
+import { OWNERS } from './people.js';
+import type { Script } from './run-life.js';
+import { type Size, SIZES } from './world/federation.js';
+import { START } from './world/virtual-time.js';
+
+const PERIODS = 6;
+const PERIOD = 5 * 365.25 * DAY;
+const FIRST_OWNERS = 10;
+const MAX_COMMANDS_PER_PERIOD = 56;
+
+export const COMMANDS = Object.values(commands) as readonly Command[];
+
+const weighted = COMMANDS.flatMap((each) => Array.from({ length: each.weight }, () => toArbitrary(each)));
+const period = () =>
+  fc.commands(weighted, { maxCommands: MAX_COMMANDS_PER_PERIOD, size: 'max', disableReplayLog: true });
+
+export const RANDOM_LIFE = fc.tuple(
+  fc.constantFrom(...(Object.keys(SIZES) as Size[])),
+  fc.array(commands.enrol.args, { minLength: FIRST_OWNERS, maxLength: FIRST_OWNERS }),
+  fc.tuple(...Array.from({ length: PERIODS }, period)),
+);
+
+export function toScript([size, enrolments, periods]: typeof RANDOM_LIFE extends fc.Arbitrary<infer T>
+  ? T
+  : never): Script {
+  return {
+    size,
+    async play(life) {
+      for (const [at, args] of enrolments.entries()) await perform(life, commands.enrol, OWNERS[at]!, args);
+      for (const [at, steps] of periods.entries()) {
+        await fc.asyncModelRun(() => ({ model: life, real: life }), steps);
+        if (at % 2 === 1) await retireFounders(life, (PERIODS - at + 1) / 2);
+        await concludeClaims(life);
+        life.record('period-ends', `${at + 1} of ${PERIODS}`);
+        await life.passUntil(START + (at + 1) * PERIOD);
+        await checkRedundancy(life);
+      }
+      await claimEverything(life);
+    },
+  };
+}
+
+/** Replaces a share of the remaining founders, while the claims of the period are still open. */
+async function retireFounders(life: Life, roundsLeft: number): Promise<void> {
+  await life.finishReshare();
+  const { founders, guardians } = life.federation;
+  if (founders.length === 0) return;
+  const offline = guardians.filter((each) => !each.isUp && !founders.includes(each));
+  const count = offline.length + Math.ceil(founders.length / roundsLeft);
+  await perform(life, commands.replace, 'everybody', { count, until: 'done' });
+}
+
+/** Each claimant waits for the day that the oracle names, and asks for the secret. */
+export async function concludeClaims(life: Life): Promise<void> {
+  const dateOf = (claim: Parameters<typeof dueDate>[1]): number => dueDate(life, claim, 'after') ?? 0;
+  for (const claim of commands.recover.targets(life, { renewal: null }).toSorted((a, b) => dateOf(a) - dateOf(b))) {
+    if (life.openClaims.includes(claim) && dateOf(claim) > 0)
+      await execute(life, commands.awaitDeadline, claim, { side: 'after' });
+    if (life.openClaims.includes(claim)) await execute(life, commands.recover, claim, { renewal: null });
+  }
+}
+
+/** With no founder left, each living owner recovers, and an executor of each dead one inherits. */
+async function claimEverything(life: Life): Promise<void> {
+  if (life.federation.founders.length > 0) throw new Error('a founder is still in office');
+  for (const owner of life.owners) {
+    const will = owner.policies.at(-1)!.will;
+    const isDead = owner.diedAt !== null;
+    if ((isDead && !hasWill(owner)) || owner.versions.every(({ isErased }) => isErased)) continue;
+    const who = isDead
+      ? ({ kind: 'inheritance', claimant: will!.executors[0]! } as const)
+      : ({ kind: 'recovery', claimant: owner.name } as const);
+    life.record('last-claim', `${owner.name} by ${who.claimant}`, owner);
+    await open(life, owner, who, { by: 'all', first: 0 });
+  }
+  await concludeClaims(life);
+}

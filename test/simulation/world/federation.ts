@@ -1,0 +1,116 @@
+import { type ClientContext, findFederation, join } from '@wardkeep/client';
+import { Violation } from '../invariants/violation.js';
+import type { FederationHistory } from '../oracle/history.js';
+import { Guardian, type Site } from './guardian.js';
+import { skip, sleep } from './virtual-time.js';
+
+export const SIZES = { '2-of-3': { q: 2, n: 3 }, '3-of-4': { q: 3, n: 4 }, '3-of-5': { q: 3, n: 5 } } as const;
+export type Size = keyof typeof SIZES;
+
+const POLL_MS = 500;
+const PATIENCE_MS = 120_000;
+
+/** Lets the nodes work until a condition holds. */
+export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
+  for (let waited = 0; !(await holds()); waited += POLL_MS) {
+    if (waited >= PATIENCE_MS) throw new Violation('liveness', `waited in vain for ${what}`);
+    await sleep(POLL_MS);
+  }
+}
+
+/** The guardians in office. */
+export class Federation {
+  /** The longest-serving first. */
+  guardians: Guardian[] = [];
+  current = { epoch: 0, configId: '' };
+  readonly history: FederationHistory;
+  readonly #all: Guardian[] = [];
+  /** The guardians whose addresses each device has. */
+  readonly #known = new WeakMap<ClientContext, readonly Guardian[]>();
+
+  constructor(
+    size: Size,
+    readonly site: Site,
+  ) {
+    this.history = { ...SIZES[size], configs: [], outages: [] };
+  }
+
+  get up(): Guardian[] {
+    return this.guardians.filter(({ isUp }) => isUp);
+  }
+
+  get founders(): Guardian[] {
+    return this.guardians.filter(({ name }) => this.history.configs[0]!.guardians.includes(name));
+  }
+
+  /** Whether enough guardians are up to take a new version (protocol.md §5.7). */
+  get canEnrol(): boolean {
+    return this.up.length > this.history.q;
+  }
+
+  /** Installs a node that is in no federation yet. */
+  async recruit(): Promise<Guardian> {
+    const guardian = new Guardian(`G${this.#all.length + 1}`, this.site);
+    this.#all.push(guardian);
+    await guardian.install();
+    return guardian;
+  }
+
+  async found(): Promise<void> {
+    const { n, q } = this.history;
+    const cards: string[] = [];
+    while (this.guardians.length < n) this.guardians.push(await this.recruit());
+    for (const guardian of this.guardians) cards.push((await guardian.operate('GET', '/card')).card);
+    const [first, ...others] = this.guardians as [Guardian, ...Guardian[]];
+    const proposal = { name: 'Simulated', cards, recoverThreshold: q, policies: { openEnrolment: true } };
+    const { configId } = await first.operate('POST', '/federation/propose', proposal);
+    await sleep(POLL_MS);
+    for (const guardian of others) await guardian.operate('POST', '/federation/sign', { configId });
+    for (const guardian of this.guardians) await this.untilReady(guardian);
+    this.beginEpoch(this.guardians, { epoch: 1, configId });
+  }
+
+  beginEpoch(guardians: Guardian[], config: Federation['current']): void {
+    this.guardians = guardians;
+    this.current = config;
+    this.history.configs.push({ epoch: config.epoch, guardians: guardians.map(({ name }) => name), at: Date.now() });
+    for (const guardian of guardians) guardian.shareFile = null;
+  }
+
+  untilReady(guardian: Guardian): Promise<void> {
+    return until(`${guardian.name} to be ready`, async () => (await guardian.operate('GET', '/federation')).acting);
+  }
+
+  /** Also waits for the jobs that a node begins soon after its start, such as closing expired claims. */
+  async untilCaughtUp(guardian: Guardian): Promise<void> {
+    await this.untilReady(guardian);
+    await sleep(2000);
+    skip(65_000);
+    await sleep(2000);
+  }
+
+  async takeOffline(guardian: Guardian): Promise<void> {
+    guardian.downSince = Date.now();
+    await guardian.stop();
+  }
+
+  async bringBack(guardian: Guardian): Promise<void> {
+    const from = guardian.downSince!;
+    guardian.downSince = null;
+    await guardian.start();
+    this.history.outages.push({ from, to: Date.now() });
+  }
+
+  /** A device follows epoch changes by itself. Only when none of the guardians that it knows responds does its user type an address. */
+  async connect(device: ClientContext): Promise<ClientContext> {
+    if (this.#known.get(device)?.some(({ isUp }) => isUp) !== true) {
+      await join(device, (await findFederation(device, this.up[0]!.url)).invite);
+      this.#known.set(device, this.guardians);
+    }
+    return device;
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#all.map((guardian) => guardian.stop()));
+  }
+}

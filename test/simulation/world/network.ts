@@ -1,0 +1,56 @@
+import { clientContext, type ClientContext, memoryStore, TransportError } from '@wardkeep/client';
+import { encodeBodyWhole } from '@wardkeep/protocol';
+import type { Guardian } from './guardian.js';
+import type { Request, Response } from './http.js';
+import { isReport, misreport } from './misreport.js';
+import { PeerUnreachableError } from './product.js';
+import { sleep } from './virtual-time.js';
+
+const LATENCY_MS = 2;
+const SLOW_MS = 1500;
+
+/** The simulated network between devices and guardians, and the mail that guardians sent. */
+export class Network {
+  readonly hosts = new Map<string, Guardian>();
+  readonly mail: { readonly from: string; readonly to: string; readonly subject: string; readonly at: number }[] = [];
+  /** Slows the bulk transfers of a reshare, so that other commands overlap with it. */
+  isReshareSlow = false;
+  /** Drops every report on a backup's history, so that new guardians have incomplete records. */
+  areReportsLost = false;
+
+  /** A new, empty device. */
+  device(): ClientContext {
+    return clientContext({
+      store: memoryStore(),
+      transport: {
+        send: async ({ url, method, body }) => {
+          const response = await this.#deliver(url, {
+            method,
+            body: body === undefined ? body : encodeBodyWhole(body),
+          });
+          if (response === null) throw new TransportError('failed');
+          return response;
+        },
+      },
+    });
+  }
+
+  /** Implements `PeerTransport.send`. */
+  async sendToPeer(from: Guardian, request: Omit<Request, 'path'> & { readonly url: string }) {
+    const { origin, pathname } = new URL(request.url);
+    if (this.isReshareSlow && pathname.startsWith('/peer/v1/reshare/')) await sleep(SLOW_MS);
+    const isLost = !from.isUp || (this.areReportsLost && isReport(pathname));
+    const response = isLost ? null : await this.#deliver(request.url, request);
+    if (response === null) throw new PeerUnreachableError('CONNECTION_FAILED', `${origin} does not respond`);
+    const to = this.hosts.get(origin)!;
+    const isAltered = to.lie !== null && isReport(pathname) && response.status === 200;
+    return { ...response, body: isAltered ? await misreport(to, response.body) : response.body, elapsedMs: LATENCY_MS };
+  }
+
+  /** @returns null if the host is down, or crashes before it has responded */
+  async #deliver(url: string, request: Omit<Request, 'path'>): Promise<Response | null> {
+    await sleep(LATENCY_MS);
+    const { origin, pathname, search } = new URL(url);
+    return (await this.hosts.get(origin)?.serve('public', { ...request, path: pathname + search })) ?? null;
+  }
+}

@@ -1,0 +1,37 @@
+/*
+ * The compiled guardian, and the three places at which the simulation cuts it off from the outside: its listeners, its transport to
+ * peers and its mail server. Everything between them is the real node, started by `startNode`.
+ */
+import type { RequestListener } from 'node:http';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { ROOT } from '#scripts/processes.mjs';
+
+const load = (path: string) => import(pathToFileURL(join(ROOT, 'apps/guardian/dist', `${path}.js`)).href);
+
+await import('reflect-metadata');
+export const { initNode } = await load('node/init-node');
+export const { startNode } = await load('node/start-node');
+export const { backUpNode } = await load('node/back-up-node');
+export const { restoreNode } = await load('node/restore-node');
+export const { loadConfig } = await load('platform/config/node-config');
+export const { createLog } = await load('platform/logging/logger');
+export const { migrate } = await load('platform/database/migrations');
+export const { Database } = await load('platform/database/database');
+export const { tagRequest } = await load('platform/http/request-context');
+export const { PeerTransport, PeerUnreachableError } = await load('modules/peers/transport');
+export const { Mailer } = await load('modules/mail/mailer');
+const { Listeners } = await load('platform/http/listeners');
+const { HttpPeerTransport } = await load('modules/peers/http-transport');
+
+/** The HTTP application of each started node, by its folder. */
+export const handlers = new Map<string, RequestListener>();
+
+Listeners.prototype.open = async function (this: { config: { folder: string }; handler: RequestListener }) {
+  handlers.set(this.config.folder, this.handler);
+  return { public: 0, admin: 0 };
+};
+
+// A guardian replaces these two on its own providers once it has started. Until then nothing may reach a real network.
+HttpPeerTransport.prototype.send = () => Promise.reject(new PeerUnreachableError('CONNECTION_FAILED', 'not connected'));
+Mailer.prototype.send = () => Promise.reject(new Error('not connected'));

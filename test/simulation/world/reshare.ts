@@ -1,0 +1,159 @@
+import { RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/protocol';
+import { Violation } from '../invariants/violation.js';
+import type { Federation } from './federation.js';
+import { type Guardian, OperatorError } from './guardian.js';
+import { skip, sleep } from './virtual-time.js';
+
+const POLL_MS = 400;
+/** After this long without a new stage, operators restart the guardians that are needed and answer their node's question. */
+const STALLED_MS = 12_000;
+const GIVE_UP_MS = 45 * 60_000;
+
+export interface ResharePlan {
+  readonly leaving: readonly Guardian[];
+  readonly joining: readonly Guardian[];
+  /** Gets the number of backup versions that the operator is asked to leave behind; throws to refuse. */
+  readonly onLeftBehind: (count: number) => void;
+}
+
+const viewsOn = async (guardian: Guardian): Promise<ReshareView[]> =>
+  (await guardian.operate('GET', '/reshares')).reshares;
+
+/** One reshare, and the operators who attend to it in the background while other commands run. */
+export class Reshare {
+  stage: ReshareStage = 'proposed';
+  /** The guardians of the next config. */
+  readonly next: Guardian[];
+  #successor = { epoch: 0, configId: '' };
+  #isAwaited = false;
+  #attending: Promise<void> = Promise.resolve();
+  #isOver = false;
+
+  constructor(
+    private readonly federation: Federation,
+    readonly id: string,
+    readonly plan: ResharePlan,
+  ) {
+    this.next = [...federation.guardians.filter((each) => !plan.leaving.includes(each)), ...plan.joining];
+  }
+
+  /** @returns the id of the new proposal */
+  static async propose(federation: Federation, { leaving, joining }: ResharePlan): Promise<string> {
+    const conductor = federation.up.find((each) => !leaving.includes(each)) ?? federation.up[0]!;
+    const cards: string[] = [];
+    for (const guardian of joining) cards.push((await guardian.operate('GET', '/card')).card);
+    const reason = leaving.length === 0 ? 'routine' : leaving.every(({ isUp }) => isUp) ? 'retirement' : 'loss';
+    const { config } = await conductor.operate('GET', '/federation');
+    const indexes = (config.guardians as { name: string; index: number }[])
+      .filter(({ name }) => leaving.some((each) => each.name === name))
+      .map(({ index }) => index);
+    const request = { reason, leaving: indexes, joining: cards, recoverThreshold: federation.history.q };
+    return (await conductor.operate('POST', '/reshares', request)).reshareId;
+  }
+
+  /** Has the operators agree, and returns once the reshare has reached a stage. */
+  async runUntil(stage: ReshareStage): Promise<void> {
+    this.federation.site.network.isReshareSlow = stage !== 'done';
+    this.#attending = this.#attend(stage === 'proposed' ? 3000 : 0).finally(() => (this.#isOver = true));
+    // Rethrown by `finish`.
+    this.#attending.catch(() => undefined);
+    if (stage === 'done') return;
+    for (let waited = 0; waited < STALLED_MS * 4 && !this.#isOver; waited += POLL_MS) {
+      if (RESHARE_STAGES.indexOf(this.stage) >= RESHARE_STAGES.indexOf(stage)) return;
+      await sleep(POLL_MS);
+    }
+  }
+
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
+  /** Waits for its end, and puts the new guardians in office. The caller switches off those who left. */
+  async finish(): Promise<void> {
+    const { federation } = this;
+    this.#isAwaited = true;
+    federation.site.network.isReshareSlow = false;
+    await this.#attending;
+    federation.beginEpoch(this.next, this.#successor);
+  }
+
+  /** Ends the operators' work when a life has failed. */
+  abandon(): void {
+    this.#isOver = true;
+  }
+
+  async #attend(hesitationMs: number): Promise<void> {
+    await sleep(hesitationMs);
+    const begunAt = Date.now();
+    const agreed = new Set<Guardian>();
+    for (let changedAt = begunAt; !this.#isOver; await sleep(POLL_MS)) {
+      const { stage } = this;
+      for (const guardian of [...this.federation.guardians, ...this.plan.joining])
+        if (stage === 'proposed' && guardian.isUp && !agreed.has(guardian) && (await this.#agree(guardian)))
+          agreed.add(guardian);
+      const view = await this.#viewOn(this.federation.up.find((each) => this.next.includes(each)) ?? this.#witness());
+      this.stage = view?.stage ?? stage;
+      if (this.stage === 'done' && (await this.#isErased())) return;
+      if (this.stage === 'aborted' || Date.now() - begunAt > GIVE_UP_MS)
+        throw new Violation('liveness', `the reshare does not complete: it is at "${this.stage}"`);
+      if (this.stage !== stage) changedAt = Date.now();
+      if (Date.now() - changedAt > STALLED_MS) await this.#intervene();
+    }
+  }
+
+  /** With no old guardian staying, those who leave see the start and those who join see the end. */
+  #witness(): Guardian | undefined {
+    const candidates = this.stage === 'proposed' ? this.federation.guardians : this.plan.joining;
+    return candidates.find(({ isUp }) => isUp);
+  }
+
+  async #viewOn(guardian: Guardian | undefined): Promise<ReshareView | undefined> {
+    const views = guardian === undefined ? [] : ((await whileRestarting(() => viewsOn(guardian))) ?? []);
+    const view = views.find(({ reshareId }) => reshareId === this.id);
+    this.#successor = view?.successor ?? this.#successor;
+    return view;
+  }
+
+  async #agree(guardian: Guardian): Promise<boolean> {
+    const isJoining = this.plan.joining.includes(guardian);
+    const shown = isJoining
+      ? (await whileRestarting(() => guardian.operate('GET', '/invitation')))?.invitation
+      : await this.#viewOn(guardian);
+    if (shown?.reshareId !== this.id) return false;
+    if (shown.isAgreed === true) return true;
+    const path = isJoining ? '/invitation/accept' : '/reshares/agree';
+    return (await whileRestarting(() => guardian.operate('POST', path, { reshareId: this.id }))) !== undefined;
+  }
+
+  async #isErased(): Promise<boolean> {
+    for (const guardian of this.next) if ((await this.#viewOn(guardian))?.stage !== 'done') return false;
+    // They destroy the old epoch once they have heard that all are ready.
+    await sleep(1500);
+    return true;
+  }
+
+  async #intervene(): Promise<void> {
+    const { federation } = this;
+    for (const guardian of federation.guardians) {
+      if (guardian.downSince !== null && this.next.includes(guardian)) await federation.bringBack(guardian);
+      const question = (await this.#viewOn(guardian))?.question ?? null;
+      // Nobody goes on without a guardian: all of the next config are up, or are being restarted.
+      if (question === null || question.missing.length > 0) continue;
+      this.plan.onLeftBehind(question.leftBehind);
+      await whileRestarting(() => guardian.operate('POST', '/reshares/consent', { reshareId: this.id }));
+    }
+    await sleep(2500);
+    // The nodes' timeouts are minutes long. Skipping is safe only while no device has a request under way.
+    if (this.#isAwaited) skip(65_000);
+  }
+}
+
+/** An operator whose node is down or catching up comes back later. */
+async function whileRestarting<T>(work: () => Promise<T>): Promise<T | undefined> {
+  try {
+    return await work();
+  } catch (error) {
+    if (error instanceof OperatorError && ['DOWN', 'NOT_ACTING', 'NOT_SEALED'].includes(error.code)) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,55 @@
+// Looks into a guardian's database, and damages it. This is the only file that knows its tables.
+import type { Guardian } from './guardian.js';
+import { Database } from './product.js';
+
+const COLUMNS = {
+  share: { table: 'backup_parts', column: 'sealed' },
+  payload: { table: 'payloads', column: 'content' },
+} as const;
+
+export type Piece = keyof typeof COLUMNS;
+export const PIECES = Object.keys(COLUMNS) as Piece[];
+
+type Row = { readonly id: number; readonly manifest_id: string; readonly bytes: Buffer };
+
+function rowsOf(guardian: Guardian, piece: Piece): Promise<Row[]> {
+  const { table, column } = COLUMNS[piece];
+  const shape = { id: 'integer', manifest_id: 'text', bytes: 'blob' };
+  return guardian.get(Database).query(`SELECT rowid AS id, manifest_id, ${column} AS bytes FROM ${table}`, [], shape);
+}
+
+const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
+
+/** The bytes of every row that a flip has produced, in base64. */
+export type Flipped = Set<string>;
+
+/** By manifest id, whether the guardian's copy of a piece is intact. Versions of which it has no copy are absent. */
+export async function readPieces(guardian: Guardian, piece: Piece, flipped: Flipped): Promise<Map<string, boolean>> {
+  const found = new Map<string, boolean>();
+  for (const { manifest_id: id, bytes } of await rowsOf(guardian, piece))
+    found.set(id, found.get(id) !== false && !flipped.has(textOf(bytes)));
+  return found;
+}
+
+/** Flips one bit in each row that holds a piece of a version. */
+export async function flipBit(guardian: Guardian, piece: Piece, manifestId: string, flipped: Flipped): Promise<void> {
+  const { table, column } = COLUMNS[piece];
+  for (const row of await rowsOf(guardian, piece)) {
+    if (row.manifest_id !== manifestId || flipped.has(textOf(row.bytes))) continue;
+    const bytes = Buffer.from(row.bytes);
+    bytes[bytes.length >> 1]! ^= 1;
+    flipped.add(textOf(bytes));
+    await execute(guardian, `UPDATE ${table} SET ${column} = ? WHERE rowid = ?`, [bytes, row.id]);
+  }
+}
+
+/** Deletes the rows that hold a piece of a version. */
+export async function dropRows(guardian: Guardian, piece: Piece, manifestId: string): Promise<void> {
+  await execute(guardian, `DELETE FROM ${COLUMNS[piece].table} WHERE manifest_id = ?`, [manifestId]);
+}
+
+function execute(guardian: Guardian, sql: string, values: readonly unknown[]): Promise<unknown> {
+  return guardian
+    .get(Database)
+    .write((tx: { execute(...args: unknown[]): Promise<unknown> }) => tx.execute(sql, values));
+}
