@@ -12,7 +12,7 @@ const REASONS = ['memorable', 'name', 'secret', 'heal'] as const;
 
 /** A new version of a backup: other keys and parts, and whatever the owner wants to be different. */
 export default function ChangePage(): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation(['app', 'later']);
   const { backupId } = useParams();
   const overview = useOverview();
   const navigate = useNavigate();

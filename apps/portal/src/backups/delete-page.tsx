@@ -12,7 +12,7 @@ import { TooFewNotice } from './too-few-notice.js';
 
 /** Gives up a backup. */
 export default function DeletePage(): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
   const { backupId } = useParams();
   const overview = useOverview();

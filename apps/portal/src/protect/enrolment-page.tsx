@@ -18,7 +18,7 @@ interface Arrival {
 
 /** An enrolment that was cut off: go on with it, with all guardians or those that can be reached, or drop it. */
 export default function EnrolmentPage(): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation(['app', 'later']);
   const navigate = useNavigate();
   const { backupId } = useParams();
   const overview = useOverview();

@@ -45,7 +45,7 @@ function faultOf(file: File | null, limit: number): 'empty' | 'large' | null {
 /** A seed phrase, a file or a note. */
 export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const { limit, place, initial, onBack, onDone } = props;
-  const { t } = useTranslation();
+  const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
   const [kind, setKind] = useState<Kind>(initial?.kind ?? 'bip39');
   const [text, setText] = useState(() => textOf(initial));
