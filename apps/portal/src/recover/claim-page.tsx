@@ -48,7 +48,8 @@ export default function ClaimPage(): React.JSX.Element {
   if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
   const report = status.data;
-  const stage = report === undefined ? 'votes' : claimStage(report, status.dataUpdatedAt);
+  const stage =
+    report === undefined ? 'votes' : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
   const endsAt = report === undefined ? null : waitEndsAt(report);
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>

@@ -32,6 +32,8 @@ describe('when somebody comes back to a claim', () => {
     expect(claimStage(empty, 9)).toBe('delay');
     expect(claimStage({ ...empty, delayEndsAt: null }, NOW)).toBe('delay');
     expect(claimStage({ ...empty, guardians: empty.guardians.slice(1) }, NOW)).toBe('delay');
+    // Approved by two, before a reshare raised the quorum to three.
+    expect(claimStage(empty, NOW, 3)).toBe('delay');
   });
 
   it('offers the newest backup first, and only those that can be opened', () => {

@@ -11,9 +11,9 @@ const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasa
 const SETTLING_MS = 10_000;
 
 /** Guardians list what they hold once the federation's delay is over: an empty list means nothing before, and all of it then. */
-function isKnownEmpty({ backups, delayEndsAt, guardians, approvalsNeeded }: ClaimStatusReport, now: number): boolean {
+function isKnownEmpty({ backups, delayEndsAt, guardians }: ClaimStatusReport, now: number, quorum: number): boolean {
   if (backups.length > 0 || delayEndsAt === null || now < delayEndsAt + SETTLING_MS) return false;
-  return guardians.filter(({ outcome }) => outcome === 'ok').length >= approvalsNeeded;
+  return guardians.filter(({ outcome }) => outcome === 'ok').length >= quorum;
 }
 
 /**
@@ -21,14 +21,15 @@ function isKnownEmpty({ backups, delayEndsAt, guardians, approvalsNeeded }: Clai
  *
  * @param report - how the claim stands
  * @param now - when the guardians said so, milliseconds since 1970
+ * @param quorum - q of the config in force. The report has that of the epoch in which the claim was approved.
  */
-export function claimStage(report: ClaimStatusReport, now: number): ClaimStage {
+export function claimStage(report: ClaimStatusReport, now: number, quorum = report.approvalsNeeded): ClaimStage {
   const { status, backups } = report;
   if (isClosedStatus(status)) return status;
   if (backups.some(isOpen)) return 'memorable';
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
   if (status === 'open') return 'votes';
-  return isKnownEmpty(report, now) ? 'nothing-found' : 'delay';
+  return isKnownEmpty(report, now, quorum) ? 'nothing-found' : 'delay';
 }
 
 /**

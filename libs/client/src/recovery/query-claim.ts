@@ -21,7 +21,7 @@ import {
   type Vote,
   type Vouch,
 } from '@wardkeep/protocol';
-import { agree, collect, type ClientContext, type JoinedFederation, type Outcome } from '../core/index.js';
+import { agree, collect, MovedError, type ClientContext, type JoinedFederation, type Outcome } from '../core/index.js';
 import { buildClaimQuery, type Inquirer } from './claim-session.js';
 import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './heirs-status.js';
 
@@ -88,7 +88,10 @@ export async function queryClaim(
     async (guardian, options) => {
       // Signed when it is sent: a guardian takes no query that is a minute old.
       const query = buildClaimQuery(claim, context.clock.now(), context.rng).text;
-      return check(await guardian.queryClaim({ query }, options));
+      const answer = await guardian.queryClaim({ query }, options);
+      // Before the first vote, nothing that is signed in a response reveals an epoch change.
+      if ((answer.epoch ?? 0) > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
+      return check(answer);
     },
     {
       step: 'query-claim',

@@ -211,6 +211,8 @@ export const claimQueryAnswer = z.object({
   openedAt: timestampField,
   expiresAt: timestampField,
   approvalsNeeded: z.int().min(1),
+  /** The epoch in force on this node, as a hint to fetch the chain. Earlier releases omit it. */
+  epoch: z.int().min(1).optional(),
   /** Every vote this node knows. */
   votes: z.array(envelopeTextField).max(128),
   /** Guardians' vouches for votes of theirs from earlier epochs, which then count in the present one. */

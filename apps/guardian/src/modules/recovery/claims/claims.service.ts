@@ -113,6 +113,7 @@ export class ClaimsService {
       openedAt: claim.opened_at,
       expiresAt: this.shownExpiry(standing),
       approvalsNeeded: ballot.config.size.approvalThreshold,
+      epoch: membership.current.epoch,
       votes: facts.votes.slice(-128).map(({ vote }) => vote.statement.text),
       vouches: facts.vouches.slice(-128).map(({ vouch }) => vouch.text),
       admissions: facts.admissions.slice(-128).map(({ text }) => text),
