@@ -6,10 +6,10 @@ import { changeOwnerContact } from './change-owner-contact.js';
 import { changeState, memoryStore, type ClientContext } from './core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf } from './moves.fixture.js';
-import { readPolicy } from './plan.js';
-import { rotate } from './rotate.js';
+import { fetchPolicy, readPolicy } from './plan.js';
+import { rotate, type RotateRequest } from './rotate.js';
 
-describe('when an owner changes the warning address', () => {
+describe('when an owner changes a backup from one of several devices', () => {
   const federation = buildFederation({ guardians: 3 });
   const mail = 'anna@example.org';
   let backupId: BackupId;
@@ -20,15 +20,33 @@ describe('when an owner changes the warning address', () => {
     ({ backupId } = owner);
     newDevice = (...faults) => deviceOf(memoryStore(owner.enrolled), nodes.transport, ...faults);
   });
-  const renewOn = (device: ClientContext) =>
+  const changes = { policy: { delaySeconds: 900_000 }, plan: { ...EMPTY_PLAN, facts: 'born in Uster' } };
+  const renewOn = (device: ClientContext, settings: Partial<RotateRequest> = changes) =>
     rotate(device, {
       backupId,
       identity: { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' },
       memorable: 'third oven',
       secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }],
-      policy: { delaySeconds: 900_000 },
-      plan: { ...EMPTY_PLAN, facts: 'born in Uster' },
+      ...settings,
     });
+
+  it('fetches the newest policy, and keeps its conditions, plan and heirs in a renewal', async () => {
+    const inheritance = { phrase: 'under the old oak', policy: { ...DEFAULT_INHERITANCE, waitingSeconds: 9_000_000 } };
+    await renewOn(newDevice(), { ...changes, inheritance });
+    const stale = newDevice();
+    const newest = { paths: { recovery: changes.policy, inheritance: inheritance.policy }, plan: changes.plan };
+    expect(await fetchPolicy(stale, backupId)).toMatchObject(newest);
+    // This device's version has no phrase for heirs, but the newest one has.
+    await expect(renewOn(stale, {})).rejects.toThrowCode('INPUT_INVALID', 'InputError');
+    await renewOn(stale, { inheritance });
+    expect(await readPolicy(stale, backupId)).toMatchObject(newest);
+  });
+
+  it('fetches its own policy when no guardian responds', async () => {
+    await renewOn(newDevice());
+    const offline = newDevice(drop('/v1/owner/check-up'));
+    expect(await fetchPolicy(offline, backupId)).toMatchObject(await readPolicy(offline, backupId));
+  });
 
   it('keeps the conditions and the plan that another device has set since', async () => {
     await renewOn(newDevice());

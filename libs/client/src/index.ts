@@ -34,7 +34,14 @@ export { rotate, type RotateRequest } from './rotate.js';
 export { claimStatus, type ClaimedBackupStatus, type ClaimStatusReport } from './claim-status.js';
 export type { ClaimStanding, GuardianDecision } from './recovery/claim-standing.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './name-executors.js';
-export { changePolicy, readPolicy, type OwnPolicy, type PolicyChange } from './plan.js';
+export {
+  changePolicy,
+  fetchPolicy,
+  readPolicy,
+  type FetchedPolicy,
+  type OwnPolicy,
+  type PolicyChange,
+} from './plan.js';
 export { joinClaim, type ClaimJoined, type JoinClaimInput } from './join-claim.js';
 export { joinStatus, type JoinStatusReport } from './join-status.js';
 export type { HeirsBackupStatus, JoinedHeir } from './recovery/heirs-status.js';

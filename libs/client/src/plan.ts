@@ -21,7 +21,7 @@ import {
   type GuardianOutcome,
   type StoredBackup,
 } from './core/index.js';
-import { askNumbers } from './enrolment/ask-numbers.js';
+import { askNumbers, withNewest } from './enrolment/ask-numbers.js';
 import type { DeviceOwnerKey } from './enrolment/owner-key.js';
 import { findBundlePlanKey, findContentKey } from './enrolment/bundle-plan-key.js';
 import { isSameBackup } from './enrolment/version-to-enrol.js';
@@ -61,6 +61,34 @@ export async function readPolicy(
 ): Promise<OwnPolicy> {
   await cryptoReady();
   const { stored, owner } = await openOwnBackup(context, backupId, federationId);
+  return policyOf(stored, owner);
+}
+
+/** The newest policy of a backup, with the version that it belongs to. */
+export interface FetchedPolicy extends OwnPolicy {
+  /** The signed manifest of that version. */
+  readonly manifest: string;
+}
+
+/**
+ * As {@link readPolicy}, but asks the guardians whether another device of the owner has set a newer policy. Start every change from
+ * this one, or it undoes what the other device did. Unless t guardians agree on a newer policy, it is the one that this device has.
+ *
+ * @param federationId - may be left out on a device that has joined only one
+ * @throws InputError NOT_JOINED, NOT_ENROLLED
+ */
+export async function fetchPolicy(
+  context: ClientContext,
+  backupId: BackupId,
+  federationId?: FederationId,
+): Promise<FetchedPolicy> {
+  await cryptoReady();
+  const { federation, stored, owner } = await openOwnBackup(context, backupId, federationId);
+  const newest = withNewest(stored, await askNumbers(context, federation, owner, backupId));
+  return { ...(await policyOf(newest, owner)), manifest: newest.manifest };
+}
+
+async function policyOf(stored: StoredBackup, owner: DeviceOwnerKey): Promise<OwnPolicy> {
   const { number, issuedAt, paths } = parseEnvelopeOf(stored.policy, 'policy').body;
   return { number, issuedAt, paths, plan: await readPlan(stored, owner) };
 }
@@ -100,19 +128,15 @@ export async function amendPolicy(
   await cryptoReady();
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
   const known = parseEnvelopeOf(stored.policy, 'policy').body;
-  const unlock = parseEnvelopeOf(stored.manifest, 'manifest').body.header.paths.inheritance?.unlock;
   // What guardians are told is sealed to those of now.
   const { text, outcomes } = await acrossEpochs(context, joined, async (federation) => {
     const { membership, config } = federation;
     // Another device of the owner may have said something since.
     const elsewhere = await askNumbers(context, federation, owner, backupId);
     const number = Math.max(known.number + 1, elsewhere?.numbers.policyNumber ?? 0);
-    const committed = elsewhere?.committedPolicy ?? stored.policy;
-    const newest = parseEnvelopeOf(committed, 'policy').body.number > known.number ? committed : stored.policy;
-    const { paths, plan } = amend(
-      parseEnvelopeOf(newest, 'policy').body,
-      await readPlan({ ...stored, policy: newest }, owner),
-    );
+    const newest = withNewest(stored, elsewhere);
+    const { paths, plan } = amend(parseEnvelopeOf(newest.policy, 'policy').body, await readPlan(newest, owner));
+    const unlock = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance?.unlock;
     const issuedAt = context.clock.now();
     if (paths.inheritance !== undefined) requireAnswerable(paths.inheritance, config, { issuedAt, unlock });
     const contentKey = await findContentKey(stored, owner, number);

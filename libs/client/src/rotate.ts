@@ -3,7 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto';
 import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from './core/index.js';
 import { enrolVersion, type EnrolRequest } from './enrol.js';
-import { askNumbers } from './enrolment/ask-numbers.js';
+import { askNumbers, withNewest } from './enrolment/ask-numbers.js';
 import type { EnrolmentResult } from './enrolment/stage-and-commit.js';
 import { findOwnerKey, type DeviceOwnerKey } from './enrolment/owner-key.js';
 import { isSameBackup, nextNumbers } from './enrolment/version-to-enrol.js';
@@ -19,12 +19,22 @@ export interface RotateRequest extends EnrolRequest {
  * §9, owner-led). Also heals a backup that is under-held, and makes one that was recovered the device's own. The old version
  * stays recoverable until the commit; guardians keep it for 7 days more and bring it back only where they override the owner key.
  *
- * @param request - all that `enrol` takes, and which backup; label, policy, plan and warning address stay as they are when left out
+ * @param request - all that `enrol` takes, and which backup; label, policy, plan and warning address stay as they are when left out,
+ *   also if another device of the owner set them
  * @throws InputError NOT_ENROLLED when neither this device nor t guardians know it as a backup of an owner key of this device
  * @throws InputError VAULT_SHARE_REPLACED
  * @throws as `enrol`
  */
-export async function rotate(context: ClientContext, request: RotateRequest): Promise<EnrolmentResult> {
+export function rotate(context: ClientContext, request: RotateRequest): Promise<EnrolmentResult> {
+  return rotateFrom(context, request, 'newest');
+}
+
+/** @param source - where omitted settings come from; `stored` saves a round of requests right after a recovery */
+export async function rotateFrom(
+  context: ClientContext,
+  request: RotateRequest,
+  source: 'newest' | 'stored',
+): Promise<EnrolmentResult> {
   await cryptoReady();
   const federation = await openFederation(context, request.federationId);
   const state = await readState(context);
@@ -33,8 +43,9 @@ export async function rotate(context: ClientContext, request: RotateRequest): Pr
   const numbers = nextNumbers(state, federation, backupId);
   if (numbers !== null) {
     const known = state.backups.find((backup) => isSameBackup(backup, { federationId, backupId }));
-    const kept =
-      known === undefined ? {} : await keptOf(known, findOwnerKey(state, federationId, known.ownerKey), request);
+    const key = known === undefined ? null : findOwnerKey(state, federationId, known.ownerKey);
+    const elsewhere = key === null || source === 'stored' ? null : await askNumbers(context, federation, key, backupId);
+    const kept = known === undefined ? {} : await keptOf(withNewest(known, elsewhere), key, request);
     const filled = { ...request, ...kept, label: request.label ?? known?.label };
     return enrolVersion(context, filled, numbers);
   }

@@ -72,6 +72,7 @@ const OWNER: readonly Row[] = [
     (device) => client.takePushes(device, { endpoint: 'https://push.example/a', page: NEWCOMER }),
     [],
   ],
+  ['fetchPolicy', 'checkUp', (device, backupId) => client.fetchPolicy(device, backupId), []],
   [
     'changePolicy',
     'carry',

@@ -24,7 +24,7 @@ import type { EnrolmentResult } from './enrolment/stage-and-commit.js';
 import type { VersionToEnrol } from './enrolment/version-to-enrol.js';
 import { changeClaim } from './recovery/claim-session.js';
 import type { RightGuess } from './recovery/finish-guess.js';
-import { rotate } from './rotate.js';
+import { rotateFrom, type RotateRequest } from './rotate.js';
 
 /**
  * Whose the backup is after its recovery. `rotated`: a new owner key, new shards and new keys, because one device has seen
@@ -76,7 +76,7 @@ export async function settleOwnership(
     installed = await installOwnerKey(context, right, wanted);
     if (wanted.afterwards === 'install') return { status: 'installed', installed };
     const { claim } = right.guess;
-    const rotation = await rotate(context, {
+    const request: RotateRequest = {
       federationId: claim.federation.federationId,
       backupId: installed.backupId,
       identity: parseLookupId(claim.stored.lookupId.reveal()),
@@ -88,8 +88,8 @@ export async function settleOwnership(
       label: wanted.secrets[0]?.label,
       // Guardians may well be down when somebody recovers; those get their parcels from the others.
       minReceipts: 'fewest',
-    });
-    return { status: 'rotated', installed, rotation };
+    };
+    return { status: 'rotated', installed, rotation: await rotateFrom(context, request, 'stored') };
   } catch (error) {
     return installed === undefined ? { status: 'unchanged', error } : { status: 'installed', installed, error };
   }

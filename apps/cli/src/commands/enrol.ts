@@ -1,7 +1,7 @@
 import {
   enrol,
+  fetchPolicy,
   lookAtVaultShares,
-  readPolicy,
   resumeEnrolment,
   rotate,
   type ClientContext,
@@ -64,8 +64,8 @@ export function addEnrolCommands(program: Command, session: Session): void {
       if (call.options.resume) return resume(call, 'Rotated.');
       const files = filesOf(call.options);
       const known = await withDevice(call, state, async (context) => {
-        const { federationId, backupId, manifest } = await chooseOwnBackup(context, backup);
-        const before = await readPolicy(context, backupId, federationId);
+        const { federationId, backupId } = await chooseOwnBackup(context, backup);
+        const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         return { federationId, backupId, before, paths: pathsOf(manifest) };
       });
       const input = await readBackup(call.options, files, call.terminal, known.paths);

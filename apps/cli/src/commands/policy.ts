@@ -1,4 +1,4 @@
-import { changePolicy, readPolicy, type OwnPolicy } from '@wardkeep/client';
+import { changePolicy, fetchPolicy, readPolicy, type OwnPolicy } from '@wardkeep/client';
 import { LIMITS } from '@wardkeep/protocol';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -53,9 +53,9 @@ export function addPolicyCommands(program: Command, session: Session): void {
       const { state, backup, policyFile } = call.options;
       const file = await readPolicyFile(policyFile, call.terminal);
       const done = await withDevice(call, state, async (context) => {
-        const { backupId, federationId, manifest } = await chooseOwnBackup(context, backup);
+        const { backupId, federationId } = await chooseOwnBackup(context, backup);
+        const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         requireSamePaths(file, pathsOf(manifest));
-        const before = await readPolicy(context, backupId, federationId);
         const {
           recovery = before.paths.recovery,
           inheritance = before.paths.inheritance,

@@ -61,7 +61,7 @@ export async function forHeirs(
   options: CallOptions,
 ): Promise<ForHeirs> {
   const { federationId } = federation;
-  const before = backupId === undefined ? null : await client.readPolicy(backupId, federationId, options);
+  const before = backupId === undefined ? null : await client.fetchPolicy(backupId, federationId, options);
   const known = before?.plan ?? null;
   const said = known ?? { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
   const plan = contact === '' ? said : withOwnerContact(said, { contact });

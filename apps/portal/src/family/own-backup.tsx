@@ -22,7 +22,7 @@ export function OwnBackup({ children }: { readonly children: (own: Own) => React
   const federation = overview.data?.federations.find((each) => each.federationId === backup?.federationId);
   const policy = useQuery<OwnPolicy | null>({
     queryKey: ['policy', backupId, backup?.backupVersion],
-    queryFn: () => (backup === undefined ? null : portalClient().readPolicy(backup.backupId, backup.federationId)),
+    queryFn: () => (backup === undefined ? null : portalClient().fetchPolicy(backup.backupId, backup.federationId)),
     enabled: backup !== undefined,
     gcTime: 0,
     // Whoever is typing must not find the page begun anew.

@@ -16,7 +16,7 @@ import type { ClaimJoined, JoinClaimInput } from '../join-claim.js';
 import type { JoinStatusReport } from '../join-status.js';
 import type { ExecutorInput, NamedExecutors } from '../name-executors.js';
 import type { ClaimOpened, OpenClaimInput } from '../open-claim.js';
-import type { OwnPolicy, PolicyChange } from '../plan.js';
+import type { FetchedPolicy, OwnPolicy, PolicyChange } from '../plan.js';
 import type { EvidenceReport } from '../recovery/documents.js';
 import type { AddEvidenceInput } from '../send-evidence.js';
 import type { Recovered, RecoverInput } from '../recover.js';
@@ -71,6 +71,7 @@ export interface Operations {
     options?: { readonly federationId?: FederationId; readonly before?: Plan | null },
   ): Promise<NamedExecutors>;
   readPolicy(backupId: BackupId, federationId?: FederationId): Promise<OwnPolicy>;
+  fetchPolicy(backupId: BackupId, federationId?: FederationId): Promise<FetchedPolicy>;
   changePolicy(change: PolicyChange): Promise<readonly GuardianOutcome[]>;
   changeOwnerContact(input: ChangeOwnerContactInput): Promise<readonly GuardianOutcome[]>;
   deleteBackup(backupId: BackupId, federationId?: FederationId): Promise<DeletionResult>;
@@ -114,6 +115,7 @@ export const ARGUMENTS: Readonly<Record<OperationName, number>> = Object.freeze(
   veto: 1,
   nameExecutors: 2,
   readPolicy: 2,
+  fetchPolicy: 2,
   changePolicy: 1,
   changeOwnerContact: 1,
   deleteBackup: 2,

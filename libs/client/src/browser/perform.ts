@@ -26,7 +26,7 @@ import { joinClaim } from '../join-claim.js';
 import { joinStatus } from '../join-status.js';
 import { nameExecutors } from '../name-executors.js';
 import { openClaim } from '../open-claim.js';
-import { changePolicy, readPolicy } from '../plan.js';
+import { changePolicy, fetchPolicy, readPolicy } from '../plan.js';
 import { refreshFederation } from '../refresh.js';
 import { recover, type Recovered } from '../recover.js';
 import { rotate } from '../rotate.js';
@@ -96,6 +96,7 @@ function operationsOf(call: CallContext): Operations {
     veto: (input) => veto(context, input),
     nameExecutors: (executors, options) => nameExecutors(context, executors, options),
     readPolicy: (backupId, federationId) => readPolicy(context, backupId, federationId),
+    fetchPolicy: (backupId, federationId) => fetchPolicy(context, backupId, federationId),
     changePolicy: (change) => changePolicy(context, change),
     changeOwnerContact: (input) => changeOwnerContact(context, input),
     deleteBackup: (backupId, federationId) => deleteBackup(context, backupId, federationId),

@@ -6,13 +6,28 @@ import {
   verifyManifest,
   type BackupId,
   type BackupOrigin,
+  type Body,
   type RecoveryPolicy,
 } from '@wardkeep/protocol';
-import { agree, collect, sayMoved, type ClientContext, type JoinedFederation } from '../core/index.js';
+import {
+  agree,
+  collect,
+  sayMoved,
+  type ClientContext,
+  type JoinedFederation,
+  type StoredBackup,
+} from '../core/index.js';
 import { acrossEpochs } from '../refresh.js';
 import { signCheckUp } from './check-up-request.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import type { VersionNumbers } from './version-to-enrol.js';
+
+/** Signed statements of a version, with its newest policy. */
+interface CommittedVersion {
+  readonly backupVersion: number;
+  readonly manifest: string;
+  readonly policy: string;
+}
 
 /** What guardians know of a backup that this device does not: one whose owner it became by recovering it. */
 interface KnownToGuardians {
@@ -20,8 +35,8 @@ interface KnownToGuardians {
   readonly policy: RecoveryPolicy;
   /** The signed statement, which holds the plan. */
   readonly policyText: string;
-  /** The policy of the newest committed version; null unless t guardians agree on it. */
-  readonly committedPolicy: string | null;
+  /** The newest committed version; null unless t guardians agree on it. */
+  readonly committed: CommittedVersion | null;
 }
 
 interface Said {
@@ -30,7 +45,7 @@ interface Said {
   readonly policyNumber: number;
   readonly policy: RecoveryPolicy;
   readonly policyText: string;
-  readonly committedPolicy: string | null;
+  readonly committed: CommittedVersion | null;
 }
 
 /**
@@ -61,12 +76,24 @@ export async function askNumbers(
       ? largest.value
       : null;
   };
-  const latest = agreedOn((value) => JSON.stringify({ ...value, committedPolicy: null }));
+  const latest = agreedOn((value) => JSON.stringify({ ...value, committed: null }));
   if (latest === null) return null;
   const { origin, backupVersion, policyNumber, policy, policyText } = latest;
   const numbers = { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 };
-  const committedPolicy = agreedOn((value) => value.committedPolicy ?? '')?.committedPolicy ?? null;
-  return { numbers, policy, policyText, committedPolicy };
+  const committed = agreedOn((value) => JSON.stringify(value.committed))?.committed ?? null;
+  return { numbers, policy, policyText, committed };
+}
+
+/** @returns the stored backup with the manifest and policy that another device of the owner has committed since, if any */
+export function withNewest(stored: StoredBackup, found: KnownToGuardians | null): StoredBackup {
+  const committed = found?.committed ?? null;
+  if (committed === null) return stored;
+  const numberOf = (policy: string): number => parseEnvelopeOf(policy, 'policy').body.number;
+  return {
+    ...stored,
+    manifest: committed.backupVersion > stored.backupVersion ? committed.manifest : stored.manifest,
+    policy: numberOf(committed.policy) > numberOf(stored.policy) ? committed.policy : stored.policy,
+  };
 }
 
 async function askAll(
@@ -93,28 +120,39 @@ async function askAll(
         .map((text) => ({ ...parseEnvelopeOf(text, 'policy').body, text }))
         .filter((policy) => policy.backupId === backupId)
         .toSorted((a, b) => b.number - a.number)[0];
-      const manifest = answer.statements.find((text) => text.includes('"type":"manifest"') && text.includes(backupId));
+      const manifests = answer.statements.filter(
+        (text) => text.includes('"type":"manifest"') && text.includes(backupId),
+      );
+      const [manifest] = manifests;
       if (versions.length === 0 || newest === undefined || manifest === undefined) return null;
       // Signed by whoever owned the backup then; its id is a hash of the origin.
       const { header } = verifyManifest(manifest, { federationId }).body;
       if (header.backupId !== backupId) return null;
       const policy = newest.paths.recovery ?? {};
-      // A response has one policy for each version, in the order of the health statement.
-      const [committed] = held
-        .flatMap(({ status, backupVersion }, at) =>
-          status === 'committed' ? [{ backupVersion, text: policies[at] }] : [],
-        )
-        .toSorted((a, b) => b.backupVersion - a.backupVersion);
       return {
         origin: header.origin,
         backupVersion: Math.max(...versions),
         policyNumber: newest.number,
         policy,
         policyText: newest.text,
-        committedPolicy: committed?.text ?? null,
+        committed: newestCommitted(held, manifests, policies),
       };
     },
     { step: 'check-up' },
   );
   return { ...collected, size: config.size };
+}
+
+/** A response has one manifest and one policy for each version, in the order of the health statement. */
+function newestCommitted(
+  held: Body<'health'>['backups'],
+  manifests: readonly string[],
+  policies: readonly string[],
+): CommittedVersion | null {
+  const versions = held.flatMap(({ status, backupVersion }, at) => {
+    const [manifest, policy] = [manifests[at], policies[at]];
+    if (status !== 'committed' || manifest === undefined || policy === undefined) return [];
+    return [{ backupVersion, manifest, policy }];
+  });
+  return versions.toSorted((a, b) => b.backupVersion - a.backupVersion)[0] ?? null;
 }
