@@ -4,6 +4,7 @@ import type { FederationStatus } from '@wardkeep/protocol';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { AnnouncementRepository } from '../modules/federation-core/announcement.repository.js';
 import { FederationService } from '../modules/federation-core/federation.service.js';
+import { ActingGate } from '../modules/peers/acting-gate.js';
 import { refresh, shownBy } from '../modules/reshare/refresh.fixture.js';
 import { loadConfig } from '../platform/config/node-config.js';
 import {
@@ -94,10 +95,19 @@ describe('a guardian that is restored after a reshare', () => {
     expect(await seenByPeer()).toMatchObject({ problem: 'KEYS_OUTDATED' });
   });
 
+  it('reports outdated keys at an address that peers do not know', async () => {
+    const { port } = machine;
+    await restore(files.get(2)!, await findFreePort());
+    await eventually(async () => (await statusOf(machine)).config?.epoch === 3);
+    machine.get(ActingGate).wantPull(2);
+    await eventually(async () => (await seenByPeer())?.problem === 'KEYS_OUTDATED');
+    expect(await seenByPeer()).toMatchObject({ urls: [urlOf(port)], reachable: false });
+  });
+
   it('acts again once a share file of the current epoch is restored over it', async () => {
     await restore(files.get(3)!, machine.port, machine.folder);
     await eventually(() => isActing(machine));
     expect(await statusOf(machine)).not.toHaveProperty('outdatedKeysEpoch');
-    expect(await seenByPeer()).toMatchObject({ problem: null });
+    await eventually(async () => (await seenByPeer())?.problem === null);
   });
 });

@@ -143,7 +143,7 @@ export class FederationStatusService {
           } catch (error) {
             if (!(error instanceof GreetingError)) throw error;
             this.status.missed(index);
-            return [index, error.code];
+            return [index, this.status.hasOutdatedKeys(index) ? 'KEYS_OUTDATED' : error.code];
           }
         }),
       ),

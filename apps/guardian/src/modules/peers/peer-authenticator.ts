@@ -2,6 +2,7 @@ import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { decodeBase64url } from '@wardkeep/crypto';
 import {
   type Guardian,
+  hasGuardian,
   LIMITS,
   type Membership,
   PEER_HEADER,
@@ -32,6 +33,8 @@ type PeerSeat = {
   readonly guardian: Guardian;
   /** Whether it signed as an instance that another has taken the place of. */
   readonly isSuperseded: boolean;
+  /** This node's key that the request was addressed to. */
+  readonly recipientKey: string;
 };
 
 const PULL = '/peer/v1/pull';
@@ -83,6 +86,7 @@ export class PeerAuthenticator implements OnModuleInit {
     if (!(await (ONLY_ASKING.has(path) ? this.nonces.useToAsk(...nonce) : this.nonces.use(...nonce)))) {
       throw peerProblem('PEER_NONCE_USED', 'request was sent before');
     }
+    this.status.noteKeys(index, this.#lacksCurrentKeys(membership, sender));
     // Whoever has left, or has not moved yet, may learn what happened. A key that is over says nothing new.
     if (sender.config.epoch < membership.current.epoch && path !== PULL) {
       const epoch = String(membership.current.epoch);
@@ -94,6 +98,14 @@ export class PeerAuthenticator implements OnModuleInit {
     this.status.heard(index);
     const isGone = !membership.configsInUse.includes(sender.config);
     return { caller: { kind: 'peer', index, guardian: sender.guardian, isGone }, bodyDigest: header.bodyDigest };
+  }
+
+  /** A guardian that is only behind addresses this node by an old key too. This one knows the config in force, and has no key of it. */
+  #lacksCurrentKeys(membership: Membership, { config, guardian, recipientKey }: PeerSeat): boolean {
+    const { current } = membership;
+    if (config.epoch >= current.epoch || !hasGuardian(current, guardian.index)) return false;
+    const self = this.federation.findSelf(current);
+    return self !== null && membership.keysOf(current, self).includes(recipientKey);
   }
 
   /**
@@ -120,11 +132,13 @@ export class PeerAuthenticator implements OnModuleInit {
     for (const config of configs) {
       const guardian = config.guardians.find(({ index }) => index === header.index);
       if (guardian === undefined) continue;
-      const isSigned = (signerKey: string): boolean =>
-        recipientKeys.some((recipientKey) => isSignedPeerRequest({ method, path, recipientKey }, header, signerKey));
       const [newest = guardian.signingKey, ...replaced] = membership.keysOf(config, guardian);
-      if (isSigned(newest)) return { config, guardian, isSuperseded: false };
-      if (replaced.some(isSigned)) return { config, guardian, isSuperseded: true };
+      for (const signerKey of [newest, ...replaced]) {
+        const recipientKey = recipientKeys.find((key) =>
+          isSignedPeerRequest({ method, path, recipientKey: key }, header, signerKey),
+        );
+        if (recipientKey !== undefined) return { config, guardian, isSuperseded: signerKey !== newest, recipientKey };
+      }
     }
     return null;
   }

@@ -29,6 +29,8 @@ interface PeerSighting {
 const RETURNED_EVERY_MS = 15_000;
 /** How old a stored sighting may become before a new one is written, milliseconds. */
 const STORE_EVERY_MS = 30_000;
+/** Several pull intervals, even in a large federation, milliseconds. */
+const OUTDATED_FOR_MS = 5 * 60_000;
 
 /** Which peers are there. What changes with every request is kept in memory and written now and then. */
 @Injectable()
@@ -38,6 +40,8 @@ export class PeerStatusService {
   /** When listeners were told of a peer that has not answered since. */
   readonly #toldAt = new Map<number, number>();
   readonly #storedAt = new Map<number, number>();
+  /** When a peer last called with outdated keys, unless it has called with current ones since. */
+  readonly #outdatedAt = new Map<number, number>();
   readonly #listeners: ((index: number) => void)[] = [];
 
   constructor(
@@ -58,6 +62,17 @@ export class PeerStatusService {
     if (now - (this.#toldAt.get(index) ?? Number.NEGATIVE_INFINITY) < RETURNED_EVERY_MS) return;
     this.#toldAt.set(index, now);
     for (const listener of this.#listeners) listener(index);
+  }
+
+  /** Records whether a peer's request showed that it lacks its keys of the config in force. */
+  noteKeys(index: number, areOutdated: boolean): void {
+    if (areOutdated) this.#outdatedAt.set(index, this.clock.now());
+    else this.#outdatedAt.delete(index);
+  }
+
+  /** Whether a peer has recently called with outdated keys. Such a node cannot announce a new address, so it may be unreachable. */
+  hasOutdatedKeys(index: number): boolean {
+    return this.clock.now() - (this.#outdatedAt.get(index) ?? Number.NEGATIVE_INFINITY) < OUTDATED_FOR_MS;
   }
 
   /** A peer answered this node, if only to refuse. */
