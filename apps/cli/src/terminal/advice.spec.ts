@@ -30,6 +30,7 @@ describe('when a command fails', () => {
     'SHARES_OF_FEDERATIONS',
     'SHARES_TOO_FEW',
     'SHARES_WOULD_BE_LOST',
+    'KEYS_WOULD_BE_LOST',
     'MEMORABLE_MISSING',
     'WRONG_MEMORABLE',
   ])('sends nobody with %s to a guardian, who could not help', (code) => {

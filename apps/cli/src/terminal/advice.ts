@@ -107,6 +107,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_STALE: 'Nothing was changed. If this machine still works, it needs no restore: start it.',
   SHARE_SUPERSEDED: 'Nothing was changed. If this machine still works, it needs no restore: start it.',
   SHARES_WOULD_BE_LOST: 'Nothing was changed. If this machine still works, it needs no restore: start it.',
+  KEYS_WOULD_BE_LOST: 'Nothing was changed. If this machine still works, start it and let the reshare finish.',
   SHARES_TOO_FEW: 'Ask further guardians of this federation for their share files, and name all files after --share.',
   SHARES_ALIKE: 'Leave one of the two out, and add the file of another guardian.',
   SHARES_OF_FEDERATIONS: 'Take files of one federation only: their names begin with its name.',

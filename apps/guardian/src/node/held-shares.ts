@@ -1,8 +1,10 @@
-// Keeps a restore from destroying shares that the share file does not have.
+// Keeps a restore from destroying shares or keys that the share file does not have.
+import { encodeBase64url } from '@wardkeep/crypto';
 import { BackupPartRepository } from '../modules/enrolment/backup-part.repository.js';
 import { isLive } from '../modules/enrolment/backup-status.js';
 import { BackupRepository } from '../modules/enrolment/backup.repository.js';
 import type { Reads } from '../platform/database/reader.js';
+import { readNodeKeys } from '../platform/keystore/node-key.repository.js';
 import { StartError } from '../platform/start-error.js';
 
 const [backups, parts] = [new BackupRepository(), new BackupPartRepository()];
@@ -13,11 +15,35 @@ export interface HeldShares {
   readonly guardian: string;
   readonly epoch: number;
   readonly manifestIds: readonly string[];
+  /** Public keys of later epochs, made for a reshare that is not over. */
+  readonly nextKeys: readonly string[];
 }
 
 /** Reads what a restore is about to replace. */
 export async function listHeldShares(database: Reads, guardian: string, epoch: number): Promise<HeldShares> {
-  return { guardian, epoch, manifestIds: await parts.listManifestIds(database, epoch) };
+  const manifestIds = await parts.listManifestIds(database, epoch);
+  return { guardian, epoch, manifestIds, nextKeys: await listKeysAfter(database, epoch) };
+}
+
+async function listKeysAfter(database: Reads, epoch: number): Promise<string[]> {
+  const rows = (await readNodeKeys(database)).filter((row) => row.epoch > epoch);
+  return rows.flatMap(({ public_key: key }) => (key === null ? [] : encodeBase64url(key)));
+}
+
+/**
+ * The next config names these keys. If the reshare completes without them, this guardian can never act again.
+ *
+ * @param restored - The share file's rows, not yet committed.
+ * @throws StartError KEYS_WOULD_BE_LOST
+ */
+export async function requireKeysKept(restored: Reads, { guardian, epoch, nextKeys }: HeldShares): Promise<void> {
+  const kept = await listKeysAfter(restored, epoch);
+  if (nextKeys.every((key) => kept.includes(key))) return;
+  throw new StartError(
+    'KEYS_WOULD_BE_LOST',
+    `this node holds keys for a reshare to epoch ${String(epoch + 1)} that the file lacks, and cannot act after that reshare ` +
+      `without them: use a newer file; to destroy those keys, repeat this with --replace "${guardian}"`,
+  );
 }
 
 /**

@@ -27,7 +27,7 @@ import { StartError } from '../platform/start-error.js';
 import { noteOfRestore } from '../platform/starts/start-count.js';
 import { toStartError } from '../platform/system-fault.js';
 import { type CheckedParts, checkParts } from './check-parts.js';
-import { type HeldShares, requireSharesKept } from './held-shares.js';
+import { type HeldShares, requireKeysKept, requireSharesKept } from './held-shares.js';
 import { makeFolder } from './make-folder.js';
 import { openOffline } from './offline-node.js';
 import { requirePlace } from './present-guardian.js';
@@ -80,7 +80,7 @@ interface Target {
  * Whatever ends it before all parts were compared leaves what was there, and the same call begins again.
  *
  * @throws ProtocolError as `openShareFile`; StartError SHARE_OF_OTHER_GUARDIAN, SHARE_OF_OTHER_FEDERATION, SHARE_STALE,
- *   SHARE_SUPERSEDED, SHARE_DAMAGED, SHARES_WOULD_BE_LOST, ALREADY_RUNNING, and what making a node can throw.
+ *   SHARE_SUPERSEDED, SHARE_DAMAGED, SHARES_WOULD_BE_LOST, KEYS_WOULD_BE_LOST, ALREADY_RUNNING, and what making a node can throw.
  */
 export async function restoreNode(request: RestoreOptions): Promise<RestoreReport> {
   await cryptoReady();
@@ -193,7 +193,7 @@ async function fillDatabase(
   { onProgress }: RestoreOptions,
 ): Promise<CheckedParts> {
   return importShareFile(location, file, async (tx) => {
-    if (held !== null) await requireSharesKept(tx, held);
+    if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
     onProgress?.('check', 0);
     const database = new UnfinishedDatabase(location.provider, tx);

@@ -1,6 +1,7 @@
 import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { OwnCardService } from '../modules/federation-core/own-card.service.js';
 import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
 import { loadConfig } from '../platform/config/node-config.js';
 import { SqliteConnection } from '../platform/database/sqlite-connection.js';
@@ -16,6 +17,8 @@ describe('a restore over an existing node', () => {
   let count = 0;
   /** Share files of guardian 1, before and after a renewal and a second enrolment, and one of guardian 2. */
   let [older, newer, foreign] = ['', '', ''];
+  /** A share file of guardian 3 from before it made its keys for a reshare. */
+  let beforeReshare: string;
 
   const newPath = (): string => join(dirname(first.folder), `path-${String(count++)}`);
   const backUp = async (folder: string) => backUpNode(await loadConfig({ folder }), newPath(), null);
@@ -49,6 +52,8 @@ describe('a restore over an existing node', () => {
     older = (await backUp(first.folder)).file;
     await enrolOn(nodes, { after: enrolled });
     await enrolOn(nodes);
+    beforeReshare = (await backUp(nodes[2]!.folder)).file;
+    await nodes[2]!.get(OwnCardService).seatFor(2);
     for (const node of nodes) await node.stop();
     newer = (await backUp(first.folder)).file;
     foreign = (await backUp(nodes[1]!.folder)).file;
@@ -64,6 +69,16 @@ describe('a restore over an existing node', () => {
       });
     expect(await backupsIn(folder)).toBe(3);
     expect(await restore(folder, older, NAME)).toMatchObject({ versions: 1, oldDatabase: null });
+  });
+
+  it("throws KEYS_WOULD_BE_LOST during a reshare, unless the file has the next epoch's keys", async () => {
+    const { folder } = federation.nodes[2]!;
+    await expect(restore(folder, beforeReshare)).rejects.toMatchObject({
+      code: 'KEYS_WOULD_BE_LOST',
+      message: expect.stringMatching(/reshare to epoch 2 .* --replace "Guardian 3"$/),
+    });
+    expect(await restore(folder, (await backUp(folder)).file)).toMatchObject({ versions: 3 });
+    expect(await restore(folder, beforeReshare, 'Guardian 3')).toMatchObject({ versions: 3 });
   });
 
   it('needs no --replace when the file has every share of the node', async () => {

@@ -15,6 +15,7 @@ export type StartErrorCode =
   | 'KEY_FILE_INVALID'
   | 'KEY_FILE_PERMISSIONS'
   | 'KEYS_MISSING'
+  | 'KEYS_WOULD_BE_LOST'
   | 'NOT_INITIALISED'
   | 'PATH_INVALID'
   | 'PORT_IN_USE'
