@@ -10,6 +10,9 @@ import { forgetOpenedCode, openedCode } from '../links/opened-link.js';
 import { CurrentAddress } from './current-address.js';
 import { HomeFederation } from './home-federation.js';
 
+/** Nobody responds at an invite's addresses, or a node of another federation or with outdated data does. */
+const OUTDATED_ADDRESSES: ReadonlySet<string> = new Set(['TOO_FEW_GUARDIANS', 'WRONG_FEDERATION', 'EPOCH_STALE']);
+
 /** Takes an invite, or a federation that this device knows already. */
 interface InviteStepProps {
   readonly overview: DeviceOverview;
@@ -31,7 +34,7 @@ export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): Re
         forgetOpenedCode();
         onJoined(joined, false);
       } catch (error) {
-        if (errorCode(error) === 'TOO_FEW_GUARDIANS') setUnanswered(invite);
+        if (OUTDATED_ADDRESSES.has(errorCode(error))) setUnanswered(invite);
         throw error;
       }
     });
