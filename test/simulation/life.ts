@@ -75,6 +75,7 @@ export class Life {
   fail(invariant: Invariant, detail: string): void {
     const isBlind = this.federation.site.network.areReportsLost && ['safety', 'retention'].includes(invariant);
     if (!this.options.ignored.includes(invariant)) throw new Violation(isBlind ? 'fail-closed' : invariant, detail);
+    this.options.onStep(`  ignored ${invariant}: ${detail}`);
   }
 
   settle(): Promise<void> {
