@@ -110,10 +110,9 @@ export class Life {
   }
 
   async #switchGuardians(): Promise<void> {
-    const reshare = this.reshare!;
-    await reshare.finish();
+    const departed = await this.reshare!.finish();
     this.reshare = null;
-    for (const guardian of reshare.plan.leaving) {
+    for (const guardian of departed) {
       if (guardian.isUp) await checkDeparted(this, guardian);
       await guardian.discard();
     }

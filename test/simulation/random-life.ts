@@ -10,13 +10,13 @@ import type { Life } from './life.js';
 import { DAY } from './oracle/history.js';
 import { OWNERS } from './people.js';
 import type { Script } from './run-life.js';
-import { type Size, SIZES } from './world/federation.js';
+import type { Size } from './world/federation.js';
 import { START } from './world/virtual-time.js';
 
 const PERIODS = 6;
 const PERIOD = 5 * 365.25 * DAY;
 const FIRST_OWNERS = 10;
-const MAX_COMMANDS_PER_PERIOD = 56;
+const MAX_COMMANDS_PER_PERIOD = 70;
 
 export const COMMANDS = Object.values(commands) as readonly Command[];
 
@@ -25,7 +25,8 @@ const period = () =>
   fc.commands(weighted, { maxCommands: MAX_COMMANDS_PER_PERIOD, size: 'max', disableReplayLog: true });
 
 export const RANDOM_LIFE = fc.tuple(
-  fc.constantFrom(...(Object.keys(SIZES) as Size[])),
+  // Larger federations cost more: every statement is relayed between all pairs of nodes.
+  fc.constantFrom<Size>('2-of-3', '2-of-3', '2-of-3', '3-of-4', '3-of-4', '3-of-5'),
   fc.array(commands.enrol.args, { minLength: FIRST_OWNERS, maxLength: FIRST_OWNERS }),
   fc.tuple(...Array.from({ length: PERIODS }, period)),
 );
@@ -39,7 +40,7 @@ export function toScript([size, enrolments, periods]: typeof RANDOM_LIFE extends
       for (const [at, args] of enrolments.entries()) await perform(life, commands.enrol, OWNERS[at]!, args);
       for (const [at, steps] of periods.entries()) {
         await fc.asyncModelRun(() => ({ model: life, real: life }), steps);
-        if (at % 2 === 1) await retireFounders(life, (PERIODS - at + 1) / 2);
+        if (at >= PERIODS - 2) await retireFounders(life, PERIODS - at);
         await concludeClaims(life);
         life.record('period-ends', `${at + 1} of ${PERIODS}`);
         await life.passUntil(START + (at + 1) * PERIOD);

@@ -80,6 +80,15 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     wait(130),
     concludeClaims,
   ),
+  'override-two-epochs-ago': script(
+    '2-of-3',
+    ...overriddenWill,
+    replace(1),
+    wait(95),
+    replace(2),
+    inherit('Ada', 'Thief'),
+    wait(130),
+  ),
   'certified-two-epochs-ago': script(
     '2-of-3',
     enrolWill('Ada', { lockYears: 1 }),
@@ -175,6 +184,13 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.renew, terms()),
     on('Ada', the.destroy, { piece: 'payload', isDropped: false }),
     on('Ada', the.checkUp),
+  ),
+  'payload-lost-then-replace': script(
+    '2-of-3',
+    ...['Ada', 'Ben'].map(enrol),
+    on('Ada', the.renew, terms()),
+    on('Ada', the.destroy, { piece: 'payload', isDropped: false }),
+    replace(1),
   ),
   'payload-repaired': script('2-of-3', enrol('Ada'), on('Ada', the.flipBit, { piece: 'payload', first: 0 }), wait(35)),
   'two-flipped-bits': script(

@@ -22,7 +22,7 @@ const approvers = (claim: RealClaim, among: readonly Guardian[]): Guardian[] =>
 /** Guardians approve a claim, rightful or not, and match heirs once q have approved. */
 export const approve = command({
   name: 'approve',
-  weight: 3,
+  weight: 8,
   args: VOTERS,
   targets: (life) => life.openClaims.filter((claim) => undecided(life, claim).length > 0),
   run: collectApprovals,

@@ -5,7 +5,7 @@ import { activeOwners, draftPolicy, hasWill, TERMS } from './owner-key.js';
 /** The owner, or a thief, signs other conditions and another address for notices. */
 export const changePlan = command({
   name: 'change-plan',
-  weight: 6,
+  weight: 10,
   args: TERMS,
   targets: activeOwners,
   async run(life, owner, terms) {

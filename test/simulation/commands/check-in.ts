@@ -5,7 +5,7 @@ import { activeOwners, actOf } from './owner-key.js';
 /** The owner, or a thief, gives a sign of life. */
 export const checkIn = command({
   name: 'check-in',
-  weight: 3,
+  weight: 5,
   args: NO_ARGS,
   targets: activeOwners,
   async run(life, owner) {

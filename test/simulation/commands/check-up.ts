@@ -7,7 +7,7 @@ import { deletedAt, keyHolders } from './owner-key.js';
 /** The owner's check-up has to count exactly the guardians that hold the backup intact. */
 export const checkUp = command({
   name: 'check-up',
-  weight: 2,
+  weight: 3,
   args: NO_ARGS,
   targets: (life) => keyHolders(life).filter((owner) => deletedAt(owner) === null && !newestOf(owner).isErased),
   async run(life, owner) {

@@ -20,7 +20,7 @@ const claimable = (life: Life): Owner[] =>
 /** A living owner claims on a new device. */
 export const claimAsOwner = command({
   name: 'claim-as-owner',
-  weight: 4,
+  weight: 8,
   args: VOTERS,
   targets: (life) => claimable(life).filter(({ diedAt }) => diedAt === null),
   run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: owner.name }, voters),
@@ -28,7 +28,7 @@ export const claimAsOwner = command({
 
 export const claimAsImpostor = command({
   name: 'claim-as-impostor',
-  weight: 2,
+  weight: 4,
   args: VOTERS,
   targets: claimable,
   run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: IMPOSTOR }, voters),
@@ -37,7 +37,7 @@ export const claimAsImpostor = command({
 /** Somebody who knows the phrase for heirs claims, named or not. Unless `isFraud` is set, the owner has really died. */
 export const claimAsHeir = command({
   name: 'claim-as-heir',
-  weight: 6,
+  weight: 16,
   args: fc.record({
     claimant: fc.constantFrom<string>(...EXECUTORS, ...EXECUTORS, ...EXECUTORS, STRANGER, THIEF),
     isFraud: fc.constantFrom(false, false, false, true),

@@ -8,7 +8,7 @@ interface Named {
 /** One kind of event. */
 export interface Command<Target extends Named = Named, Args = unknown> {
   readonly name: string;
-  /** How often it is drawn, relative to the others. */
+  /** How often it is drawn, relative to the others. A command without a target is skipped, so narrow ones weigh more. */
   readonly weight: number;
   readonly args: fc.Arbitrary<Args>;
   /** Its precondition: to whom it can happen now. The first are chosen most often. */

@@ -4,7 +4,7 @@ import { command, NO_ARGS } from './command.js';
 /** A node is killed, in the middle of a reshare too, and restarts at once. */
 export const crash = command({
   name: 'crash',
-  weight: 2,
+  weight: 3,
   args: NO_ARGS,
   targets: ({ federation, reshare }) => [...(reshare?.plan.joining ?? []), ...federation.up],
   async run(life, guardian) {

@@ -5,7 +5,7 @@ import { activeOwners, actOf } from './owner-key.js';
 /** The owner, or a thief, deletes the backup. */
 export const remove = command({
   name: 'delete',
-  weight: 2,
+  weight: 4,
   args: NO_ARGS,
   targets: activeOwners,
   async run(life, owner) {

@@ -3,7 +3,7 @@ import { command, NO_ARGS } from './command.js';
 
 export const loseDevice = command({
   name: 'lose-device',
-  weight: 1,
+  weight: 2,
   args: NO_ARGS,
   targets: (life) => life.recentOwners.filter(({ holder }) => holder === 'owner'),
   async run(_, owner) {
@@ -14,7 +14,7 @@ export const loseDevice = command({
 /** From now on a thief signs with the owner key, also after the owner's death. */
 export const stealDevice = command({
   name: 'steal-device',
-  weight: 3,
+  weight: 7,
   args: NO_ARGS,
   targets: (life) => life.recentOwners.filter(({ holder }) => holder !== 'thief'),
   async run(_, owner) {
@@ -24,7 +24,7 @@ export const stealDevice = command({
 
 export const die = command({
   name: 'die',
-  weight: 2,
+  weight: 5,
   args: NO_ARGS,
   targets: (life) => life.recentOwners.filter(({ diedAt }) => diedAt === null),
   async run(life, owner) {

@@ -20,7 +20,7 @@ async function damage(life: Life, owner: Owner, guardian: Guardian, piece: Piece
 /** One bit of one guardian's share or payload flips. The federation tolerates it, and has to repair it. */
 export const flipBit = command({
   name: 'flip-bit',
-  weight: 2,
+  weight: 3,
   args: ARGS,
   targets: (life, { first }) =>
     intactOwners(life).filter((owner) => life.tolerates(inTurn(life, first)[0]!, [newestOf(owner)])),

@@ -8,7 +8,7 @@ import { command } from './command.js';
 /** A claimant tries wrong phrases. */
 export const guess = command({
   name: 'guess',
-  weight: 4,
+  weight: 24,
   args: fc.record({ times: fc.constantFrom<number>(1, 1, 2, 4, 11) }),
   targets: (life) =>
     life.openClaims.filter(

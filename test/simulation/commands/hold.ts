@@ -5,7 +5,7 @@ import { decide, hasSigned, inTurn } from './decision.js';
 /** A guardian asks for two more weeks before heirs get anything. */
 export const hold = command({
   name: 'hold',
-  weight: 2,
+  weight: 8,
   args: fc.record({ first: fc.nat(4) }),
   targets: (life, { first }) =>
     life.openClaims.filter(({ kind, holds }) => kind === 'inheritance' && !hasSigned(holds, inTurn(life, first)[0]!)),

@@ -16,7 +16,7 @@ export { override } from './override.js';
 export { recover } from './recover.js';
 export { reject, withdrawApproval } from './reject.js';
 export { addHeirs, renew, undoDeletion } from './renew.js';
-export { refresh, replace, replaceWithoutReports } from './reshare.js';
+export { callOff, refresh, replace, replaceWithoutReports } from './reshare.js';
 export { restore, saveShareFile } from './restore.js';
 export { useReplacedKey } from './use-replaced-key.js';
 export { veto } from './veto.js';

@@ -5,7 +5,7 @@ import { command } from './command.js';
 /** In 3-of-4, one guardian omits or misdates what it reports until it leaves. It is the one fault that the federation tolerates. */
 export const misreport = command({
   name: 'misreport',
-  weight: 1,
+  weight: 2,
   args: fc.record({ lie: fc.constantFrom(...LIES) }),
   targets: (life) => (life.federation.history.n === 4 ? life.federation.up.filter((each) => life.tolerates(each)) : []),
   async run(_, guardian, { lie }) {

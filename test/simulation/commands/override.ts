@@ -16,7 +16,7 @@ function needsOverride({ owner, claimant, vetoes }: RealClaim): boolean {
 /** All guardians that have not rejected the claim meet the claimant again, and declare the owner key stolen. */
 export const override = command({
   name: 'override',
-  weight: 8,
+  weight: 40,
   args: NO_ARGS,
   targets: (life) => life.openClaims.filter((claim) => needsOverride(claim) && !newestOf(claim.owner).isLost),
   async run(life, claim) {

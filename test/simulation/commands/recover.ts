@@ -12,7 +12,7 @@ import { canRenew, enrolVersion, hasWill, TERMS } from './owner-key.js';
 /** A claimant who knows the phrase asks for the secret, whether or not it is due. An owner takes the backup over, and may renew it. */
 export const recover = command({
   name: 'recover',
-  weight: 4,
+  weight: 8,
   args: fc.record({ renewal: fc.option(TERMS, { freq: 4 }) }),
   targets: (life) =>
     life.openClaims.filter(

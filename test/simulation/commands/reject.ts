@@ -12,7 +12,7 @@ function rejection(name: string, hasApproved: boolean) {
     );
   return command({
     name,
-    weight: 1,
+    weight: 4,
     args: fc.record({ first: fc.nat(4) }),
     targets: (life) => life.openClaims.filter((claim) => voters(life, claim, 0).length > 0),
     async run(life, claim, { first }) {

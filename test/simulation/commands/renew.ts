@@ -6,7 +6,7 @@ import { activeOwners, canRenew, deletedAt, enrolVersion, hasWill, keyHolders, T
 /** The owner, or a thief, replaces the backup by a new version. */
 export const renew = command({
   name: 'renew',
-  weight: 4,
+  weight: 6,
   args: TERMS,
   targets: (life) => activeOwners(life).filter((owner) => canRenew(life, owner)),
   run: (life, owner, terms) => enrolVersion(life, owner, terms, hasWill(owner)),
@@ -15,7 +15,7 @@ export const renew = command({
 /** A renewal that adds a path for heirs. */
 export const addHeirs = command({
   name: 'add-heirs',
-  weight: 1,
+  weight: 3,
   args: TERMS,
   targets: (life) =>
     activeOwners(life).filter((owner) => owner.holder === 'owner' && !hasWill(owner) && canRenew(life, owner)),
@@ -25,7 +25,7 @@ export const addHeirs = command({
 /** A renewal that undoes a deletion before it has taken effect. */
 export const undoDeletion = command({
   name: 'undo-deletion',
-  weight: 3,
+  weight: 16,
   args: TERMS,
   targets: (life) =>
     keyHolders(life).filter((owner) => {

@@ -4,7 +4,7 @@ import type { Life } from '../life.js';
 import { DAY } from '../oracle/history.js';
 import type { Guardian } from '../world/guardian.js';
 import { Reshare } from '../world/reshare.js';
-import { command, EVERYBODY } from './command.js';
+import { command, EVERYBODY, NO_ARGS } from './command.js';
 
 /** The stage at which the next commands begin to run beside the reshare. It completes before any day passes. */
 const UNTIL = fc.constantFrom<ReshareStage>('done', 'proposed', 'dealing', 'dealing', 'stopping', 'stopping', 'moving');
@@ -32,9 +32,10 @@ export const refresh = command({
   run: (life, _, { until }) => beginReshare(life, 0, until),
 });
 
+/** Some guardians leave, and as many join. */
 export const replace = command({
   name: 'replace',
-  weight: 2,
+  weight: 4,
   args: fc.record({ count: fc.constantFrom<number>(1, 1, 2, 2, 2, 3), until: UNTIL }),
   targets: ({ reshare }) => (reshare === null ? EVERYBODY : []),
   run: (life, _, { count, until }) => beginReshare(life, count, until),
@@ -56,4 +57,13 @@ export const replaceWithoutReports = command({
     history.outages.push({ from, to: Date.now() + DAY });
     await life.passUntil(Date.now() + DAY);
   },
+});
+
+/** The operators abort a reshare before its freeze. */
+export const callOff = command({
+  name: 'call-off',
+  weight: 2,
+  args: NO_ARGS,
+  targets: ({ reshare }) => (reshare?.canBeCalledOff === true ? EVERYBODY : []),
+  run: (life) => life.reshare!.callOff(),
 });

@@ -5,7 +5,7 @@ import { command, NO_ARGS } from './command.js';
 /** An operator saves a share file. It is good until the next reshare. */
 export const saveShareFile = command({
   name: 'save-share-file',
-  weight: 3,
+  weight: 5,
   args: NO_ARGS,
   targets: ({ federation }) => federation.up.filter(({ shareFile }) => shareFile === null),
   run: (_, guardian) => guardian.saveShareFile(),
@@ -14,14 +14,14 @@ export const saveShareFile = command({
 /** A machine dies, and its operator restores an old share file on a new one. */
 export const restore = command({
   name: 'restore',
-  weight: 2,
+  weight: 4,
   args: NO_ARGS,
   targets(life) {
     const { guardians, up, history } = life.federation;
     const isAcknowledged = (others: number): boolean => others >= Math.min(history.q, history.n - 1);
     return guardians.filter(
       (each) =>
-        life.reshare === null &&
+        (life.reshare === null || life.reshare.canBeCalledOff) &&
         each.shareFile !== null &&
         isAcknowledged(up.filter((other) => other !== each).length) &&
         life.tolerates(each),
@@ -29,11 +29,15 @@ export const restore = command({
   },
   async run(life, guardian) {
     const { federation } = life;
+    // The file has no keys of the next epoch, so a reshare that is under way has to be proposed anew.
+    await life.reshare?.callOff();
     guardian.downSince = null;
     await guardian.restore();
     const holdingOf = await readHoldings(life, guardian);
     for (const version of life.owners.flatMap(({ versions }) => versions))
       if (holdingOf(version) !== 'intact' && !version.isErased) version.damagedOn.set(guardian, Date.now());
+    await federation.untilReady(guardian);
+    await life.finishReshare();
     await federation.untilCaughtUp(guardian);
     await audit(life);
   },

@@ -4,7 +4,7 @@ import { command, NO_ARGS } from './command.js';
 /** A thief tries to delete a backup with a key that a recovery has replaced. The oracle records nothing, so it must have no effect. */
 export const useReplacedKey = command({
   name: 'use-replaced-key',
-  weight: 1,
+  weight: 2,
   args: NO_ARGS,
   targets: (life) => life.recentOwners.filter(({ replacedDevice }) => replacedDevice !== null),
   async run(life, owner) {

@@ -7,7 +7,7 @@ import { activeOwners, actOf } from './owner-key.js';
 /** The owner stops somebody else's claim, or a thief stops any claim but his own. */
 export const veto = command({
   name: 'veto',
-  weight: 4,
+  weight: 14,
   args: NO_ARGS,
   targets: (life) =>
     life.openClaims.filter(

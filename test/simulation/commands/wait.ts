@@ -10,7 +10,7 @@ import { command, EVERYBODY } from './command.js';
 /** Days pass, and some hours, so that no command falls on the very minute of a deadline. */
 export const wait = command({
   name: 'wait',
-  weight: 10,
+  weight: 14,
   args: fc.record({ days: fc.constantFrom<number>(1, 2, 2, 5, 8, 8, 21, 35, 35, 95, 130, 410) }),
   targets: () => EVERYBODY,
   async run(life, _, { days }) {
@@ -37,7 +37,7 @@ export function dueDate(life: Life, claim: RealClaim, side: Side): number | null
 /** Time passes up to one side of a claim's deadline, where a wrong date shows. */
 export const awaitDeadline = command({
   name: 'await-deadline',
-  weight: 6,
+  weight: 16,
   args: fc.record({ side: fc.constantFrom<Side>('before', 'after', 'after') }),
   targets: (life, { side }) => life.openClaims.filter((claim) => dueDate(life, claim, side) !== null),
   async run(life, claim, { side }) {

@@ -3,7 +3,7 @@ import { command, NO_ARGS } from './command.js';
 
 export const withdrawClaim = command({
   name: 'withdraw-claim',
-  weight: 1,
+  weight: 2,
   args: NO_ARGS,
   targets: (life) => life.openClaims,
   async run(life, claim) {

@@ -4,7 +4,7 @@ import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';
 import { skip, sleep } from './virtual-time.js';
 
-export const SIZES = { '2-of-3': { q: 2, n: 3 }, '3-of-4': { q: 3, n: 4 }, '3-of-5': { q: 3, n: 5 } } as const;
+const SIZES = { '2-of-3': { q: 2, n: 3 }, '3-of-4': { q: 3, n: 4 }, '3-of-5': { q: 3, n: 5 } } as const;
 export type Size = keyof typeof SIZES;
 
 const POLL_MS = 500;

@@ -28,6 +28,7 @@ export class Reshare {
   #isAwaited = false;
   #attending: Promise<void> = Promise.resolve();
   #isOver = false;
+  #isCalledOff = false;
 
   constructor(
     private readonly federation: Federation,
@@ -68,13 +69,31 @@ export class Reshare {
     return this.#isOver;
   }
 
-  /** Waits for its end, and puts the new guardians in office. The caller switches off those who left. */
-  async finish(): Promise<void> {
+  get canBeCalledOff(): boolean {
+    return this.stage === 'dealing' && !this.#isCalledOff;
+  }
+
+  async callOff(): Promise<void> {
+    this.#isCalledOff = true;
+    for (const guardian of this.federation.up)
+      await whileRestarting(() => guardian.operate('POST', '/reshares/call-off', { reshareId: this.id }));
+  }
+
+  /**
+   * Waits for its end, and puts the new guardians in office unless it was aborted.
+   * @returns the guardians that have left
+   */
+  async finish(): Promise<readonly Guardian[]> {
     const { federation } = this;
     this.#isAwaited = true;
     federation.site.network.isReshareSlow = false;
     await this.#attending;
+    if (this.stage === 'aborted') {
+      for (const guardian of this.plan.joining) await guardian.discard();
+      return [];
+    }
     federation.beginEpoch(this.next, this.#successor);
+    return this.plan.leaving;
   }
 
   /** Ends the operators' work when a life has failed. */
@@ -94,6 +113,7 @@ export class Reshare {
       const view = await this.#viewOn(this.federation.up.find((each) => this.next.includes(each)) ?? this.#witness());
       this.stage = view?.stage ?? stage;
       if (this.stage === 'done' && (await this.#isErased())) return;
+      if (this.stage === 'aborted' && this.#isCalledOff) return sleep(1500);
       if (this.stage === 'aborted' || Date.now() - begunAt > GIVE_UP_MS)
         throw new Violation('liveness', `the reshare does not complete: it is at "${this.stage}"`);
       if (this.stage !== stage) changedAt = Date.now();
@@ -103,7 +123,7 @@ export class Reshare {
 
   /** With no old guardian staying, those who leave see the start and those who join see the end. */
   #witness(): Guardian | undefined {
-    const candidates = this.stage === 'proposed' ? this.federation.guardians : this.plan.joining;
+    const candidates = this.stage === 'proposed' || this.#isCalledOff ? this.federation.guardians : this.plan.joining;
     return candidates.find(({ isUp }) => isUp);
   }
 
