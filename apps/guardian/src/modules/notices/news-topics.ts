@@ -16,7 +16,7 @@ import { WindingDownService } from '../winding-down/winding-down.service.js';
 
 /** What a piece of news is about. */
 export interface Topic {
-  readonly kind: ClaimKind | 'death' | 'winding-down';
+  readonly kind: ClaimKind | 'death' | 'winding-down' | 'reshare';
   /** Milliseconds since 1970. */
   readonly since: number;
   /** Of whose owners and heirs it tells. */
@@ -45,6 +45,7 @@ export class NewsTopics {
   find(news: News): Promise<Topic | null> {
     const { event } = news;
     if (event === 'closing' || event === 'unheard') return this.findEnd(news);
+    if (event === 'left-behind') return this.findLeftBehind(news);
     const isOfDeath = event === 'asked' || event === 'silent' || event === 'answered';
     return isOfDeath ? this.findDeath(news) : this.findClaim(news);
   }
@@ -98,6 +99,25 @@ export class NewsTopics {
     if (event === 'unheard' && signs.some((sign) => signedAt(sign) > since)) return null;
     const date = since + LIMITS.windingDownSilenceSeconds * 1000;
     return { kind: 'winding-down', since, backups: await this.listBackups(backupIds), date, membership };
+  }
+
+  /** Overtaken once the owner has enrolled a newer version or deleted the backup. */
+  private async findLeftBehind({ backupIds }: News): Promise<Topic | null> {
+    const backups: BackupRow[] = [];
+    for (const id of backupIds) {
+      const versions = await this.backups.listVersions(this.database, id);
+      const newest = versions.find(({ status }) => status === 'committed' || status === 'quarantined');
+      const row = newest === undefined ? null : await this.backups.find(this.database, newest.manifest_id);
+      if (row?.status === 'quarantined' && row.delete_at === null) backups.push(row);
+    }
+    if (backups.length === 0) return null;
+    return {
+      kind: 'reshare',
+      since: this.clock.now(),
+      backups,
+      date: null,
+      membership: await this.federation.current(),
+    };
   }
 
   private async listBackups(ids: readonly string[]): Promise<readonly BackupRow[]> {

@@ -124,7 +124,7 @@ export class NoticeSpread {
   }
 }
 
-const TO_OWNERS: readonly NewsEvent[] = ['opened', 'overruled', 'asked', 'closing'];
+const TO_OWNERS: readonly NewsEvent[] = ['opened', 'overruled', 'asked', 'closing', 'left-behind'];
 const TO_OTHERS: readonly NewsEvent[] = ['silent', 'answered', 'unheard'];
 const TO_WHO_HAS_HEARD: readonly NewsEvent[] = ['ended', 'answered'];
 

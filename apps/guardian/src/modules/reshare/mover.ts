@@ -18,6 +18,7 @@ import { EpochMove } from '../federation-core/epoch-move.js';
 import { Freeze } from '../federation-core/freeze.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { MembershipRepository } from '../federation-core/membership.repository.js';
+import { ClaimNews } from '../recovery/standing/claim-news.js';
 import { KnownBackups } from './known-backups.js';
 import { Questions } from './questions.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
@@ -42,6 +43,7 @@ export class Mover {
     private readonly contents: ReshareContents,
     private readonly freeze: Freeze,
     private readonly questions: Questions,
+    private readonly news: ClaimNews,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -161,6 +163,13 @@ export class Mover {
     if ((await this.freeze.find(tx)) === reshareId) await this.freeze.end(tx);
   }
 
+  async #notifyOwner(tx: Tx, manifestId: string, epoch: number): Promise<void> {
+    const row = await this.backups.find(tx, manifestId);
+    if (row === null) return;
+    const subjectId = `left-behind/${String(epoch)}`;
+    await this.news.tell(tx, { subjectId, event: 'left-behind', backupIds: [row.backup_id], reminder: null });
+  }
+
   async #forget(tx: Tx, reshareId: StatementId): Promise<void> {
     this.known.forget();
     await this.contents.drop(tx, reshareId);
@@ -169,13 +178,14 @@ export class Mover {
 
   /**
    * Sets aside what has not come along, once this guardian has its parts of all that has: what was left behind, what old shards gave nothing
-   * of, and what no freeze has named. Its owners see at their check-up that nobody holds it.
+   * of, and what no freeze has named. Its owners are notified.
    */
   async setAside({ epoch }: SealedConfig): Promise<void> {
     const lost = await this.epochParts.listWithout(this.db, epoch);
     if (lost.length === 0) return;
     await this.db.write(async (tx) => {
       for (const id of lost) await this.backups.move(tx, id, 'committed', 'quarantined', this.clock.now());
+      for (const id of lost) await this.#notifyOwner(tx, id, epoch);
     });
     this.log.warn({ epoch, backups: lost.length }, 'backups have not come along into this epoch');
   }

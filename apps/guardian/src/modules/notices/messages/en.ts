@@ -16,6 +16,7 @@ export const en = {
   'subject.inheritance.overruled': 'Guardians go on although you have stopped it',
   'subject.death.asked': 'A guardian has been told that you have died',
   'subject.winding-down.closing': 'Move your backup: your guardians come to an end',
+  'subject.reshare.left-behind': 'Your backup is lost: please make a new one',
   'subject.code': '{code} is your code',
   reminder: 'Reminder: {subject}',
   'subject.others': 'You are named in a plan for after somebody’s death',
@@ -49,6 +50,8 @@ export const en = {
     'A guardian of {federation} has been told that you have died. If you are alive, say so until {date} (UTC). Otherwise the people whom you have named for this case are told. Nothing is handed over by this alone.',
   'winding-down.closing':
     'The guardians of {federation} have decided to end their work together. They still keep your backup, but take no new ones. Protect your secret with other guardians soon, while enough of these can be reached. If nothing is heard from you until {date} (UTC), the people whom you have named for after your death are told.',
+  'reshare.left-behind':
+    'The guardians of {federation} have renewed their keys and could not carry your backup over, because too few of them still had an undamaged part of it. It can no longer be opened, by you or by your heirs. Nobody has gained access to it through this.',
   'others.certified':
     'Somebody has named you in a plan for after their death. Enough guardians of {federation} have now seen proof of that death. What this person has left can be handed over from {date} (UTC) on.',
   'others.soon':
@@ -67,6 +70,7 @@ export const en = {
   'act.death.open':
     'If you are alive, open this page on a device that has your backup, and press “I am here”. If you have no such device, call a guardian:',
   'act.winding-down.open': 'This page, on a device that has your backup, shows how it stands:',
+  'act.reshare.open': 'Make a new backup of your secret now, while you still have it. You can do that on this page:',
   'act.recovery.open':
     'If you have asked for it yourself, there is nothing to do. If not, open this page on a device that has your backup, and stop it there:',
   'act.recovery.ready':

@@ -18,6 +18,7 @@ export const es: Messages = {
   'subject.inheritance.overruled': 'Los guardianes siguen adelante aunque usted lo detuvo',
   'subject.death.asked': 'Han comunicado a un guardián que usted ha fallecido',
   'subject.winding-down.closing': 'Traslade su copia de seguridad: sus guardianes terminan su labor',
+  'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: haga una nueva',
   'subject.code': '{code} es su código',
   reminder: 'Recordatorio: {subject}',
   'subject.others': 'Alguien le nombra en un plan para después de su muerte',
@@ -51,6 +52,8 @@ export const es: Messages = {
     'Han comunicado a un guardián de {federation} que usted ha fallecido. Si vive, dígalo antes del {date} (UTC). Si no, se avisará a las personas que usted ha nombrado para este caso. Solo por esto no se entrega nada.',
   'winding-down.closing':
     'Los guardianes de {federation} han decidido terminar su labor conjunta. Todavía guardan su copia de seguridad, pero no aceptan otras nuevas. Proteja pronto su secreto con otros guardianes, mientras se pueda localizar a suficientes de estos. Si no hay noticias de usted antes del {date} (UTC), se avisará a las personas que ha nombrado para después de su muerte.',
+  'reshare.left-behind':
+    'Los guardianes de {federation} han renovado sus claves y no han podido conservar su copia de seguridad, porque muy pocos tenían aún una parte intacta. Ya no se puede abrir: ni usted ni sus herederos podrán hacerlo. Nadie ha obtenido acceso a ella por este motivo.',
   'others.certified':
     'Alguien le ha nombrado en un plan para después de su muerte. Suficientes guardianes de {federation} han visto ahora pruebas de esa muerte. Lo que esta persona ha dejado podrá entregarse a partir del {date} (UTC).',
   'others.soon':
@@ -69,6 +72,7 @@ export const es: Messages = {
   'act.death.open':
     'Si vive, abra esta página en un dispositivo que tenga su copia de seguridad y pulse «Estoy aquí». Si no tiene ninguno, llame a un guardián:',
   'act.winding-down.open': 'Esta página, en un dispositivo que tenga su copia de seguridad, muestra cómo está:',
+  'act.reshare.open': 'Haga ahora una copia nueva de su secreto, mientras aún lo tiene. Puede hacerlo en esta página:',
   'act.recovery.open':
     'Si la ha pedido usted, no tiene que hacer nada. Si no, abra esta página en un dispositivo que tenga su copia de seguridad y deténgalo allí:',
   'act.recovery.ready':

@@ -7,7 +7,7 @@ import type { RowOf } from '../../../platform/database/shape.js';
 import type { NewRow } from '../../../platform/database/tables.js';
 
 /** Of a claim; of the news that somebody has died; and of a federation that winds down, of whose owners some are not heard. */
-export const NEWS_EVENTS = [...NOTICE_EVENTS, ...DEATH_ANSWERS, 'closing', 'unheard'] as const;
+export const NEWS_EVENTS = [...NOTICE_EVENTS, ...DEATH_ANSWERS, 'closing', 'unheard', 'left-behind'] as const;
 export type NewsEvent = (typeof NEWS_EVENTS)[number];
 
 const EVENT = { event: NEWS_EVENTS, backup_id: 'text', created_at: 'integer' } as const;
