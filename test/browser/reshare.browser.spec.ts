@@ -158,12 +158,14 @@ describe('when a renewal goes on', () => {
       dealt: 12_000,
       backups: 40_000,
       agreedAt: Date.now() - 10 * 60_000,
+      waits: [{ what: 'dealings', guardians: [4], until: Date.now() + 5 * 60_000 }],
       misconduct: [
         { index: 3, what: 'voting', statements: ['{}', '{}'] },
         { index: 3, what: 'promising', statements: ['{}', '{}'] },
       ],
     });
     await says(/12,000 of 40,000 backups have them\. 1,\d{3} a minute, about 2[34] minutes left\./);
+    await says(/^Waiting for Guardian 4 to deal new shares\. This wait ends on .* at the latest\.$/);
     await says('Guardian 3 cannot be trusted');
     await says('Guardian 3 has voted for two different outcomes.');
     const saving = page.waitForEvent('download');
@@ -182,11 +184,21 @@ describe('when a renewal goes on', () => {
       stopped: [1, 2, 3],
       prepared: [1, 2],
       agreedAt: Date.now() - 60_000,
-      question: { missing: [3], leftBehind: 2 },
+      waits: [],
+      question: {
+        missing: [3],
+        leftBehind: 2,
+        backups: [
+          { manifestId: 'M'.repeat(43), backupId: 'B'.repeat(43), version: 2, lacking: [1], silent: [4] },
+          { manifestId: 'N'.repeat(43), backupId: null, version: null, lacking: [1, 2], silent: [] },
+        ],
+      },
     });
     const question = page.getByRole('alert', { name: 'Shall it go on all the same?' });
     await expect(question.getByText('Guardian 3 is not ready.')).toBeVisible();
     await expect(question.getByText('2 backups cannot come along')).toBeVisible();
+    await expect(question.getByText('B'.repeat(43))).toBeVisible();
+    await says('Share missing or damaged at Guardian 1. No response from Guardian 4.');
     await lookTwice('reshare-question');
     await question.getByRole('button', { name: 'Yes, go on without them' }).click();
     await question.getByRole('button', { name: 'Yes, go on without them' }).click();

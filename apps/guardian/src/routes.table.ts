@@ -108,6 +108,7 @@ export const ROUTES: readonly string[] = [
   'POST /peer/v1/pull | public | peer (header)',
   'POST /peer/v1/push | public | peer (header)',
   'POST /peer/v1/reshare/backups | public | peer (header)',
+  'POST /peer/v1/reshare/consent | public | peer (header)',
   'POST /peer/v1/reshare/content | public | peer (header)',
   'POST /peer/v1/reshare/histories | public | peer (header)',
   'POST /peer/v1/reshare/parts | public | peer (header)',

@@ -66,27 +66,28 @@ export async function findInvitation(node: NodeConsole): Promise<InvitationView 
  * Lists reshares from the one that this node was invited to. A newcomer hears of that one only when all have agreed, and after any
  * earlier ones, which it took no part in.
  */
-async function listSinceInvited(node: NodeConsole): Promise<{ reshares: readonly ReshareView[]; isJoining: boolean }> {
+async function listSinceInvited(node: NodeConsole) {
   const invitation = await findInvitation(node);
   const all = await listReshares(node);
-  if (invitation?.isAccepted !== true) return { reshares: all, isJoining: false };
-  const reshares = all.filter(({ successor }) => successor.epoch >= invitation.successor.epoch);
-  return { reshares, isJoining: reshares.length === 0 };
+  if (invitation?.isAccepted !== true) return { all, own: all, isJoining: false };
+  const own = all.filter(({ successor }) => successor.epoch >= invitation.successor.epoch);
+  return { all, own, isJoining: own.length === 0 };
 }
 
 /**
- * The reshares among which `show` chooses when none is named.
+ * The reshares among which `show` chooses: all if one is named, else those since this node was invited.
  *
  * @param wait - whether to wait for the one that this node is joining
  */
-export async function listOwnReshares(
+export async function listToShow(
   node: NodeConsole,
+  named: string | undefined,
   wait: boolean,
   signal: AbortSignal,
 ): Promise<readonly ReshareView[]> {
   for (;;) {
-    const { reshares, isJoining } = await listSinceInvited(node);
-    if (!isJoining || !wait) return reshares;
+    const { all, own, isJoining } = await listSinceInvited(node);
+    if (!isJoining || !wait) return named === undefined ? own : all;
     await sleep(POLL_MS, undefined, { signal });
   }
 }

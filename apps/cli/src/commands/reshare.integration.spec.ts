@@ -135,6 +135,14 @@ describe('when a reshare waits for its operator', () => {
     expect(await run(['consent'], ['yes'])).toMatchObject({ exitCode: 0 });
     expect(told).toEqual([['reshares/consent', { reshareId: asking.reshareId }]]);
   });
+
+  it('consents to the backups that it has shown', async () => {
+    const backups = [{ manifestId: 'M'.repeat(43), backupId: 'B'.repeat(43), version: 1, lacking: [1], silent: [5] }];
+    known.reshares = [[reshareWith({ stage: 'dealing', question: { missing: [], leftBehind: 1, backups } })]];
+    const { out, err } = await run(['consent'], ['yes']);
+    expect(out + err).toContain('no response from 5 Emil');
+    expect(told).toEqual([['reshares/consent', { reshareId: asking.reshareId, manifestIds: ['M'.repeat(43)] }]]);
+  });
 });
 
 describe('when guardians cannot decide a reshare any more', () => {

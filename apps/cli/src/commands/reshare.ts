@@ -25,6 +25,7 @@ import {
   sizeOf,
   stageLine,
 } from '../terminal/show-reshare.js';
+import { waitLines } from '../terminal/show-waits.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { areWords, askSameWords, confirmSigning } from './confirm.js';
 import {
@@ -32,8 +33,8 @@ import {
   findInvitation,
   findPace,
   knownConfigs,
-  listOwnReshares,
   listReshares,
+  listToShow,
   namesIn,
   waitForReshare,
 } from './find-reshare.js';
@@ -43,6 +44,8 @@ import { addSettleCommand } from './settle-reshare.js';
 const WORDS_OPTION = { '--fingerprint <words>': 'the twelve words as another guardian reads them, in one argument' };
 const YES_OPTION = { '--yes': 'sign without being asked' };
 const WHICH = 'A reshare is named by its id or the beginning of it, which may be left out when only one is under way.';
+/** Polls, one a second, after which `show --wait` says what the reshare waits for. */
+const LASTING_POLLS = 5;
 const indexes = z.array(wholeNumber(1, 255)).default([]);
 
 /** `reshare propose|show|agree|consent|call-off|settle|join`: leading a federation into its next epoch. */
@@ -92,16 +95,13 @@ export function addReshareCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, wait: z.boolean().default(false) }),
     async run({ options: { dir, wait }, args: [id], terminal, signal }) {
       const node = consoleOf(dir);
-      const own = await listOwnReshares(node, wait, signal);
-      const reshares = id === undefined ? own : await listReshares(node);
+      const reshares = await listToShow(node, id, wait, signal);
       if (reshares.length === 0 && id === undefined)
         return { json: { reshare: null, pace: null }, text: [noneLine(await findInvitation(node))] };
       const found = chooseReshare(reshares, id, true);
       const reshare = wait ? await watch(node, found, terminal, signal) : found;
-      const { names } = await knownConfigs(node);
       const pace = await findPace(node, reshare);
-      const all = new Map([...names, ...namesIn(reshare.successor)]);
-      return { json: { reshare, pace }, text: reshareLines(reshare, all, pace) };
+      return { json: { reshare, pace }, text: reshareLines(reshare, await namesFor(node, reshare), pace) };
     },
   });
 
@@ -132,9 +132,11 @@ export function addReshareCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const found = chooseReshare(await listReshares(node), id);
       // Where nothing is asked the node says so.
-      if (found.question !== null)
-        await confirmSigning(yes, questionLines(found.question, calledIn(new Map(namesIn(found.successor)))), terminal);
-      const reshare = await choose(node, 'consentToReshare', found);
+      const { reshareId, question } = found;
+      if (question !== null)
+        await confirmSigning(yes, questionLines(question, calledIn(await namesFor(node, found))), terminal);
+      const body = { reshareId, manifestIds: question?.backups?.map(({ manifestId }) => manifestId) };
+      const reshare = await node.send({ ...ADMIN_ROUTES.consentToReshare, body, answer: reshareView });
       return { json: { reshare }, text: ['It goes on once enough guardians have said the same.'] };
     },
   });
@@ -212,6 +214,11 @@ async function linesOf(node: NodeConsole, reshare: ReshareView): Promise<string[
   return proposedLines(reshare, current, new Map([...names, ...namesIn(reshare.successor)]));
 }
 
+/** Names of all present, former and proposed guardians. */
+async function namesFor(node: NodeConsole, { successor }: ReshareView): Promise<Map<number, string>> {
+  return new Map([...(await knownConfigs(node)).names, ...namesIn(successor)]);
+}
+
 /** Signs only what has the words that others read. */
 async function compare(
   words: readonly string[],
@@ -226,13 +233,13 @@ async function compare(
 
 function choose(
   node: NodeConsole,
-  route: 'agreeToReshare' | 'consentToReshare' | 'callOffReshare',
+  route: 'agreeToReshare' | 'callOffReshare',
   { reshareId }: ReshareView,
 ): Promise<ReshareView> {
   return node.send({ ...ADMIN_ROUTES[route], body: { reshareId }, answer: reshareView });
 }
 
-/** Waits, and draws one line for each stage. */
+/** Waits, and draws one line for each stage and for each wait that lasts. */
 async function watch(
   node: NodeConsole,
   found: ReshareView,
@@ -240,8 +247,13 @@ async function watch(
   signal: AbortSignal,
 ): Promise<ReshareView> {
   let { stage } = found;
+  let waiting = { text: '', polls: 0 };
   const draw = async (view: ReshareView): Promise<void> => {
     if (!terminal.showsProgress) return;
+    const text = JSON.stringify([view.dealt, view.waits]);
+    waiting = { text, polls: text === waiting.text ? waiting.polls + 1 : 0 };
+    if (waiting.polls === LASTING_POLLS)
+      for (const each of waitLines(view, calledIn(await namesFor(node, view)))) terminal.err(`\r\u001B[2K${each}\n`);
     const line = stageLine(view, await findPace(node, view));
     terminal.err(`${view.stage === stage ? '' : '\n'}\r\u001B[2K  ${line}`);
     ({ stage } = view);

@@ -92,6 +92,28 @@ describe('when a reshare goes on', () => {
     expect(textOf({ stage: 'dealing' })).not.toContain('NOT TO BE TRUSTED');
   });
 
+  it('says what it waits for, for whom and how long', () => {
+    const waits = [
+      { what: 'dealings', guardians: [3, 5], until: Date.UTC(2031, 1, 15, 12) },
+      { what: 'answers', guardians: [2], until: null },
+    ] as const;
+    const text = textOf({ stage: 'dealing', waits });
+    expect(text).toMatch(/Waiting for 3 Chen, 5 Emil to deal new shares, until 1\d Feb 2031.* at the latest\./);
+    expect(text).toContain('Waiting for 2 Bruno to answer a complaint about dealt shares.');
+  });
+
+  it('names the backups that would be left behind, and why', () => {
+    const backups = [
+      { manifestId: 'M1', backupId: 'B1', version: 2, lacking: [1, 2], silent: [5] },
+      { manifestId: 'M2', backupId: null, version: null, lacking: [1, 2, 3], silent: [] },
+    ];
+    const text = textOf({ stage: 'dealing', question: { missing: [], leftBehind: 2, backups } });
+    expect(text).toContain(
+      'Backup B1, version 2: share missing or damaged at 1 Ada, 2 Bruno; no response from 5 Emil\n',
+    );
+    expect(text).toContain('Manifest M2: share missing or damaged at 1 Ada, 2 Bruno, 3 Chen\n');
+  });
+
   it('asks its operator what it cannot know', () => {
     const text = textOf({ stage: 'deciding', question: { missing: [6], leftBehind: 2 } });
     expect(text).toContain('without 6 Fay, whose');

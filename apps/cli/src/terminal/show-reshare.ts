@@ -13,6 +13,7 @@ import { configLines } from './show-config.js';
 import { disputeLines } from './show-dispute.js';
 import { misconductLines } from './show-misconduct.js';
 import { transferLines } from './show-transfer.js';
+import { leftBehindLines, waitLines } from './show-waits.js';
 
 /** Names of guardians by index, of those too who have left. */
 type Names = ReadonlyMap<number, string>;
@@ -167,6 +168,7 @@ export function reshareLines(view: ReshareView, names: Names, pace: Pace | null)
     ...agreementLines(view, called),
     ...view.troubles.map(({ index, trouble }) => `  ${called(index)} has not joined: ${TROUBLES[trouble]}.`),
     ...(stage === 'aborted' ? [] : reached).map(([, what, done, all]) => rollLine(what, done, all, called)),
+    ...waitLines(view, called),
     ...transferLines(view, called),
     ...misconductLines(view, called),
     ...nextLines(view, called),
@@ -227,7 +229,7 @@ function nextLines(view: ReshareView, called: (index: number) => string): string
 
 /** What only an operator can decide. */
 export function questionLines(
-  { missing, leftBehind }: NonNullable<ReshareView['question']>,
+  { missing, leftBehind, backups = [] }: NonNullable<ReshareView['question']>,
   called: (index: number) => string,
 ): string[] {
   return [
@@ -239,6 +241,7 @@ export function questionLines(
       ? []
       : [
           `  without ${String(leftBehind)} backups, of which too few guardians have parts? Their owners must enrol again.`,
+          ...leftBehindLines(backups, called),
         ]),
   ];
 }

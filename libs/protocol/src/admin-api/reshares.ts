@@ -1,8 +1,9 @@
 /** How operators lead their federation into its next epoch (protocol.md §9). */
 import * as z from 'zod';
 import { MISCONDUCTS } from '../reshare/misconduct.js';
+import { RESHARE_WAITS } from '../reshare/waits.js';
 import { digestField, indexField, statementIdField, timestampField } from '../statements/fields.js';
-import { RESHARE_REASONS } from '../statements/reshare.js';
+import { MAX_LEFT_BEHIND, RESHARE_REASONS } from '../statements/reshare.js';
 import { configView } from './federation.js';
 import { shownId, type Shown } from './shown.js';
 
@@ -47,6 +48,20 @@ const sourceProblem = z.object({
 export type SourceProblem = z.infer<typeof sourceProblem>;
 
 const indexes = z.array(indexField);
+
+/** A backup version that a reshare cannot carry over, and why. */
+const leftBehindBackup = z.object({
+  manifestId: shownId,
+  /** Null if this node never had the version. */
+  backupId: shownId.nullable(),
+  version: z.int().nullable(),
+  /** Old guardians that report their share missing or damaged. */
+  lacking: indexes,
+  /** Old guardians that did not respond. */
+  silent: indexes,
+});
+export type LeftBehindBackup = Shown<z.infer<typeof leftBehindBackup>>;
+
 export const reshareView = z.object({
   reshareId: shownId,
   stage: z.enum(RESHARE_STAGES),
@@ -107,7 +122,25 @@ export const reshareView = z.object({
    * What this guardian's operator has to decide before the reshare can go on: without new guardians that are away, and without backups that
    * too few can deal. Null when there is nothing to decide, or it was decided.
    */
-  question: z.object({ missing: indexes, leftBehind: z.int() }).nullable(),
+  question: z
+    .object({
+      missing: indexes,
+      leftBehind: z.int(),
+      /** The backups that `leftBehind` counts. Present only if there are any. */
+      backups: z.array(leftBehindBackup).optional(),
+    })
+    .nullable(),
+  /** What it waits for, as far as this node can tell. Absent from nodes of the first release. */
+  waits: z
+    .array(
+      z.object({
+        what: z.enum(RESHARE_WAITS),
+        guardians: indexes,
+        /** When the reshare goes on without them; null if it cannot. */
+        until: timestampField.nullable(),
+      }),
+    )
+    .optional(),
   /** Backups that this node still lacks. Present only in the newest reshare, and only if there are any. */
   transfer: z
     .object({
@@ -138,6 +171,13 @@ export const invitationAnswer = z.object({ invitation: invitationView.nullable()
 /** Names a reshare. */
 export const reshareChoice = z.strictObject({ reshareId: statementIdField });
 export type ReshareChoice = z.infer<typeof reshareChoice>;
+
+/** POST /admin/v1/reshares/consent. */
+export const reshareConsent = reshareChoice.extend({
+  /** The backups that the operator was shown. Consent then covers no others, also if the list has grown since. */
+  manifestIds: z.array(statementIdField).max(MAX_LEFT_BEHIND).optional(),
+});
+export type ReshareConsent = z.infer<typeof reshareConsent>;
 
 /** POST /admin/v1/reshares/settle: one of what is in dispute, or null when nothing is to change. */
 export const reshareSettling = z.strictObject({

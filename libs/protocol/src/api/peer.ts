@@ -13,6 +13,7 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
+import { MAX_LEFT_BEHIND } from '../statements/reshare.js';
 import { sealedField } from './public.js';
 
 /** A statement on its way between nodes, with what travels beside it. */
@@ -149,6 +150,13 @@ export const namedPeopleAnswer = z.object({
 /** POST /peer/v1/reshare/parts: of how many batches the guardian has made its new parts. */
 export const resharePartsBody = z.strictObject({ reshareId: statementIdField });
 export const resharePartsAnswer = z.object({ batches: z.int().min(0) });
+
+/** POST /peer/v1/reshare/consent: whether the guardian's operator has agreed to leave these backups behind. */
+export const reshareConsentBody = z.strictObject({
+  reshareId: statementIdField,
+  manifestIds: z.array(statementIdField).max(MAX_LEFT_BEHIND),
+});
+export const reshareConsentAnswer = z.object({ isGiven: z.boolean() });
 
 /** POST /peer/v1/reshare/seat: the card that the guardian would have in an epoch to come. */
 export const reshareSeatBody = z.strictObject({ epoch: epochField });

@@ -177,6 +177,11 @@ export class Ballots {
     return [...highest.values()].toSorted((a, b) => b - a)[this.size.approvalThreshold - 1] ?? 0;
   }
 
+  /** Guardians that have voted in a ballot. */
+  votersIn(ballot: number): readonly GuardianIndex[] {
+    return [...this.#votes.values()].filter((vote) => vote.ballot === ballot).map(({ index }) => index);
+  }
+
   #of(ballot: number): readonly KnownPromise[] {
     return [...this.#promises.values()].filter((promise) => promise.ballot === ballot);
   }

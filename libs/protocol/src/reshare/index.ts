@@ -46,3 +46,4 @@ export {
   type ResharePhase,
   type ResharePlan,
 } from './state-machine.js';
+export { RESHARE_WAITS, reshareWaits, type ReshareWait } from './waits.js';

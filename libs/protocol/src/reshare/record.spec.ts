@@ -16,6 +16,7 @@ import { verifyGuardianStatement } from '../membership/guardian-statement.js';
 import { agreementTo, proposalTo } from './proposal.fixture.js';
 import { ReshareRecord } from './record.js';
 import type { ReshareStatement, ReshareType } from './reshare-statement.js';
+import { reshareWaits } from './waits.js';
 
 const { config, membership, indexes } = FIRST;
 const { approvalThreshold: q, recoverThreshold: t } = membership.size;
@@ -367,5 +368,35 @@ describe('when guardians have voted for two things', () => {
     expect(recipients.map(parseGuardianIndex).filter((index) => record.isServed(index))).toEqual([]);
     for (const index of indexes.slice(0, q)) record.add(settle(index, other), 0);
     expect(recipients.map(parseGuardianIndex).filter((index) => record.isServed(index))).toEqual([one]);
+  });
+});
+
+describe('reshareWaits', () => {
+  it('names the guardians that each step waits for', () => {
+    const record = recordOf();
+    const waitsAfter = (...statements: readonly ReshareStatement[]) => {
+      for (const each of statements) record.add(each, 1);
+      return reshareWaits(record, 2).map(({ what, guardians, until }) => [what, guardians, until]);
+    };
+    const [quorum, dueAt] = [indexes.slice(0, q), 600_001];
+    expect(waitsAfter()).toEqual([['agreement', expect.arrayContaining([other]), null]]);
+    expect(waitsAfter(...agreementsOfAll())).toEqual([['conductor', [conductor], null]]);
+    const batch = batchOf(1);
+    const dealings = dealingsOf(batch);
+    expect(waitsAfter(batch, dealings[0]!)).toEqual([['dealings', indexes.slice(1), null]]);
+    expect(waitsAfter(...dealings.slice(1))).toEqual([['checks', recipients, dueAt]]);
+    const selection = selectionOf(batch, dealings);
+    expect(waitsAfter(selection)).toEqual([['checks', recipients, null]]);
+    const call = signed(conductor, 'reshare-freeze-call');
+    const freezes = quorum.map((index) => signed(index, 'reshare-freeze', { callId: call.id, backups: 0, pages: [] }));
+    expect(waitsAfter(call, freezes[0]!)).toEqual([['freezes', indexes.slice(1), null]]);
+    const course = courseOf(freezes, [selection]);
+    expect(waitsAfter(...freezes.slice(1), course)).toEqual([['prepared', recipients, null]]);
+    const ready = recipients.map((index) => prepared(index, course.id, nameOf('root')));
+    expect(waitsAfter(...ready, vote(conductor))).toEqual([['votes', indexes.slice(1), null]]);
+    expect(waitsAfter(...quorum.slice(1).map((index) => vote(index)))).toEqual([['confirmations', indexes, null]]);
+    const held = quorum.map((index) => signed(index, 'reshare-held'));
+    expect(waitsAfter(...held)).toEqual([['activation', recipients, null]]);
+    expect(waitsAfter(...recipients.map((index) => signedNext(index, 'reshare-active')))).toEqual([]);
   });
 });

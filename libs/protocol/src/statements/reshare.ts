@@ -98,13 +98,16 @@ export const reshareFreeze = defineStatement('reshare-freeze', 'guardian', {
   pages: z.array(digestField).max(1000),
 });
 
+/** Most backups that one course can leave behind. */
+export const MAX_LEFT_BEHIND = 200;
+
 /** The conductor names what is carried over: all that the freezes have committed. */
 export const reshareCourse = defineStatement('reshare-course', 'guardian', {
   reshareId: statementIdField,
   freezeIds: ofGuardians,
   selectionIds: z.array(statementIdField).max(1000),
   /** Backups that too few guardians can deal. */
-  leftBehind: z.array(statementIdField).max(200),
+  leftBehind: z.array(statementIdField).max(MAX_LEFT_BEHIND),
 });
 
 /** A new guardian has all its parts, checked and durable. It says so for one course and one root in a reshare. */

@@ -4,6 +4,7 @@ import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAct } from '../../api/use-act.js';
 import { AskFirst } from '../../shell/ask-first.js';
+import { LeftBehindBackups } from './left-behind-backups.js';
 import { useNames } from './use-names.js';
 
 interface Props {
@@ -19,7 +20,8 @@ export function ReshareQuestion({ reshare, isAdmin }: Props): React.JSX.Element 
   const consent = useAct('consentToReshare', reshareView, { touches: ['reshares'], done: t('reshare.consented') });
   const { question, reshareId, stage } = reshare;
   if (question === null) return null;
-  const { missing, leftBehind } = question;
+  const { missing, leftBehind, backups } = question;
+  const shown = backups && { manifestIds: backups.map(({ manifestId }) => manifestId) };
   const isStopped = stage !== 'dealing' && stage !== 'moving';
   return (
     <Alert color="orange" icon={<Icon name="warning" />} title={t('reshare.question')} role="alert">
@@ -31,6 +33,7 @@ export function ReshareQuestion({ reshare, isAdmin }: Props): React.JSX.Element 
           </Text>
         )}
         {leftBehind === 0 ? null : <Text size="sm">{t('reshare.leftBehind', { count: leftBehind })}</Text>}
+        <LeftBehindBackups reshare={reshare} />
         <Text size="sm">{t(isStopped ? 'reshare.questionWait' : 'reshare.questionGoesOn')}</Text>
         <ErrorNotice error={consent.error} />
         {isAdmin ? (
@@ -39,7 +42,7 @@ export function ReshareQuestion({ reshare, isAdmin }: Props): React.JSX.Element 
             question={t('reshare.consentAsk')}
             yes={t('reshare.consent')}
             loading={consent.isPending}
-            onYes={() => consent.mutate({ body: { reshareId } })}
+            onYes={() => consent.mutate({ body: { reshareId, ...shown } })}
           />
         ) : null}
       </Stack>

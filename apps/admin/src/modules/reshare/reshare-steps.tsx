@@ -10,6 +10,21 @@ interface Props {
   readonly reshare: ReshareView;
 }
 
+/** Waits that the steps do not already show as missing guardians. */
+function Waits({ reshare }: Props): React.JSX.Element[] {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const namesOf = useNames(reshare);
+  return (reshare.waits ?? [])
+    .filter(({ what }) => !['agreement', 'freezes', 'prepared', 'settlement', 'activation'].includes(what))
+    .map(({ what, guardians, until }) => (
+      <Text size="sm" mt={6} key={what}>
+        {t(`reshare.waitsFor.${what}`, { names: format.list(namesOf(guardians)) })}{' '}
+        {until === null ? null : t('reshare.waitsUntil', { time: format.time(until) })}
+      </Text>
+    ));
+}
+
 /** Numbers of the step that a renewal is at, and whom it waits for. */
 function StepNow({ reshare, step }: Props & { readonly step: ReshareStep }): React.JSX.Element {
   const { t } = useTranslation();
@@ -58,6 +73,7 @@ export function ReshareSteps({ reshare }: Props): React.JSX.Element {
               {at < now ? ` · ${t('reshare.stepDone')}` : ''}
             </Text>
             {at === now ? <StepNow reshare={reshare} step={step} /> : null}
+            {at === now ? <Waits reshare={reshare} /> : null}
           </li>
         ))}
       </ol>

@@ -16,6 +16,7 @@ import { Database } from '../../platform/database/database.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
 import { BackupFetcher } from './backup-fetcher.js';
 import { Carried } from './carried.js';
+import { Consents } from './consents.js';
 import { OwnWords } from './own-words.js';
 import { PartsProgress } from './parts-progress.js';
 import { Questions } from './questions.js';
@@ -48,6 +49,7 @@ export class Conductor {
     private readonly fetcher: BackupFetcher,
     private readonly progress: PartsProgress,
     private readonly questions: Questions,
+    private readonly consents: Consents,
     private readonly words: OwnWords,
   ) {}
 
@@ -72,6 +74,7 @@ export class Conductor {
     if (open.length > 0 || groups.length > 0) return false;
     if (call === null) {
       if (!(await this.questions.mayStop(record, agreed))) return false;
+      if (!(await this.consents.hasQuorum(record, progress.absent))) return false;
       if (!(await this.progress.isComplete(record))) return true;
       this.#listed = null;
       await this.words.say('reshare-freeze-call', { reshareId });

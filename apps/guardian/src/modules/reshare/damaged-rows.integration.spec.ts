@@ -1,12 +1,17 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { findFreePort } from '@wardkeep/testing/free-ports';
 import { Database } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
-import { eventually, type FederationNode } from '../../testing/test-federation.js';
+import { startMailServer } from '../../testing/mail-server.js';
+import { eventually, type FederationNode, startTestNodes } from '../../testing/test-federation.js';
 import { decryptParts, encryptParts } from '../enrolment/parts-at-rest.js';
+import { MailSettingsRepository } from '../mail/mail-settings.repository.js';
+import { Conductor } from './conductor.js';
 import { Dealer } from './dealer.js';
 import { enrolOn } from './enrolled.fixture.js';
 import { Lifetime } from './lifetime.fixture.js';
 import { refresh, shownBy } from './refresh.fixture.js';
+import { ReshareWaits } from './reshare-waits.js';
 import { Reshares } from './reshares.js';
 
 type Damage = (node: FederationNode, manifestId: string) => Promise<unknown>;
@@ -46,7 +51,8 @@ const lifetime = new Lifetime();
 const ids: string[] = [];
 beforeAll(async () => {
   await lifetime.found();
-  while (ids.length < DAMAGES.length) ids.push((await enrolOn(lifetime.guardians)).manifest.id);
+  while (ids.length < DAMAGES.length)
+    ids.push((await enrolOn(lifetime.guardians, { mail: `owner${ids.length}@example.org` })).manifest.id);
 });
 afterAll(() => lifetime.stop());
 
@@ -98,5 +104,66 @@ describe('a reshare with damaged rows', () => {
     expect([dealings.size, lacking, selected]).toEqual([2, new Map([[2, new Set([ids[0]])]]), null]);
     const { course } = await recordOf(reshareId);
     expect(course?.batches.flatMap(({ manifestIds }) => manifestIds).toSorted()).toEqual(ids.toSorted());
+  });
+});
+
+describe('a reshare without a lost guardian, when another one lacks a share', () => {
+  const stops: (() => Promise<unknown>)[] = [];
+  let first: FederationNode;
+  let second: FederationNode;
+  let mails: readonly string[];
+  let reshareId: string;
+  beforeAll(async () => {
+    [first, second] = lifetime.guardians as [FederationNode, FederationNode];
+    await lifetime.guardians[2]!.stop();
+    await dropShare(second, ids[1]!);
+    const port = await findFreePort();
+    const [server, started] = [
+      await startMailServer(port, ''),
+      await startTestNodes(1, () => ({ clock: lifetime.clock })),
+    ];
+    stops.push(server.stop, started.stop);
+    ({ mails } = server);
+    const settings = { host: '127.0.0.1', port, user: '', from: 'g@example.org', password: null };
+    await first
+      .get(Database)
+      .write((tx) => first.get(MailSettingsRepository).save(tx, { ...settings, security: 'none' }));
+    const newcomer = started.nodes[0]!;
+    const joining = [(await newcomer.admin('GET', '/card')).card];
+    ({ reshareId } = await first.admin('POST', '/reshares', { reason: 'loss', leaving: [3], joining }));
+    await eventually(async () => (await shownBy(second))?.reshareId === reshareId);
+    await second.admin('POST', '/reshares/agree', { reshareId });
+    await eventually(async () => (await newcomer.admin('GET', '/invitation')).invitation !== null);
+    await newcomer.admin('POST', '/invitation/accept', { reshareId });
+  });
+  afterAll(() => Promise.all(stops.map((stop) => stop())));
+
+  it('asks every operator at once, and says which backup would be left behind and why', async () => {
+    const row = await first.get(Database).find('backups', { manifest_id: ids[1]! });
+    const backups = [{ manifestId: ids[1], backupId: row!.backup_id, version: 1, lacking: [2], silent: [3] }];
+    for (const node of [first, second]) {
+      await eventually(async () => (await shownBy(node))!.dealt === ids.length - 1);
+      expect(await shownBy(node)).toMatchObject({
+        stage: 'dealing',
+        question: { missing: [], leftBehind: 1, backups },
+      });
+    }
+  });
+
+  it('does not freeze before q operators have consented, and names whom it waits for', async () => {
+    await first.admin('POST', '/reshares/consent', { reshareId, manifestIds: [ids[1]] });
+    const record = await recordOf(reshareId);
+    await first.get(Conductor).lead(record, record.agreed!);
+
+    const wait = { what: 'consent', guardians: [2], until: null };
+    expect(await shownBy(first)).toMatchObject({ stage: 'dealing', question: null, waits: [wait] });
+    for (let check = 0; check < 3; check++) await first.get(ReshareWaits).logLasting();
+    expect(first.lines.filter((line) => line.includes('"what":"consent","guardians":[2]'))).toHaveLength(1);
+  });
+
+  it('goes on without a second question, and notifies the owner of that backup', async () => {
+    await second.admin('POST', '/reshares/consent', { reshareId });
+    await eventually(async () => (await shownBy(first))!.erased.includes(1) && mails.length > 0);
+    expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup is lost/)]);
   });
 });

@@ -9,6 +9,7 @@ import {
   utf8,
 } from '@wardkeep/crypto';
 import {
+  EMPTY_PLAN,
   lookupId,
   newOrigin,
   normalizeIdentity,
@@ -33,6 +34,8 @@ interface VersionChoices {
   readonly after?: Enrolled;
   /** False for a device that goes away before it can say so. */
   readonly isCommitted?: boolean;
+  /** The owner's address for notifications. */
+  readonly mail?: string;
 }
 
 /** A version with the key that signs what its owner says later. */
@@ -45,7 +48,7 @@ export interface Enrolled extends SealedBackup {
 /** Enrols a secret with all guardians, in the order of their indexes. */
 export async function enrolOn(
   nodes: readonly FederationNode[],
-  { after, isCommitted = true }: VersionChoices = {},
+  { after, isCommitted = true, mail }: VersionChoices = {},
 ): Promise<Enrolled> {
   const [first] = nodes as [FederationNode];
   const membership = await first.get(FederationService).current();
@@ -64,7 +67,11 @@ export async function enrolOn(
       lookupId: await lookupId(canonical, decodeBase64url(config.federationId)),
       paths: { recovery: { unlock: 'memorable', memorable: normalizeMemorable('the blue boat at Arosa') } },
       secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }],
-      policy: { number, paths: { recovery: {} } },
+      policy: {
+        number,
+        paths: { recovery: {} },
+        ...(mail !== undefined && { plan: { ...EMPTY_PLAN, owner: { contact: '', mail, language: 'en' } } }),
+      },
       issuedAt: now,
     },
     systemRng,

@@ -1,8 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import {
   type GuardianIndex,
+  parseGuardianIndex,
   resharePartsAnswer,
   type ReshareRecord,
+  type ReshareWait,
   shortfallOf,
   type StatementId,
 } from '@wardkeep/protocol';
@@ -19,6 +21,7 @@ const WAIT_MS = 10 * 60_000;
 @Injectable()
 export class PartsProgress {
   #dealt: { readonly reshareId: StatementId; readonly batches: number; readonly at: number } | null = null;
+  #pending: readonly GuardianIndex[] = [];
 
   constructor(
     private readonly db: Database,
@@ -40,11 +43,20 @@ export class PartsProgress {
     if (this.#dealt?.reshareId !== reshareId || this.#dealt.batches !== batches)
       this.#dealt = { reshareId, batches, at: now };
     if (now - this.#dealt.at >= WAIT_MS) return true;
-    const indexes = proposal.successor.guardians.map(({ index }) => index);
-    const made = indexes
-      .filter((index) => !missing.includes(index as GuardianIndex))
-      .map((index) => (index === conductor ? this.#own(reshareId) : this.#of(index, reshareId)));
-    return (await Promise.all(made)).every((each) => each >= batches);
+    const asked = proposal.successor.guardians
+      .map(({ index }) => parseGuardianIndex(index))
+      .filter((index) => !missing.includes(index));
+    const made = await Promise.all(
+      asked.map((index) => (index === conductor ? this.#own(reshareId) : this.#of(index, reshareId))),
+    );
+    this.#pending = asked.filter((_, at) => (made[at] ?? 0) < batches);
+    return this.#pending.length === 0;
+  }
+
+  /** The new guardians that had not made all their shares when this node last asked. */
+  findWait({ id }: ReshareRecord): ReshareWait | null {
+    if (this.#dealt?.reshareId !== id || this.#pending.length === 0) return null;
+    return { what: 'shares', guardians: this.#pending, until: this.#dealt.at + WAIT_MS };
   }
 
   async #own(reshareId: StatementId): Promise<number> {

@@ -1,9 +1,16 @@
 import { beforeEach, expect, it } from '@jest/globals';
-import { FederationSize, type ReshareRecord, type SealedConfig } from '@wardkeep/protocol';
+import {
+  BatchRecord,
+  FederationSize,
+  type ReshareRecord,
+  type SealedConfig,
+  type StatementId,
+} from '@wardkeep/protocol';
 import type { Database } from '../../platform/database/database.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { FakeClock } from '../../testing/fake-clock.js';
+import { BackupRepository } from '../enrolment/backup.repository.js';
 import { ConfigRepository } from '../federation-core/config.repository.js';
 import { Questions } from './questions.js';
 
@@ -26,7 +33,7 @@ describeOnBothEngines('when five guardians have gone over, and the old epoch is 
     const configs = new ConfigRepository(database);
     const row = { config_id: agreed.id, epoch: 2, status: 'sealed', text: '', proposed_at: 0, sealed_at: clock.now() };
     await database.write((tx) => tx.insert('federation_configs', row));
-    questions = new Questions(database, clock, configs, new SettingsRepository(database));
+    questions = new Questions(database, clock, configs, new SettingsRepository(database), new BackupRepository());
   });
 
   const recordOf = (active: readonly number[], reason = 'routine', decision: string | null = 'commit') =>
@@ -57,6 +64,30 @@ describeOnBothEngines('when five guardians have gone over, and the old epoch is 
     expect(await whenAsked('theft')).toEqual(four);
     clock.time += WEEK;
     expect(await whenAsked()).toEqual(four);
+  });
+
+  /** Before the freeze: three guardians lack these backups. */
+  function lackingOf(names: readonly string[]): ReshareRecord {
+    const { size } = agreed;
+    const batch = new BatchRecord('batch' as StatementId, 1, names as StatementId[], clock.now(), size, []);
+    for (const index of [1, 2, 3]) batch.lacking.set(index as never, new Set(batch.manifestIds));
+    const [batches, membership] = [new Map([[batch.id, batch]]), { size, current: agreed }];
+    const proposal = { body: { reason: 'routine' }, successor: agreed };
+    return { id: 'reshare', agreed, certificate: null, call: null, proposal, batches, membership } as never;
+  }
+
+  it('takes consent only for the backups that the operator was shown', async () => {
+    const record = lackingOf(['a', 'b']);
+    await questions.allow('moving', record, (await questions.of(record, false))!, ['a']);
+    const allowed = [['a'], ['b'], ['a', 'b']].map((names) => questions.mayStop(lackingOf(names), agreed));
+    expect(await Promise.all(allowed)).toEqual([true, false, false]);
+  });
+
+  it('neither asks nor freezes when more backups are lost than a course can name', async () => {
+    const names = Array.from({ length: 201 }, (_, at) => String(at));
+    expect(await questions.of(lackingOf(names.slice(1)), false)).toMatchObject({ leftBehind: 200 });
+    expect(await questions.of(lackingOf(names), false)).toBeNull();
+    expect(await questions.mayStop(lackingOf(names), agreed)).toBe(false);
   });
 
   it('goes on without those alone whom the operator has given up', async () => {

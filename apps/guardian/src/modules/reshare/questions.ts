@@ -1,20 +1,35 @@
 import { Injectable } from '@nestjs/common';
 import {
   type CourseRecord,
+  dealingProgress,
   type GuardianIndex,
+  type LeftBehindBackup,
+  MAX_LEFT_BEHIND,
   type ReshareRecord,
   type SealedConfig,
   shortfallOf,
+  type UndealtBackup,
 } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { isLive } from '../enrolment/backup-status.js';
+import { BackupRepository } from '../enrolment/backup.repository.js';
 import { ConfigRepository } from '../federation-core/config.repository.js';
 
 /** What an operator has to decide: guardians and backups to go on without. */
 export interface Question {
   readonly missing: readonly number[];
   readonly leftBehind: number;
+  /** Present if any are left behind. */
+  readonly backups?: readonly LeftBehindBackup[];
+}
+
+/** An operator's consent as it is stored. Earlier releases stored only the number of backups. */
+interface Consent {
+  readonly missing: readonly number[];
+  readonly leftBehind: number;
+  readonly manifestIds?: readonly string[];
 }
 
 /** On what: going over, or destroying what is over. */
@@ -40,6 +55,7 @@ export class Questions {
     private readonly clock: Clock,
     private readonly configs: ConfigRepository,
     private readonly settings: SettingsRepository,
+    private readonly backups: BackupRepository,
   ) {}
 
   /** What an operator has to decide now, by how far the reshare is; null while there is nothing. */
@@ -52,17 +68,48 @@ export class Questions {
   }
 
   /**
-   * Whether everybody can be called to stop: enough new guardians can get ready, and this node's operator goes on without the others. While
-   * all have stopped nobody can enrol or recover, and operators take their time.
+   * Whether this node allows the freeze: enough new guardians can get ready, and its operator accepts what is missing. Operators are
+   * asked first, because nobody can enrol or recover during the freeze.
    */
   async mayStop(record: ReshareRecord, agreed: SealedConfig): Promise<boolean> {
-    const shortfall = shortfallOf(record);
-    return isEnough(shortfall, agreed) && (await this.#unlessAllowed(MOVING, record, shortfall)) === null;
+    const question = await this.#beforeFreeze(record, agreed);
+    return question !== null && (await this.#unlessAllowed(MOVING, record, question)) === null;
   }
 
   async #ofStopping(record: ReshareRecord, agreed: SealedConfig): Promise<Question | null> {
-    const shortfall = shortfallOf(record);
-    return isEnough(shortfall, agreed) ? this.#unlessAllowed(MOVING, record, shortfall) : null;
+    const question = await this.#beforeFreeze(record, agreed);
+    return question && this.#unlessAllowed(MOVING, record, question);
+  }
+
+  /** @returns Null while no consent could let the reshare complete. */
+  async #beforeFreeze(record: ReshareRecord, { size }: SealedConfig): Promise<Question | null> {
+    const { missing } = shortfallOf(record);
+    const backups = await this.listLeftBehind(record);
+    const isPossible = size.guardians - missing.length >= size.minReceipts && backups.length <= MAX_LEFT_BEHIND;
+    return isPossible ? questionOf(missing, backups) : null;
+  }
+
+  /** The backups that the dealing so far cannot carry over; at most one more than a course can name. */
+  listLeftBehind(record: ReshareRecord): Promise<LeftBehindBackup[]> {
+    return this.#describe(dealingProgress(record, this.clock.now()).leftBehind);
+  }
+
+  /** Whether this node's operator has agreed to leave these backups behind. */
+  async hasConsent(record: ReshareRecord, manifestIds: readonly UndealtBackup['manifestId'][]): Promise<boolean> {
+    const backups = await this.#describe(manifestIds.map((manifestId) => ({ manifestId, lacking: [], silent: [] })));
+    return (await this.#unlessAllowed(MOVING, record, questionOf([], backups))) === null;
+  }
+
+  /** Skips versions that this node has erased since they were announced: their owners replaced or deleted them. */
+  async #describe(undealt: readonly UndealtBackup[]): Promise<LeftBehindBackup[]> {
+    const backups: LeftBehindBackup[] = [];
+    for (const each of undealt) {
+      const row = await this.backups.find(this.db, each.manifestId);
+      if (row === null || isLive(row))
+        backups.push({ ...each, backupId: row?.backup_id ?? null, version: row?.backup_version ?? null });
+      if (backups.length > MAX_LEFT_BEHIND) break;
+    }
+    return backups;
   }
 
   /** @returns What can be voted for, once enough new guardians are ready with the same; null before. */
@@ -73,7 +120,8 @@ export class Questions {
     const course = record.courses.get(ready?.courseId ?? ('' as never));
     if (ready === undefined || course === undefined || ready.by.length < agreed.size.minReceipts) return null;
     const missing = absentOf(agreed, new Set(ready.by));
-    const question = await this.#unlessAllowed(MOVING, record, { missing, leftBehind: course.leftBehind.length });
+    const backups = await this.#describe(causesOf(record, course));
+    const question = await this.#unlessAllowed(MOVING, record, questionOf(missing, backups));
     return { course, root: ready.root, question };
   }
 
@@ -100,24 +148,46 @@ export class Questions {
     return (await this.#unlessAllowed(ERASING, record, { missing, leftBehind: 0 })) === null;
   }
 
-  /** Says yes to what is asked now; a later question that asks for less needs no other answer. */
-  async allow(what: Asked, { id }: ReshareRecord, question: Question): Promise<void> {
-    await this.db.write((tx) => this.settings.save(tx, `allowed/${what}/${id}`, JSON.stringify(question)));
+  /**
+   * Says yes to what is asked now; a later question that asks for less needs no other answer.
+   *
+   * @param shown - The backups that the operator saw, if the client says so.
+   */
+  async allow(what: Asked, { id }: ReshareRecord, question: Question, shown?: readonly string[]): Promise<void> {
+    const manifestIds = idsOf(question).filter((each) => shown?.includes(each) ?? true);
+    const consent: Consent = { missing: question.missing, leftBehind: manifestIds.length, manifestIds };
+    await this.db.write((tx) => this.settings.save(tx, `allowed/${what}/${id}`, JSON.stringify(consent)));
   }
 
-  /** @returns What is still to be asked; null where nothing is missing, or the operator has said yes to as much. */
+  /** @returns What is still to be asked; null where nothing is missing, or the operator has said yes to all of it. */
   async #unlessAllowed(what: Asked, { id }: ReshareRecord, question: Question): Promise<Question | null> {
-    const { missing, leftBehind } = question;
     const text = await this.settings.find(`allowed/${what}/${id}`);
-    const allowed = text === null ? { missing: [], leftBehind: 0 } : (JSON.parse(text) as Question);
-    const isCovered = missing.every((index) => allowed.missing.includes(index)) && leftBehind <= allowed.leftBehind;
+    const { missing, leftBehind, manifestIds }: Consent =
+      text === null ? { missing: [], leftBehind: 0 } : (JSON.parse(text) as Consent);
+    const isCovered =
+      question.missing.every((index) => missing.includes(index)) &&
+      question.leftBehind <= leftBehind &&
+      idsOf(question).every((each) => manifestIds?.includes(each) ?? true);
     return isCovered ? null : question;
   }
 }
 
-/** Whether as many new guardians as have to be can get ready, as far as it shows. */
-const isEnough = ({ missing }: Question, { size }: SealedConfig): boolean =>
-  size.guardians - missing.length >= size.minReceipts;
+const idsOf = ({ backups = [] }: Question): string[] => backups.map(({ manifestId }) => manifestId);
+
+const questionOf = (missing: readonly number[], backups: readonly LeftBehindBackup[]): Question => ({
+  missing,
+  leftBehind: backups.length,
+  ...(backups.length > 0 && { backups }),
+});
+
+/** The backups that a course leaves behind. No batch waits any longer once there is a course. */
+function causesOf(record: ReshareRecord, { leftBehind }: CourseRecord): UndealtBackup[] {
+  if (leftBehind.length === 0) return [];
+  const { leftBehind: known } = dealingProgress(record, Number.POSITIVE_INFINITY);
+  return leftBehind.map(
+    (id) => known.find(({ manifestId }) => manifestId === id) ?? { manifestId: id, lacking: [], silent: [] },
+  );
+}
 
 /** Guardians of a config who are not among those there. */
 const absentOf = ({ guardians }: SealedConfig, present: ReadonlySet<GuardianIndex>): number[] =>

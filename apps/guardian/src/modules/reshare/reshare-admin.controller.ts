@@ -2,6 +2,8 @@ import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import {
   reshareChoice,
   type ReshareChoice,
+  reshareConsent,
+  type ReshareConsent,
   reshareRequest,
   reshareSettling,
   type ReshareSettling,
@@ -55,9 +57,9 @@ export class ReshareAdminController {
   @StepUp()
   async consent(
     @Operator() operator: OperatorCaller,
-    @ZodBody(reshareChoice) { reshareId }: ReshareChoice,
+    @ZodBody(reshareConsent) { reshareId, manifestIds }: ReshareConsent,
   ): Promise<ReshareView> {
-    await this.proposals.consent(operator, reshareId);
+    await this.proposals.consent(operator, reshareId, manifestIds);
     return this.views.get(reshareId);
   }
 

@@ -163,15 +163,16 @@ export class ReshareProposals {
   /**
    * Lets a reshare go on without what is missing.
    *
+   * @param shown - The backups that the operator saw; all that are asked about when left out.
    * @throws ProblemError RESHARE_NOT_FOUND; RESHARE_ASKS_NOTHING when there is nothing to decide.
    */
-  async consent(operator: OperatorCaller, reshareId: string): Promise<void> {
+  async consent(operator: OperatorCaller, reshareId: string, shown?: readonly string[]): Promise<void> {
     const record = await this.#find(reshareId);
     const { current } = await this.federation.current();
     const hasMoved = current.id === record.proposal.successor.id;
     const question = await this.questions.of(record, hasMoved);
     if (question === null) throw refuse('RESHARE_ASKS_NOTHING', 'there is nothing to decide on this reshare now');
-    await this.questions.allow(hasMoved ? 'erasing' : 'moving', record, question);
+    await this.questions.allow(hasMoved ? 'erasing' : 'moving', record, question, shown);
     await this.db.write((tx) => this.audit.record(tx, operator, 'reshare.consent', reshareId));
   }
 

@@ -19,6 +19,7 @@ import { BackupFetcher } from './backup-fetcher.js';
 import { Inviter } from './inviter.js';
 import { Misconducts } from './misconducts.js';
 import { Questions } from './questions.js';
+import { ReshareWaits } from './reshare-waits.js';
 import { Reshares } from './reshares.js';
 
 /** How long slow guardians get before anybody is asked to go on without them, milliseconds. */
@@ -40,6 +41,7 @@ export class ReshareViews {
     private readonly misconducts: Misconducts,
     private readonly settings: SettingsRepository,
     private readonly fetcher: BackupFetcher,
+    private readonly waits: ReshareWaits,
   ) {}
 
   /** @returns All, the newest first. */
@@ -109,6 +111,7 @@ export class ReshareViews {
       misconduct: await this.misconducts.in(record),
       agreedAt: record.agreedAt,
       question,
+      waits: await this.waits.of(record),
     };
   }
 

@@ -8,6 +8,9 @@ import { Carried } from './carried.js';
 import { Complaints } from './complaints.js';
 import { Conductor } from './conductor.js';
 import { DamagedRows } from './damaged-rows.js';
+import { ConsentController } from './consent.controller.js';
+import { Consents } from './consents.js';
+import { ReshareWaits } from './reshare-waits.js';
 import { Dealer } from './dealer.js';
 import { Decider } from './decider.js';
 import { DisputedEpochs } from './disputed-epochs.js';
@@ -39,7 +42,7 @@ import { Stopper } from './stopper.js';
 /** How a federation goes over into its next epoch, with all backups and without their owners. */
 @Module({
   imports: [EnrolmentModule, RecoveryModule, SyncModule],
-  controllers: [InvitationController, ReshareAdminController, ReshareController],
+  controllers: [ConsentController, InvitationController, ReshareAdminController, ReshareController],
   providers: [
     BackupFetcher,
     BackupSources,
@@ -47,6 +50,8 @@ import { Stopper } from './stopper.js';
     Complaints,
     Conductor,
     DamagedRows,
+    Consents,
+    ReshareWaits,
     Dealer,
     Decider,
     DisputedEpochs,

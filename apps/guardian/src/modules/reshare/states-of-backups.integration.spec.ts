@@ -35,7 +35,7 @@ describe('when backups are in every state as guardians go over', () => {
     for (const node of nodes.slice(1)) await dropParts(node, lost);
     for (const node of nodes) await node.get(StatementService).accept({ text: deletionOf(deleted) }, 'client');
     const reshareId = await refresh(nodes);
-    for (const node of nodes) await eventually(() => consents(node, reshareId));
+    for (const node of nodes.slice(0, 2)) await eventually(() => consents(node, reshareId));
     for (const node of nodes) await eventually(async () => (await shownBy(node))?.erased.length === 3);
   });
   afterAll(() => federation?.stop());

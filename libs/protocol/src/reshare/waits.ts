@@ -1,0 +1,114 @@
+/** What a reshare waits for, and for whom (protocol.md §9). */
+import { parseGuardianIndex, type GuardianIndex } from '../federation-size.js';
+import { batchDueAt, dealingProgress, type DealingProgress } from './dealing-progress.js';
+import type { ReshareRecord } from './record.js';
+import { shortfallOf } from './shortfall.js';
+
+/** Everything that a reshare can wait for. `shares`, `consent`, `too-many-left-behind` and `catch-up` need a node's local state. */
+export const RESHARE_WAITS = [
+  'agreement',
+  'catch-up',
+  'conductor',
+  'dealings',
+  'answers',
+  'checks',
+  'shares',
+  'consent',
+  'too-many-left-behind',
+  'freezes',
+  'prepared',
+  'votes',
+  'settlement',
+  'confirmations',
+  'activation',
+] as const;
+
+/** One thing that a reshare waits for. */
+export interface ReshareWait {
+  readonly what: (typeof RESHARE_WAITS)[number];
+  /** Ascending; empty if it is not about other guardians. */
+  readonly guardians: readonly GuardianIndex[];
+  /** When the reshare goes on without them, milliseconds since 1970; null if it cannot. */
+  readonly until: number | null;
+}
+
+const indexesOf = ({ guardians }: { readonly guardians: readonly { readonly index: number }[] }): GuardianIndex[] =>
+  guardians.map(({ index }) => parseGuardianIndex(index));
+
+/** No wait if `done` includes all of `all`. */
+function waitFor(
+  what: ReshareWait['what'],
+  all: Iterable<GuardianIndex>,
+  done: Iterable<GuardianIndex> = [],
+  until: number | null = null,
+): ReshareWait[] {
+  const skipped = new Set(done);
+  const guardians = [...new Set(all)].filter((index) => !skipped.has(index)).toSorted((a, b) => a - b);
+  return guardians.length === 0 ? [] : [{ what, guardians, until }];
+}
+
+/**
+ * Derives the waits that a reshare's statements show. For status pages and logs; no decision depends on it.
+ *
+ * @param now - milliseconds since 1970
+ * @returns nothing once it is aborted, or all new guardians act
+ */
+export function reshareWaits(record: ReshareRecord, now: number): ReshareWait[] {
+  const { agreed, certificate, membership, standing, held, active, prepared, ballots } = record;
+  const [old, next] = [indexesOf(membership.current), indexesOf(record.proposal.successor)];
+  if (certificate?.decision === 'abort') return [];
+  if (record.needsSettlement) {
+    const settled = record.settlements.all().map(({ by }) => by.index);
+    return waitFor('settlement', old, settled);
+  }
+  if (certificate !== null) {
+    const isFinal = certificate.isSettled || membership.size.hasApprovalQuorum(held) || active.size > 0;
+    return isFinal ? waitFor('activation', next, active) : waitFor('confirmations', old, held);
+  }
+  const votes = waitFor('votes', old, ballots.votersIn(ballots.promisedByQuorum));
+  if (ballots.promisedByQuorum > 0) return votes;
+  if (agreed === null) {
+    const leavers = membership.size.hasApprovalQuorum(standing.agreeing) ? [] : old;
+    const unsigned = next.filter((index) => !standing.joining.includes(index));
+    return waitFor('agreement', [...unsigned, ...leavers.filter((index) => !standing.agreeing.includes(index))]);
+  }
+  if (record.courses.size === 0) return waitsBeforeCourse(record, now);
+  return [...waitFor('prepared', next, prepared.keys()), ...(prepared.size < agreed.size.minReceipts ? [] : votes)];
+}
+
+function waitsBeforeCourse(record: ReshareRecord, now: number): ReshareWait[] {
+  const { call, freezes, membership, proposal, conductor } = record;
+  const progress = dealingProgress(record, now);
+  const waits = batchWaits(record, progress, now);
+  if (call !== null) {
+    const frozen = [...freezes.values()].map(({ index }) => index);
+    if (!membership.size.hasApprovalQuorum(frozen)) return waitFor('freezes', indexesOf(membership.current), frozen);
+  } else if (waits.length === 0) {
+    const { missing } = shortfallOf(record);
+    const { guardians, minReceipts } = proposal.successor.size;
+    if (guardians - missing.length < minReceipts) return waitFor('checks', missing);
+  }
+  return waits.length > 0 ? waits : waitFor('conductor', [conductor]);
+}
+
+/** Of the oldest open batch: later ones wait for the same guardians. */
+function batchWaits(record: ReshareRecord, { open: [batch], absent }: DealingProgress, now: number): ReshareWait[] {
+  if (batch === undefined) return [];
+  const dueAt = batchDueAt(record, batch);
+  const selection = batch.dealt.select();
+  if (selection !== null) return waitFor('checks', selection.away, shortfallOf(record).missing, dueAt);
+  const old = indexesOf(record.membership.current);
+  const heard = old.filter((index) => batch.hasHeardOf(index));
+  const isConnected = record.membership.size.hasApprovalQuorum(heard);
+  const until = isConnected && now < dueAt ? dueAt : null;
+  const disputed = [...batch.complaints.values()].map(({ dealer }) => dealer);
+  return [
+    ...waitFor('dealings', old, [...heard, ...absent], until),
+    ...waitFor(
+      'answers',
+      disputed.filter((dealer) => !batch.dealt.isUsable(dealer)),
+      [],
+      until,
+    ),
+  ];
+}
