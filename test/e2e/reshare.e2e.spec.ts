@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, recover } from '@wardkeep/client';
+import { queryNode } from '../faults/corrupt-guardian.js';
 import { approveOn, claimAs, enrolPerson, textOf, untilReleasable, type Person } from './claims/index.js';
 import { type GuardianNode, RunningFederation, waitFor, type Answer } from './harness/index.js';
 
@@ -76,6 +77,14 @@ describe('when two guardians come and one goes', () => {
       );
     for (const node of newcomers) await node.untilReady();
   });
+
+  it('has the departed guardian erase its payloads, and stops contacting it', async () => {
+    const peersOf = async (): Promise<number[]> =>
+      (await federation.at(2).get('/admin/v1/federation')).peers.map(({ index }: Answer) => index);
+    await waitFor('guardian 3 to be dropped', async () => !(await peersOf()).includes(3), 60_000);
+    expect(await peersOf()).toEqual([1, 4, 5]);
+    expect(await queryNode(federation.at(3), 'SELECT manifest_id FROM payloads', [])).toEqual([]);
+  }, 90_000);
 
   it('lets the newcomers alone give the backup back', async () => {
     await federation.killAll([1, 3]);

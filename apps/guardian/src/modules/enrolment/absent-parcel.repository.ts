@@ -27,4 +27,8 @@ export class AbsentParcelRepository {
   async dropVersion(tx: Tx, manifestId: string): Promise<void> {
     await tx.delete('absent_parcels', { manifest_id: manifestId });
   }
+
+  async dropAll(tx: Tx): Promise<void> {
+    await tx.delete('absent_parcels', {});
+  }
 }

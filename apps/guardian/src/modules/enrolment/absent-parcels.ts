@@ -4,6 +4,7 @@ import { fromUtf8, utf8 } from '@wardkeep/crypto';
 import {
   deliveryAnswer,
   getGuardian,
+  hasGuardian,
   parseEnvelopeOf,
   verifyReceipt,
   type BackupVersion,
@@ -119,8 +120,8 @@ export class AbsentParcels implements OnModuleInit {
     // Somebody else has delivered it.
     if (parcel === null) return;
     if (this.clock.now() < notBefore) throw new Error('another holder delivers first');
-    const { members } = await this.federation.current();
-    if (members.some(({ guardian }) => guardian.index === index)) {
+    const { current } = await this.federation.current();
+    if (hasGuardian(current, index)) {
       // A guardian that stays down for months must not have every payload read again and again.
       await this.peers.post(index, '/peer/v1/offer', { ids: [] }, { signal });
       await this.bring(index, manifestId, parcel, signal);

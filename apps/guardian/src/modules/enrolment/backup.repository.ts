@@ -294,4 +294,8 @@ export class BackupRepository {
       WHERE manifest_id > ? AND ${UNINDEXED_STATUS} IN ('committed', 'staged') ORDER BY manifest_id LIMIT ?`;
     return reader.query(sql, [after, limit], HELD);
   }
+
+  async dropAll(tx: Tx): Promise<void> {
+    await tx.delete('backups', {});
+  }
 }

@@ -3,9 +3,12 @@ import { Injectable } from '@nestjs/common';
 import type { Tx } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { type EpochContents, HoldsEpochContents } from '../federation-core/epoch-contents.js';
+import { AbsentParcelRepository } from './absent-parcel.repository.js';
 import { BackupPartRepository } from './backup-part.repository.js';
 import { BackupRepository } from './backup.repository.js';
 import { encryptLookup, findLookup } from './parts-at-rest.js';
+import { PayloadRepository } from './payload.repository.js';
+import { PushSubscriptionRepository } from './push-subscription.repository.js';
 
 /** What enrolment keeps under an epoch's storage key. */
 @Injectable()
@@ -15,6 +18,9 @@ export class EnrolmentContents implements EpochContents {
     private readonly keystore: Keystore,
     private readonly backups: BackupRepository,
     private readonly parts: BackupPartRepository,
+    private readonly payloads: PayloadRepository,
+    private readonly parcels: AbsentParcelRepository,
+    private readonly subscriptions: PushSubscriptionRepository,
   ) {}
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
@@ -32,5 +38,10 @@ export class EnrolmentContents implements EpochContents {
   /** Parts are not carried over: every epoch has its own. */
   async drop(tx: Tx, epoch: number): Promise<void> {
     await this.parts.dropEpoch(tx, epoch);
+  }
+
+  /** The rows of the versions hold the lookup tags. Signed statements stay, because they are in the log. */
+  async depart(tx: Tx): Promise<void> {
+    for (const table of [this.payloads, this.parcels, this.subscriptions, this.backups]) await table.dropAll(tx);
   }
 }

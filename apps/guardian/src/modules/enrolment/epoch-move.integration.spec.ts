@@ -276,8 +276,15 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     await commitIt();
     const without = nextEpoch(node.federation, { leaving: [OWN], joining: 1, now: NOW });
     await node.get(EpochMove).move(without.membership);
+    const held = () => Promise.all(['backup_parts', 'payloads', 'backups'].map((table) => node.count(table)));
+    await restart(without);
+    expect(await held()).toEqual([1, 1, 1]);
     await node.get(EpochMove).eraseEpoch(1);
-    expect(await node.count('backup_parts')).toBe(0);
+    expect(await held()).toEqual([0, 0, 0]);
+    // As an earlier release left it.
+    await db.write((tx) => tx.insert('payloads', { manifest_id: 'kept', content: new Uint8Array(1) }));
+    await restart(without);
+    expect(await held()).toEqual([0, 0, 0]);
     expect((await db.list('node_keys', {})).map(({ kind }) => kind)).toEqual(['signing']);
     for (const again of [async () => undefined, () => restart(without)]) {
       await again();

@@ -18,4 +18,8 @@ export class PayloadRepository {
   async drop(tx: Tx, manifestId: string): Promise<void> {
     await tx.delete('payloads', { manifest_id: manifestId });
   }
+
+  async dropAll(tx: Tx): Promise<void> {
+    await tx.delete('payloads', {});
+  }
 }

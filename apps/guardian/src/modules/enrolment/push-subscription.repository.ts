@@ -46,6 +46,10 @@ export class PushSubscriptionRepository {
   async remove(tx: Tx, digest: string): Promise<void> {
     await tx.delete('push_subscriptions', { digest });
   }
+
+  async dropAll(tx: Tx): Promise<void> {
+    await tx.delete('push_subscriptions', {});
+  }
 }
 
 const contextOf = (ownerKey: string, digest: string): string => `push_subscriptions/sealed/${ownerKey}/${digest}`;

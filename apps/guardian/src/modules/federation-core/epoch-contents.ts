@@ -17,6 +17,8 @@ export interface EpochContents {
   rescue?(toEpoch: number): Promise<void>;
   /** Drops what only the key of an epoch opens: what a later epoch has its own of, and all of a guardian that has left. */
   drop(tx: Tx, epoch: number): Promise<void>;
+  /** Erases what a departed guardian holds under no epoch's key, such as payloads and lookup tags. Idempotent. */
+  depart?(tx: Tx): Promise<void>;
 }
 
 /** Marks a class that keeps something encrypted at rest by epoch. */

@@ -1,7 +1,7 @@
 // How a node goes over into an epoch that a commit certificate made current, and how it forgets one that is over.
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
-import type { Membership } from '@wardkeep/protocol';
+import { hasGuardian, type Membership } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
@@ -17,7 +17,7 @@ const BATCH = 100;
  * prepares it, and when keys may be erased, is the reshare's to say.
  */
 @Injectable()
-export class EpochMove {
+export class EpochMove implements OnApplicationBootstrap {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
@@ -26,6 +26,15 @@ export class EpochMove {
     private readonly federation: FederationService,
     private readonly discovery: DiscoveryService,
   ) {}
+
+  /** Completes the erasure of a guardian that left under a release which erased only keys and parts. */
+  async onApplicationBootstrap(): Promise<void> {
+    const membership = await this.federation.find();
+    const last = membership === null ? null : this.findDepartedEpoch(membership);
+    if (last === null || this.keystore.opensEpoch(last)) return;
+    await this.db.write((tx) => this.depart(tx));
+    await this.db.scrub();
+  }
 
   /**
    * Makes the newest config of a membership the one in force here. What is encrypted under keys of the former one stays so until those are
@@ -44,7 +53,7 @@ export class EpochMove {
 
   /**
    * Erases this node's keys of an epoch that is over. Nothing of it opens any more; the node goes on. One that has left keeps the
-   * signing key of its last epoch, by which the others know it, and drops all that it had encrypted.
+   * signing key of its last epoch, by which the others know it, and drops all that it held of backups and people.
    *
    * @throws Error when the epoch is not over
    */
@@ -57,10 +66,24 @@ export class EpochMove {
     const isLast = this.federation.seat(membership).epoch === epoch;
     await this.db.write(async (tx) => {
       for (const contents of this.contents()) await contents.drop(tx, epoch);
+      if (this.findDepartedEpoch(membership) === epoch) await this.depart(tx);
       await this.keystore.eraseEpochKeys(tx, epoch, isLast ? ['sealing', 'reshare', 'storage'] : undefined);
       await this.memberships.mark(tx, `erased/${String(epoch)}`);
     });
     await this.federation.refresh();
+  }
+
+  /** @returns The last epoch of a guardian that has left; null for any other node, also one that merely lacks the newest keys. */
+  private findDepartedEpoch({ chain, current }: Membership): number | null {
+    for (const { config } of chain.toReversed()) {
+      const self = this.federation.findSelf(config);
+      if (self !== null) return hasGuardian(current, self.index) ? null : config.epoch;
+    }
+    return null;
+  }
+
+  private async depart(tx: Tx): Promise<void> {
+    for (const contents of this.contents()) await contents.depart?.(tx);
   }
 
   /** A guardian that has left has no key of the epoch in force: what it holds stays as it is until it is dropped. */

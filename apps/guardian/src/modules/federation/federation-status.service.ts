@@ -15,6 +15,7 @@ import { AnnouncementRepository } from '../federation-core/announcement.reposito
 import { GreetingError, HelloClient } from '../peers/hello-client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { ActingGate } from '../peers/acting-gate.js';
+import { Departures } from '../peers/departures.js';
 import { PortalService } from '../portal/portal.service.js';
 import { ConfigRepository, type StoredConfig } from '../federation-core/config.repository.js';
 import { PreflightService } from './ceremony/preflight.service.js';
@@ -41,6 +42,7 @@ export class FederationStatusService {
     private readonly announcements: AnnouncementRepository,
     private readonly hello: HelloClient,
     private readonly status: PeerStatusService,
+    private readonly departures: Departures,
     private readonly gate: ActingGate,
     private readonly instance: OwnInstance,
     private readonly portal: PortalService,
@@ -67,7 +69,8 @@ export class FederationStatusService {
         windingDown: null,
       };
     }
-    const problems = await this.#greetOthers(membership);
+    const contacted = await this.departures.listPeers(membership);
+    const problems = await this.#greetOthers(membership, contacted);
     const view = {
       ...(await this.#view(membership.current, membership)),
       name: membership.name,
@@ -75,7 +78,7 @@ export class FederationStatusService {
       policies: { ...membership.policies, trial: membership.current.policies.trial },
     };
     const self = this.federation.seat(membership).index;
-    const others = membership.members.filter(({ guardian }) => guardian.index !== self);
+    const others = membership.members.filter(({ guardian }) => contacted.includes(guardian.index));
     const names = new Map(others.map(({ guardian }) => [guardian.index, guardian.name]));
     const peers = (await this.status.list([...names.keys()])).map(
       ({ portalDigest, portalCheckedAt, ...peer }): PeerView => {
@@ -130,9 +133,7 @@ export class FederationStatusService {
   }
 
   /** Asks every peer who it is; gives the code of what went wrong, by index. */
-  async #greetOthers(membership: Membership): Promise<ReadonlyMap<number, string | null>> {
-    const self = this.federation.seat(membership).index;
-    const others = membership.members.map(({ guardian }) => guardian.index).filter((index) => index !== self);
+  async #greetOthers(membership: Membership, others: readonly number[]): Promise<ReadonlyMap<number, string | null>> {
     return new Map(
       await Promise.all(
         others.map(async (index): Promise<readonly [number, string | null]> => {

@@ -1,5 +1,6 @@
 import { Global, Module } from '@nestjs/common';
 import { ActingGate } from './acting-gate.js';
+import { Departures } from './departures.js';
 import { GuardianOrigins } from './guardian-origins.js';
 import { HelloClient } from './hello-client.js';
 import { HttpPeerTransport } from './http-transport.js';
@@ -17,6 +18,7 @@ import { PeerTransport } from './transport.js';
   providers: [
     { provide: PeerTransport, useClass: HttpPeerTransport },
     ActingGate,
+    Departures,
     GuardianOrigins,
     HelloClient,
     NodeClient,
@@ -28,6 +30,7 @@ import { PeerTransport } from './transport.js';
   ],
   exports: [
     ActingGate,
+    Departures,
     HelloClient,
     NodeClient,
     NonceRepository,

@@ -382,7 +382,9 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     await node.intakeOfEvidence.add(id, piece.item.digest, heldPayload(piece.ciphertext));
     await node.moves.move(nextEpoch(former, { leaving: [1], joining: 1 }).membership);
     expect((await node.cases.get(id)).identity).toMatchObject(IDENTITY);
+    expect(await node.count('claims', 'lookup_tag IS NOT NULL')).toBe(1);
     await node.moves.eraseEpoch(1);
+    expect(await node.count('claims', 'lookup_tag IS NOT NULL')).toBe(0);
     expect(await node.cases.get(id)).toMatchObject({ identity: null, evidence: [{ isHere: false }] });
     const add = () => node.intakeOfEvidence.add(id, piece.item.digest, heldPayload(piece.ciphertext));
     expect(await codeOf(add)).toBe('FEDERATION_MOVED');

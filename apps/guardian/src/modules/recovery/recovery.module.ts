@@ -60,6 +60,7 @@ import { NamedPeople } from './standing/named-people.js';
 import { Plans } from './standing/plans.js';
 import { ClaimHandler } from './standing/claim.handler.js';
 import { ClaimableBackups } from './standing/claimable-backups.js';
+import { ClaimTags } from './standing/claim-tags.js';
 import { ClaimIdentities } from './standing/claim-identities.js';
 import { ClaimPlaces } from './standing/claim-places.js';
 import { ClaimRepository } from './standing/claim.repository.js';
@@ -130,6 +131,7 @@ import { WithdrawHandler } from './standing/withdraw.handler.js';
     ClaimFactsReader,
     ClaimHandler,
     ClaimIdentities,
+    ClaimTags,
     ClaimPlaces,
     ClaimRepository,
     ClaimsService,

@@ -166,4 +166,10 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     await eventually(async () => (await shownBy(first))!.erased.includes(1) && mails.length > 0);
     expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup is lost/)]);
   });
+
+  it('stops contacting the lost guardian', async () => {
+    lifetime.clock.shift += 3 * 60_000;
+    const { peers } = await first.admin<{ peers: { index: number }[] }>('GET', '/federation');
+    expect(peers.map(({ index }) => index)).toEqual([2, 4]);
+  });
 });

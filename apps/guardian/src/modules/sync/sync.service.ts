@@ -8,6 +8,7 @@ import { FederationService } from '../federation-core/federation.service.js';
 import { LogService } from '../log/log.service.js';
 import type { Haste } from '../statements/statement-store.js';
 import { ActingGate } from '../peers/acting-gate.js';
+import { Departures } from '../peers/departures.js';
 import { HelloClient } from '../peers/hello-client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PullService } from './pull.service.js';
@@ -45,6 +46,7 @@ export class SyncService implements OnApplicationBootstrap, BeforeApplicationShu
     private readonly gate: ActingGate,
     private readonly lease: SyncLease,
     private readonly outbox: Outbox,
+    private readonly departures: Departures,
     @Inject(RNG) private readonly rng: Rng,
     @Inject(LOG) private readonly log: Log,
   ) {
@@ -117,7 +119,9 @@ export class SyncService implements OnApplicationBootstrap, BeforeApplicationShu
     work: (signal: AbortSignal) => Promise<void>,
   ): RepeatingTask {
     return new RepeatingTask({
-      work,
+      work: async (signal) => {
+        if (!(await this.departures.isGone(await this.federation.current(), index))) await work(signal);
+      },
       everyMs,
       chance: () => (this.rng.bytes(1)[0] ?? 0) / 256,
       onFailure: (error, failures) => {

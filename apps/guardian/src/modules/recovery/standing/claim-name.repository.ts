@@ -45,4 +45,8 @@ export class ClaimNameRepository {
       WHERE n.claim_id = ? AND b.backup_id = ? AND b.status IN ('staged', 'committed', 'quarantined') LIMIT 1`;
     return (await reader.query(sql, [claimId, backupId], ONE)).length > 0;
   }
+
+  async dropAll(tx: Tx): Promise<void> {
+    await tx.delete('claim_names', {});
+  }
 }

@@ -264,4 +264,8 @@ export class ClaimRepository {
     const changes = { status, approved_at: approvedAt, expires_at: expiresAt, closed_at: closedAt };
     return (await tx.update('claims', changes, { claim_id: claimId, status: from })) === 1;
   }
+
+  async dropLookupTags(tx: Tx): Promise<void> {
+    await tx.update('claims', { lookup_tag: null }, {});
+  }
 }

@@ -35,4 +35,8 @@ export class DeathNoticeRepository {
   async drop(tx: Tx, noticeId: string): Promise<void> {
     await tx.delete('death_notices', { notice_id: noticeId });
   }
+
+  async dropLookupTags(tx: Tx): Promise<void> {
+    await tx.update('death_notices', { lookup_tag: null }, {});
+  }
 }
