@@ -7,7 +7,15 @@ import { hostile } from './hostile/section.js';
 import { inheritance } from './inheritance/section.js';
 import { memory } from './memory/section.js';
 import { peers } from './peers/section.js';
-import { largeReshare, reshare, reshareOfNodes, wideReshare } from './reshare/section.js';
+import {
+  largeReshare,
+  mediumReshare,
+  reshare,
+  reshareBesideRelease,
+  reshareFreeze,
+  reshareOfNodes,
+  wideReshare,
+} from './reshare/section.js';
 import { millionShares, shares } from './shares/section.js';
 import { stored } from './stored/section.js';
 import { throughput } from './throughput/section.js';
@@ -16,7 +24,16 @@ const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, stored, shar
 /** Many nodes on a small machine take longer than a quick look may. */
 const SECTIONS = [...QUICK_SECTIONS, largeFederation(15), largeFederation(50)];
 /** Run only when they are named. */
-const ALL_SECTIONS = [...SECTIONS, reshareOfNodes, largeReshare, wideReshare, millionShares];
+const ALL_SECTIONS = [
+  ...SECTIONS,
+  reshareOfNodes,
+  mediumReshare,
+  largeReshare,
+  reshareFreeze,
+  reshareBesideRelease,
+  wideReshare,
+  millionShares,
+];
 const NAMES = ALL_SECTIONS.map(({ name }) => name).join(', ');
 const USAGE = `usage: npm run bench -- [NAME]… [--quick] [--check] [--json FILE]
 

@@ -1,4 +1,4 @@
-/** A reshare of real nodes, from the proposal to the last guardian that acts in the new epoch. */
+/** A reshare of real nodes, from the proposal until every guardian has erased the old epoch. */
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, type GuardianNode } from '../../e2e/harness/index.js';
@@ -25,25 +25,27 @@ export interface ResharePlan {
   readonly guardians: number;
   readonly joining: number;
   readonly backups: number;
+  /** Path of the guardian bundle to run; this checkout's when left out. */
+  readonly program?: string | undefined;
 }
 
 /** Leads a federation into its next epoch. */
-export async function reshareNodes({ guardians, joining, backups }: ResharePlan): Promise<ReshareFigures> {
+export async function reshareNodes({ guardians, joining, backups, program }: ResharePlan): Promise<ReshareFigures> {
   const environment = { WARDKEEP_TEST_CLOCK_FILE: '' };
-  const federation = await RunningFederation.found({ guardians, environment });
+  const federation = await RunningFederation.found({ guardians, environment, ...(program && { program }) });
   try {
     const { nodes, world } = federation;
     await Promise.all(nodes.map((node) => node.stop()));
     await fillNodes(nodes, backups);
     await federation.startAll(nodes.map((_, at) => at + 1));
     const names = Array.from({ length: joining }, (_, at) => `Newcomer ${String(at + 1)}`);
-    const newcomers = await startNewcomers(world, names, { environment });
+    const newcomers = await startNewcomers(world, names, { environment, program });
     const all = [...nodes, ...newcomers.nodes];
     const before = await processorTimes(all);
     const [first] = nodes as [GuardianNode];
     const reshareId = await agreeAll(nodes, { reason: 'routine', leaving: [], joining: newcomers.cards });
     await acceptAll(newcomers.nodes, reshareId);
-    while ((await first.get('/admin/v1/reshares')).reshares[0].stage !== 'done') await sleep(LOOK_MS);
+    while ((await first.get('/admin/v1/reshares')).reshares[0].erased.length < all.length) await sleep(LOOK_MS);
     const [agreed, called, active] = await Promise.all(
       ['reshare-agreement', 'reshare-freeze-call', 'reshare-active'].map((type) => lastOf(first, type)),
     );

@@ -1,5 +1,7 @@
+import { join } from 'node:path';
 import { cryptoReady } from '@wardkeep/crypto';
 import { FederationSize } from '@wardkeep/protocol';
+import { buildCommit } from '../../compatibility/build-commit.js';
 import { measureInTurns } from '../frame/interleave.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { BenchOptions, Section } from '../frame/section.js';
@@ -18,8 +20,11 @@ const MOST_STOPPED = 30;
 const BACKUPS_IN_TIME = 10_000;
 /** Processor time for each backup, of many beside few. */
 const MOST_TIME = 1.1;
-/** However many backups there are, MB: a small server has 2 GB. */
-const MOST_MEMORY = 1500;
+/** Peak memory of a node, with many backups beside few. */
+const MAX_MEMORY_GROWTH = 1.5;
+/** Processor time for each backup, beside the first release. */
+const MAX_TIME_BESIDE_RELEASE = 1.25;
+const RELEASE = 'ef02b19f';
 
 /** How fast a federation goes over into its next epoch, by arithmetic alone. */
 export const reshare: Section = {
@@ -33,6 +38,12 @@ export const reshare: Section = {
 export const reshareOfNodes = nodesOf('reshare-nodes', { guardians: 5, joining: 2, backups: [1000, 10_000] });
 /** The same with as many backups as a large federation may have. */
 export const largeReshare = nodesOf('reshare-large', { guardians: 3, joining: 0, backups: [1000, 100_000] });
+/** A shorter look at the same: takes a quarter of an hour of processor time. */
+export const mediumReshare = nodesOf('reshare-medium', { guardians: 3, joining: 0, backups: [1000, 30_000] });
+/** The length of the freeze while a newcomer takes every backup. */
+export const reshareFreeze = nodesOf('reshare-freeze', { guardians: 3, joining: 1, backups: [BACKUPS_IN_TIME] });
+/** Processor time with a newcomer, beside the first release built from git history. */
+export const reshareBesideRelease: Section = { name: 'reshare-release', measure: compareWithRelease };
 /** The same with many guardians. */
 export const wideReshare = nodesOf('reshare-wide', { guardians: 15, joining: 0, backups: [1000] });
 
@@ -55,6 +66,7 @@ async function measureNodes({ guardians, joining, backups }: NodesPlan, say: Ben
   const from = sizes.map((each) => nameOf([each.recoverThreshold, each.guardians])).join(' to ');
   const rows: Row[] = [];
   let fewest: Row | null = null;
+  let smallest: Row | null = null;
   for (const count of backups) {
     const what = `${from} with ${count.toLocaleString('en')} backups`;
     say(`  guardians go over, ${what}`);
@@ -62,10 +74,13 @@ async function measureNodes({ guardians, joining, backups }: NodesPlan, say: Ben
     const figure = (name: string, value: number, unit: string) => ({ name: `${name}, ${what}`, value, unit });
     const time = figure('processor time for a backup', processorMs / count, 'ms');
     const each: Row = fewest === null ? rowOf(time) : rowOf(time, fewest, { atMost: MOST_TIME });
+    const peak = figure('most memory of a node', memory, 'MB');
+    const held: Row = smallest === null ? rowOf(peak) : rowOf(peak, smallest, { atMost: MAX_MEMORY_GROWTH });
     fewest ??= each;
+    smallest ??= held;
     rows.push(
       each,
-      rowOf(figure('most memory of a node', memory, 'MB'), null, { atMost: MOST_MEMORY }),
+      held,
       rowOf(figure('dealing while all goes on', dealingMs / 1000, 's')),
       rowOf(
         figure('from the call to stop until all act', stoppedMs / 1000, 's'),
@@ -76,6 +91,23 @@ async function measureNodes({ guardians, joining, backups }: NodesPlan, say: Ben
     say(formatTable(rows.slice(-4)));
   }
   return rows;
+}
+
+async function compareWithRelease({ quick, say }: BenchOptions): Promise<Row[]> {
+  await cryptoReady();
+  const plan = { guardians: 3, joining: 1, backups: quick ? 100 : 2000 };
+  const released = join(await buildCommit(RELEASE), 'apps/guardian/dist/bundle/wardkeep-guardian.js');
+  const measure = async (name: string, program?: string) => {
+    say(`  guardians of ${name} go over, 2-of-3 to 3-of-4 with ${plan.backups.toLocaleString('en')} backups`);
+    const { processorMs } = await reshareNodes({ ...plan, program });
+    return {
+      name: `processor time for a backup with a newcomer, ${name}`,
+      value: processorMs / plan.backups,
+      unit: 'ms',
+    };
+  };
+  const before = rowOf(await measure(RELEASE, released));
+  return [before, rowOf(await measure('this checkout'), before, { atMost: MAX_TIME_BESIDE_RELEASE })];
 }
 
 const SPEED = 'backups/s';
