@@ -28,6 +28,7 @@ const JOINS = new Map([
   ['recovery/standing/kept-details.repository.ts', ['statements']],
   ['recovery/standing/release.repository.ts', ['backups']],
   ['recovery/standing/statement-age.repository.ts', ['statements']],
+  ['reshare/committed-ids.repository.ts', ['backups']],
   ['statements/equivocation.repository.ts', ['statements']],
 ]);
 

@@ -67,34 +67,46 @@ export function inclusionProof(leaves: readonly Uint8Array[], index: number): By
 
 /** A whole tree whose nodes are kept, for whoever wants the audit path of every leaf: 64 bytes a leaf. */
 export class MerkleTree {
-  /** Leaves first; a node without a sibling stands again in the next level. */
-  readonly #levels: readonly (readonly Bytes[])[];
+  /** Leaves first; a node without a sibling stands again in the next level. Packed: a typed array costs six times its 32 bytes. */
+  readonly #levels: readonly Uint8Array[];
 
-  /** @param leaves - leaf hashes in order */
-  constructor(leaves: readonly Bytes[]) {
-    const levels = [leaves];
-    for (let level = leaves; level.length > 1; levels.push(level)) level = parentsOf(level);
+  /** @param leaves - leaf hashes in order, as a list or concatenated */
+  constructor(leaves: readonly Bytes[] | Uint8Array) {
+    let level = leaves instanceof Uint8Array ? leaves : pack(leaves.length, (at) => leaves[at] as Bytes);
+    const levels = [level];
+    for (; level.length > HASH_BYTES; levels.push(level)) level = parentsOf(level);
     this.#levels = levels;
   }
 
   /** Root of the tree, as of {@link merkleRoot}. */
   get root(): Bytes {
-    return this.#levels.at(-1)?.[0] ?? sha256();
+    const top = this.#levels.at(-1);
+    return top === undefined || top.length === 0 ? sha256() : hashAt(top, 0);
   }
 
   /** @returns the audit path of a leaf, as of {@link inclusionProof} */
   proofOf(index: number): readonly Bytes[] {
-    return this.#levels.slice(0, -1).flatMap((level, height) => level[Math.floor(index / 2 ** height) ^ 1] ?? []);
+    return this.#levels
+      .slice(0, -1)
+      .map((level, height) => hashAt(level, Math.floor(index / 2 ** height) ^ 1))
+      .filter((sibling) => sibling.length > 0);
   }
 }
 
-function parentsOf(level: readonly Bytes[]): Bytes[] {
-  const parents: Bytes[] = [];
-  for (let at = 0; at < level.length; at += 2) {
-    const [left, right] = [level[at] as Bytes, level[at + 1]];
-    parents.push(right === undefined ? left : nodeHash(left, right));
-  }
-  return parents;
+/** Empty beyond the end of the level. */
+const hashAt = (level: Uint8Array, at: number): Bytes => level.slice(at * HASH_BYTES, (at + 1) * HASH_BYTES);
+
+function pack(count: number, hashOf: (at: number) => Uint8Array): Uint8Array {
+  const packed = new Uint8Array(count * HASH_BYTES);
+  for (let at = 0; at < count; at++) packed.set(hashOf(at), at * HASH_BYTES);
+  return packed;
+}
+
+function parentsOf(level: Uint8Array): Uint8Array {
+  return pack(Math.ceil(level.length / HASH_BYTES / 2), (at) => {
+    const [left, right] = [hashAt(level, 2 * at), hashAt(level, 2 * at + 1)];
+    return right.length === 0 ? left : nodeHash(left, right);
+  });
 }
 
 /**

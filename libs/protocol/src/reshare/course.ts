@@ -40,17 +40,19 @@ export function requireWholeCourse(
       'QUORUM_NOT_REACHED',
       `a course needs freezes of ${String(size.approvalThreshold)} guardians`,
     );
-  const committed = new Set(freezes.flatMap((freeze) => [...freeze.committed]));
+  const lists = [...new Set(freezes.map((freeze) => freeze.committed))];
   const taken = new Set<StatementId>();
   const refuse = (manifestId: StatementId, what: string) =>
     new ProtocolError('COURSE_INVALID', `backup ${manifestId} ${what}`);
-  for (const manifestId of [...batches, leftBehind].flatMap((manifests) => [...manifests])) {
-    if (!committed.has(manifestId))
-      throw refuse(manifestId, 'is carried over, and nobody who stopped has it committed');
-    if (taken.has(manifestId)) throw refuse(manifestId, 'is carried over twice');
-    taken.add(manifestId);
-  }
-  for (const manifestId of committed) if (!taken.has(manifestId)) throw refuse(manifestId, 'is forgotten');
+  for (const manifests of [...batches, leftBehind])
+    for (const manifestId of manifests) {
+      if (!lists.some((committed) => committed.has(manifestId)))
+        throw refuse(manifestId, 'is carried over, and nobody who stopped has it committed');
+      if (taken.has(manifestId)) throw refuse(manifestId, 'is carried over twice');
+      taken.add(manifestId);
+    }
+  for (const committed of lists)
+    for (const manifestId of committed) if (!taken.has(manifestId)) throw refuse(manifestId, 'is forgotten');
   for (const manifestId of leftBehind)
     if (canDeal(manifestId)) throw refuse(manifestId, 'is left behind though enough guardians can deal it');
 }

@@ -1,13 +1,6 @@
 // Versions of backups: their statements, their status, and when they are dropped.
 import { Injectable } from '@nestjs/common';
-import {
-  type BackupStatus,
-  isBackupTransition,
-  LIMITS,
-  parseEnvelopeOf,
-  retirementDueAt,
-  type StatementId,
-} from '@wardkeep/protocol';
+import { type BackupStatus, isBackupTransition, LIMITS, parseEnvelopeOf, retirementDueAt } from '@wardkeep/protocol';
 import type { Tx } from '../../platform/database/database.js';
 import type { Reads } from '../../platform/database/reader.js';
 import type { RowOf, Shape } from '../../platform/database/shape.js';
@@ -21,7 +14,6 @@ export type { BackupRow, DueRow, VersionRow } from './backup-rows.js';
 /** A version as it is staged. */
 type StagedRow = Omit<NewRow<'backups'>, 'status' | 'committed_at' | 'delete_at'>;
 
-const ID = { manifest_id: 'text' } as const satisfies Shape;
 const OWNER = { owner_key: 'text' } as const satisfies Shape;
 const RECEIPT = { receipt: 'text' } as const satisfies Shape;
 const ONE = { one: 'integer' } as const satisfies Shape;
@@ -117,12 +109,6 @@ export class BackupRepository {
   /** Committed versions of backups, under whatever identity. */
   listCommitted(reader: Reads, backupIds: readonly string[]): Promise<RowOf<typeof COMMITTED>[]> {
     return reader.list('backups', { backup_id: backupIds, status: 'committed' }, { shape: COMMITTED });
-  }
-
-  /** Manifest ids of all committed versions, in their order. */
-  async listCommittedIds(reader: Reads): Promise<StatementId[]> {
-    const rows = await reader.list('backups', { status: 'committed' }, { shape: ID, orderBy: 'manifest_id' });
-    return rows.map((row) => row.manifest_id as StatementId);
   }
 
   /** Committed versions among these, with their sealed lookup ids. */

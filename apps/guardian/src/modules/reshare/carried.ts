@@ -28,16 +28,16 @@ export class Carried {
   async committedOf(
     { id: reshareId, freezes, membership }: ReshareRecord,
     freeze: FreezeRecord,
-  ): Promise<ReadonlySet<StatementId> | null> {
+  ): Promise<readonly StatementId[] | null> {
     const others = [...freezes.values()].map(({ index }) => index).filter((index) => index !== freeze.index);
     const rest = membership.current.guardians
       .map(({ index }) => index)
       .filter((index) => !others.includes(index as never));
-    const found = new Set<StatementId>();
+    const found: StatementId[] = [];
     for (const page of freeze.pages) {
       const text = await this.contents.obtain(reshareId, page, [freeze.index, ...others, ...rest]);
       if (text === null) return null;
-      for (const id of text.split('\n')) found.add(id as StatementId);
+      for (const id of text.split('\n')) found.push(id as StatementId);
     }
     return found;
   }
@@ -49,13 +49,15 @@ export class Carried {
    *   the reshare is aborted.
    */
   async along(record: ReshareRecord, course: CourseRecord): Promise<readonly StatementId[] | null> {
-    const freezes: { readonly index: FreezeRecord['index']; readonly committed: ReadonlySet<StatementId> }[] = [];
-    for (const freeze of course.freezes) {
+    const all = new Set<StatementId>();
+    // Guardians usually list the same backups.
+    for (const freeze of new Map(course.freezes.map((each) => [each.pages.join(), each])).values()) {
       const committed = await this.committedOf(record, freeze);
       if (committed === null) return null;
-      freezes.push({ index: freeze.index, committed });
+      for (const id of committed) all.add(id);
     }
-    const all = new Set(freezes.flatMap(({ committed }) => [...committed]));
+    // The check needs only the union of the lists.
+    const freezes = course.freezes.map(({ index }) => ({ index, committed: all }));
     // What was dealt and then replaced or deleted goes nowhere.
     const batches = course.batches.map(({ manifestIds }) => new Set(manifestIds.filter((id) => all.has(id))));
     const leftBehind = new Set(course.leftBehind);

@@ -13,16 +13,16 @@ import {
 } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
-import { BackupRepository } from '../enrolment/backup.repository.js';
 import { BackupFetcher } from './backup-fetcher.js';
 import { Carried } from './carried.js';
 import { Consents } from './consents.js';
+import { CommittedIdsRepository } from './committed-ids.repository.js';
 import { OwnWords } from './own-words.js';
 import { PartsProgress } from './parts-progress.js';
 import { Questions } from './questions.js';
 
-/** Batches that may be on their way at once: what is dealt and not selected yet lies on every disk. */
-const MOST_OPEN = 4;
+/** Batches in flight. Two keep guardians busy during round trips; every further one costs each node memory. */
+const MOST_OPEN = 2;
 /** How long guardians get to stop beyond the q that have to, milliseconds. */
 const STOP_MS = 15_000;
 /** How long one look at all backups does, milliseconds: what is enrolled meanwhile is dealt later, at the latest after the call to stop. */
@@ -44,7 +44,7 @@ export class Conductor {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
-    private readonly backups: BackupRepository,
+    private readonly committed: CommittedIdsRepository,
     private readonly carried: Carried,
     private readonly fetcher: BackupFetcher,
     private readonly progress: PartsProgress,
@@ -90,7 +90,7 @@ export class Conductor {
   async #ownCommitted(reshareId: StatementId): Promise<ReadonlySet<StatementId>> {
     const now = this.clock.now();
     if (this.#listed?.for !== reshareId || Math.abs(now - this.#listed.at) >= LIST_MS)
-      this.#listed = { for: reshareId, at: now, ids: new Set(await this.backups.listCommittedIds(this.db)) };
+      this.#listed = { for: reshareId, at: now, ids: new Set(await this.committed.list(this.db)) };
     return this.#listed.ids;
   }
 
@@ -111,8 +111,9 @@ export class Conductor {
     const committed = new Set<StatementId>();
     const counted: FreezeRecord[] = [];
     for (const freeze of record.freezes.values()) {
-      const listed = await this.carried.committedOf(record, freeze);
-      const others = [...(listed ?? [])].filter((id) => !own.has(id) && !committed.has(id));
+      const isRepeated = counted.some(({ pages }) => pages.join() === freeze.pages.join());
+      const listed = isRepeated ? [] : await this.carried.committedOf(record, freeze);
+      const others = (listed ?? []).filter((id) => !own.has(id) && !committed.has(id));
       const shown = others.length === 0 ? others : [...(await this.fetcher.known(record, others)).keys()];
       if (listed === null || shown.length < others.length) continue;
       counted.push(freeze);

@@ -29,8 +29,8 @@ import { BackupRepository } from '../enrolment/backup.repository.js';
 import { EpochPartRepository } from '../enrolment/epoch-part.repository.js';
 import { decryptParts, findLookup, wipeParts } from '../enrolment/parts-at-rest.js';
 
-/** Batches that are kept in memory: those that may be on their way at once, and the next one. */
-const MOST_KEPT = 5;
+/** Batches that are kept in memory: those being dealt, and those selected but not yet prepared. */
+const MOST_KEPT = 4;
 
 type Known = ReadonlyMap<StatementId, KnownBackup>;
 
@@ -82,6 +82,11 @@ export class KnownBackups {
       }
     });
     return new Map(found.flat());
+  }
+
+  /** Frees a batch that this node is done with. */
+  release(manifestIds: readonly StatementId[]): void {
+    this.#kept.delete(manifestIds);
   }
 
   /** Lets go of what is kept in memory. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, leafHash, MerkleTree, type Bytes } from '@wardkeep/crypto';
+import { encodeBase64url, leafHash, MerkleTree } from '@wardkeep/crypto';
 import {
   certifyPartText,
   epochPartBytes,
@@ -20,6 +20,7 @@ import { ReshareBatchRepository } from './reshare-batch.repository.js';
 
 /** Parts that are read and written at once. */
 const PAGE = 500;
+const HASH_BYTES = 32;
 
 interface PartText {
   readonly id: string;
@@ -61,16 +62,17 @@ export class Preparer {
     }
     const quarantined = new Set(course.batches.flatMap(({ selected }) => made.get(selected.id) ?? []));
     const sound = along.filter((id) => !quarantined.has(id));
-    const leaves: Bytes[] = [];
+    const leaves = new Uint8Array(sound.length * HASH_BYTES);
+    let found = 0;
     for (const parts of this.#pages(sound, agreed.epoch))
-      for (const { text } of await parts) leaves.push(leafHash(epochPartBytes(text)));
-    if (leaves.length !== sound.length) throw new Error('parts of a batch that was prepared are gone');
+      for (const { text } of await parts) leaves.set(leafHash(epochPartBytes(text)), HASH_BYTES * found++);
+    if (found !== sound.length) throw new Error('parts of a batch that was prepared are gone');
     const tree = new MerkleTree(leaves);
     let leaf = 0;
     for (const parts of this.#pages(sound, agreed.epoch)) {
       const certified = (await parts).map(({ id, text }) => {
         const way = tree.proofOf(leaf).map((hash) => encodeBase64url(hash));
-        return { id, text: certifyPartText(text, { leaf: leaf++, leaves: leaves.length, way }) };
+        return { id, text: certifyPartText(text, { leaf: leaf++, leaves: sound.length, way }) };
       });
       await this.db.write(async (tx) => {
         for (const { id, text } of certified) await this.epochParts.prove(tx, id, agreed.epoch, text);

@@ -31,13 +31,14 @@ import { OwnWords } from './own-words.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
 import { ReshareContents } from './reshare-contents.js';
 
-/** Dealings that were checked and wait for being selected; others are opened again. */
-const MOST_OPEN = 64;
+/** Batches whose checked dealings stay in memory until the selection; those of others are opened again. */
+const MAX_OPEN_BATCHES = 4;
 
 /** What a new guardian does with dealings: it checks each, and makes its parts from those that are selected. */
 @Injectable()
 export class Recipient {
-  readonly #open = new Map<StatementId, SelectedDealing>();
+  /** By batch, then by id of the dealing. */
+  readonly #open = new Map<string, Map<StatementId, SelectedDealing>>();
 
   constructor(
     private readonly db: Database,
@@ -75,7 +76,9 @@ export class Recipient {
       const known = await this.#batch(record, agreed, batch);
       if (known === null) continue;
       for (const dealing of unchecked) await this.#check(record, known, dealing, index);
-      if (selected !== null) await this.#prepare(record, known, selected, index);
+      if (selected === null || !(await this.#prepare(record, known, selected, index))) continue;
+      this.#open.delete(keyOf(known));
+      this.backups.release(batch.manifestIds);
     }
   }
 
@@ -90,7 +93,7 @@ export class Recipient {
     const opened = await this.#openOne(record, batch, dealing, index);
     if (opened === null) return;
     const bad = opened === 'wrong' ? batch.backups.map(({ manifest }) => manifest.id) : opened.opened.bad;
-    if (opened !== 'wrong' && bad.length === 0) this.#keep(dealing.id, opened);
+    if (opened !== 'wrong' && bad.length === 0) this.#keep(batch, dealing.id, opened);
     await this.words.say(
       'reshare-check',
       { reshareId: record.id, dealingId: dealing.id, bad: [...bad] },
@@ -126,13 +129,15 @@ export class Recipient {
     }
   }
 
-  async #prepare(record: ReshareRecord, batch: Batch, selected: SelectionRecord, index: number): Promise<void> {
+  /** @returns Whether the new parts are stored. */
+  async #prepare(record: ReshareRecord, batch: Batch, selected: SelectionRecord, index: number): Promise<boolean> {
     const dealings: SelectedDealing[] = [];
     for (const dealing of selected.dealings) {
-      const opened = this.#open.get(dealing.id) ?? (await this.#openOne(record, batch, dealing, index));
+      const opened =
+        this.#open.get(keyOf(batch))?.get(dealing.id) ?? (await this.#openOne(record, batch, dealing, index));
       const whole =
         opened === null || opened === 'wrong' ? null : await this.#completed(record, batch, dealing, opened, index);
-      if (whole === null) return;
+      if (whole === null) return false;
       dealings.push(whole);
     }
     const { epoch, id: configId } = batch.successor;
@@ -144,7 +149,7 @@ export class Recipient {
       const lookup = first?.opened.parts.get(manifest.id);
       if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, epoch, from))) hasAll = false;
     }
-    if (!hasAll || first === undefined) return;
+    if (!hasAll || first === undefined) return false;
     await this.damaged.repair(batch, record.membership.current.epoch, first.opened.parts);
     const quarantined: StatementId[] = [];
     const made: {
@@ -175,7 +180,7 @@ export class Recipient {
       }
       await this.batches.insert(tx, record.id, selected.id, quarantined);
     });
-    for (const dealing of selected.dealings) this.#open.delete(dealing.id);
+    return true;
   }
 
   /** With what the dealer has shown in answer to a complaint in the place of what was wrong; null where it has not. */
@@ -192,10 +197,11 @@ export class Recipient {
     return { dealing, opened: { parts: new Map([...opened.parts, ...served]), bad: [] } };
   }
 
-  #keep(id: StatementId, opened: SelectedDealing): void {
+  #keep(batch: Batch, id: StatementId, opened: SelectedDealing): void {
+    const key = keyOf(batch);
+    this.#open.set(key, (this.#open.get(key) ?? new Map<StatementId, SelectedDealing>()).set(id, opened));
     const [oldest] = this.#open.keys();
-    if (this.#open.size >= MOST_OPEN && oldest !== undefined) this.#open.delete(oldest);
-    this.#open.set(id, opened);
+    if (this.#open.size > MAX_OPEN_BATCHES && oldest !== undefined) this.#open.delete(oldest);
   }
 }
 
@@ -207,6 +213,8 @@ function dealingsToCheck(
   if (selected === null) return [...dealings.values()];
   return certificate === null ? selected.dealings : [];
 }
+
+const keyOf = ({ reshareId, number }: Batch): string => `${reshareId}/${String(number)}`;
 
 const idOf = (text: string): string => encodeBase64url(sha256(epochPartBytes(text)));
 

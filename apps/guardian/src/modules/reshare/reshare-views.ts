@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
 import {
+  dealingProgress,
   fingerprintOf,
   type ReshareRecord,
   type ReshareStage,
@@ -76,8 +77,10 @@ export class ReshareViews {
     // Who is to join signs the next config, and nothing of the one before.
     const isAgreed =
       own === undefined ? standing.joining.includes(next as never) : standing.agreeing.includes(own as never);
-    const known = [...batches.values()];
-    const count = (some: typeof known): number => new Set(some.flatMap(({ manifestIds }) => manifestIds)).size;
+    const { open, retry, leftBehind } = dealingProgress(record, this.clock.now());
+    const count = (some: typeof open): number => some.reduce((sum, { manifestIds }) => sum + manifestIds.length, 0);
+    const dealt = count([...batches.values()].filter(({ selected }) => selected !== null));
+    const batched = dealt + count(open) + retry.length + leftBehind.length;
     const rising = (indexes: Iterable<number>): number[] => [...indexes].sort((a, b) => a - b);
     return {
       reshareId: id,
@@ -99,8 +102,8 @@ export class ReshareViews {
       troubles: this.inviter.troublesOf(record),
       isAgreed,
       isCalledOff: (await this.settings.find(`called-off/${id}`)) !== null,
-      dealt: count(known.filter(({ selected }) => selected !== null)),
-      backups: Math.max(count(known), await this.backups.countCommitted(this.db)),
+      dealt,
+      backups: Math.max(batched, await this.backups.countCommitted(this.db)),
       stopped: rising([...freezes.values()].map(({ index }) => index)),
       prepared: rising(prepared.keys()),
       active: rising(active),

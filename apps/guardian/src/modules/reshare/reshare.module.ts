@@ -11,6 +11,7 @@ import { DamagedRows } from './damaged-rows.js';
 import { ConsentController } from './consent.controller.js';
 import { Consents } from './consents.js';
 import { ReshareWaits } from './reshare-waits.js';
+import { CommittedIdsRepository } from './committed-ids.repository.js';
 import { Dealer } from './dealer.js';
 import { Decider } from './decider.js';
 import { DisputedEpochs } from './disputed-epochs.js';
@@ -52,6 +53,7 @@ import { Stopper } from './stopper.js';
     DamagedRows,
     Consents,
     ReshareWaits,
+    CommittedIdsRepository,
     Dealer,
     Decider,
     DisputedEpochs,
