@@ -114,6 +114,18 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     expect(fromUtf8(secrets[0]!.bytes.reveal())).toBe(SECRET);
   });
 
+  it('uses the parts of a guardian whose payload is damaged when only t guardians release', async () => {
+    nodes.corrupt(at(1), 'release', async (honest) => ({
+      ...((await honest()) as object),
+      payload: new Uint8Array(3),
+    }));
+    for (const place of [4, 5])
+      nodes.corrupt(at(place), 'release', async (honest) => ({ ...((await honest()) as object), release: '{}' }));
+    const { secrets, culprits } = await go();
+    expect(fromUtf8(secrets[0]!.bytes.reveal())).toBe(SECRET);
+    expect(culprits).toContainEqual({ index: at(1), reason: 'PAYLOAD_DIGEST_MISMATCH' });
+  });
+
   it('asks another guardian for the payload when the first withholds or alters it', async () => {
     nodes.corrupt(at(1), 'release', async (honest, body: { withPayload: boolean }) => {
       const answer = (await honest()) as object;

@@ -82,7 +82,7 @@ export async function openVersion(
       used.map(({ index, releasePart }) => ({ index, part: releasePart })),
       header.releaseKey,
     );
-    const payload = held.find(({ version }) => version.payload !== null)?.version.payload ?? new Uint8Array();
+    const payload = payloadOf(candidate);
     const shards = used.map(({ shard }) => shard.reveal());
     const released = { manifest: manifest.body, path, stretched, rwd, releaseSecret, shards, payload };
     const { secrets, createdAt, planKey, executorPhrase } = await openBackup(released);
@@ -124,13 +124,30 @@ function partsOf({ manifest, path }: Candidate, share: ReadShare, version: HeldV
       throw new ProtocolError('PARTS_INVALID', 'parts are missing');
     const held = openHeldParts(share.storageKey, { epoch, manifestId: manifest.id, path }, sealed);
     requireParts(path, held, commitments, index);
-    if (version.payload !== null) requirePayload(version.payload, manifest.body.payload);
     return held;
   } catch (cause) {
     if (!isProtocolError(cause) && !(cause instanceof CryptoError)) throw cause;
     const todo = "leave it out and use another guardian's";
     throw new InputError('SHARE_UNFIT', `${share.name} has damaged parts of this backup: ${todo}`, { cause });
   }
+}
+
+/** The first intact payload. A file whose payload is damaged still contributes its parts. */
+function payloadOf({ manifest, held }: Candidate): Uint8Array {
+  let fault: InputError | null = null;
+  for (const { share, version } of held) {
+    if (version.payload === null) continue;
+    try {
+      requirePayload(version.payload, manifest.body.payload);
+      return version.payload;
+    } catch (cause) {
+      if (!isProtocolError(cause)) throw cause;
+      const message = `${share.name} has a damaged copy of this backup: add another guardian's file`;
+      fault ??= new InputError('SHARE_UNFIT', message, { cause });
+    }
+  }
+  if (fault !== null) throw fault;
+  return new Uint8Array();
 }
 
 function combined(

@@ -94,10 +94,10 @@ describe('when a person has several backups', () => {
     const recoverWith = (change: object) =>
       recover([{ ...only!, ...change }, only!].map((held, at) => fileOf(at + 1, [held])));
     const named = { message: expect.stringContaining('1.wkshare') };
-    await expect(recoverWith({ payload: payload.subarray(1) })).rejects.toMatchObject({
-      code: 'SHARE_UNFIT',
-      ...named,
-    });
+    const damaged = { ...only!, payload: payload.subarray(1) };
+    await expect(recover(files([damaged]))).rejects.toMatchObject({ code: 'SHARE_UNFIT', ...named });
+    // One intact payload is enough, and the parts of the other file still count.
+    expect((await recoverWith(damaged)).backups).toHaveLength(1);
     await expect(recoverWith({ manifest: other })).rejects.toMatchObject({ code: 'SIGNATURE_INVALID', ...named });
   });
 

@@ -39,23 +39,26 @@ export async function collectParts(context: ClientContext, right: RightGuess): P
   const { guess, keys, rwd } = right;
   const { size } = guess.claim.federation.config;
   const payload = new PayloadCarrier(context.patience.hedgeAfterMs / 2);
+  // Verified parts of guardians whose payload is damaged. They count as failed, but their parts still open the backup.
+  const spare: ReleasedParts[] = [];
+  const hasQuorum = (found: readonly { readonly value: ReleasedParts }[]): boolean =>
+    size.hasRecoverQuorum([...found.map(({ value }) => value), ...spare].map(({ guardian }) => guardian));
   const { ok, outcomes } = await collect<ReleasedParts>(
     context,
     inOrder(guess, answeredBy(right)),
-    (guardian, options) => askOne(context, right, guardian, payload, options),
+    (guardian, options) => askOne(context, right, guardian, { payload, spare }, options),
     {
       step: 'release',
       firstWave: size.recoverThreshold,
-      isEnough: (found) => size.hasRecoverQuorum(found.map(({ value }) => value.guardian)) && payload.bytes !== null,
+      isEnough: (found) => hasQuorum(found) && payload.bytes !== null,
     },
   );
-  const parts = ok.map(({ value }) => value);
-  if (!size.hasRecoverQuorum(parts.map(({ guardian }) => guardian)))
-    throw tooFewOrRefused('release', size.recoverThreshold, outcomes);
+  if (!hasQuorum(ok)) throw tooFewOrRefused('release', size.recoverThreshold, outcomes);
+  const parts = [...new Map([...spare, ...ok.map(({ value }) => value)].map((each) => [each.guardian, each])).values()];
   const holders = ok.map(({ index }) => index);
   const { bytes, outcomes: again } =
     payload.bytes === null ? await collectPayload(context, right, holders) : { bytes: payload.bytes, outcomes: [] };
-  if (bytes === null) throw tooFewOrRefused('release', 1, again);
+  if (bytes === null) throw tooFewOrRefused('release', 1, again.length === 0 ? outcomes : again);
   try {
     const releaseKey = parsePoint(decodeBase64url(guess.header.releaseKey));
     const { releaseSecret, shards } = combineReleasedParts(parts, releaseKey, size);
@@ -82,13 +85,14 @@ async function collectPayload(
   holders: readonly number[],
 ): Promise<Pick<PayloadCarrier, 'bytes'> & { readonly outcomes: readonly Outcome<ReleasedParts>[] }> {
   const payload = new PayloadCarrier(0);
+  const spare: ReleasedParts[] = [];
   const { outcomes, ok } = await collect<ReleasedParts>(
     context,
     inOrder(right.guess, holders),
-    (guardian, options) => askOne(context, right, guardian, payload, options),
+    (guardian, options) => askOne(context, right, guardian, { payload, spare }, options),
     { step: 'release', need: 1, firstWave: 1 },
   );
-  for (const { value } of ok) wipeParts(value);
+  for (const each of [...ok.map(({ value }) => value), ...spare]) wipeParts(each);
   return { bytes: payload.bytes, outcomes };
 }
 
@@ -101,7 +105,7 @@ async function askOne(
   context: ClientContext,
   right: RightGuess,
   guardian: GuardianApi,
-  payload: PayloadCarrier,
+  { payload, spare }: { readonly payload: PayloadCarrier; readonly spare: ReleasedParts[] },
   options: { readonly timeoutMs: number; readonly signal: AbortSignal },
 ): Promise<ReleasedParts> {
   const { guess, attempt, keys } = right;
@@ -127,7 +131,12 @@ async function askOne(
       commitments: commitments.release,
     };
     const parts = await openReleasedParts(answer, expected, claim.session.sealing);
-    if (withPayload) payload.bytes = checkedPayload(answer.payload, right);
+    try {
+      if (withPayload) payload.bytes = checkedPayload(answer.payload, right);
+    } catch (error) {
+      spare.push(parts);
+      throw error;
+    }
     return parts;
   } finally {
     if (turn !== null) payload.giveUp(turn);
