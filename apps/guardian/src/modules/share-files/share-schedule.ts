@@ -24,6 +24,7 @@ import { toStartError } from '../../platform/system-fault.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { MailNotices } from '../mail/mail-notices.js';
+import { SyncLease } from '../sync/sync-lease.js';
 import { ShareFileWriter } from './share-file-writer.js';
 import { noteShareFile } from './share-file-note.js';
 
@@ -63,19 +64,30 @@ export class ShareSchedule implements OnApplicationBootstrap, OnApplicationShutd
     private readonly keystore: Keystore,
     private readonly writer: ShareFileWriter,
     private readonly federation: FederationService,
+    private readonly lease: SyncLease,
     private readonly audit: AuditTrail,
     private readonly mail: MailNotices,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
   ) {
     this.#task = new RepeatingTask({
-      work: () => this.work(),
+      work: async () => {
+        // Processes of one guardian learn of a reshare together, and would write the same file.
+        if ((await this.#find()) !== null && (await this.lease.isHeld())) await this.work();
+      },
       everyMs: EVERY_MS,
       onFailure: (error) => this.log.error({ err: error }, 'schedule of share files cannot be read'),
     });
   }
 
   onApplicationBootstrap(): void {
+    let known: number | null = null;
+    this.federation.onChanged(({ current }) => {
+      // A share file of an earlier epoch restores nothing, so a new one is due as soon as this node has its new shares.
+      const epoch = this.federation.lacksParts ? 0 : current.epoch;
+      if (known !== null && epoch > known) this.#task.poke();
+      known = epoch;
+    });
     this.#task.poke(EVERY_MS);
   }
 
@@ -123,9 +135,11 @@ export class ShareSchedule implements OnApplicationBootstrap, OnApplicationShutd
     if (text === null || this.federation.isSuperseded) return;
     const stored = parse(text);
     const { everyHours, madeAt, epoch } = stored;
-    const isOutdated = epoch < (await this.writer.epoch());
+    const { lacksParts } = this.federation;
+    const isOutdated = !lacksParts && epoch < (await this.writer.epoch());
     if (!isOutdated && madeAt !== null && this.clock.now() - madeAt < everyHours * HOUR_MS) return;
-    const after = await this.#make(stored);
+    // A file without the new shares does not count for the new epoch.
+    const after = { ...(await this.#make(stored)), ...(lacksParts ? { epoch } : {}) };
     await this.db.write(async (tx) => {
       // Operators may have changed or ended it meanwhile.
       if (!(await this.settings.remove(tx, 'share-schedule', text))) return;
