@@ -20,6 +20,8 @@ const JOINS = new Map([
   ['enrolment/backup.repository.ts', ['claim_names', 'claims', 'owner_key_overrides', 'owners', 'statements']],
   ['enrolment/epoch-part.repository.ts', ['backups']],
   ['enrolment/plan-key.repository.ts', ['statements']],
+  ['enrolment/stored-version.repository.ts', ['backup_parts', 'backups', 'settings']],
+  ['health/shared-id.repository.ts', ['statements']],
   ['operators/logins.repository.ts', ['operators']],
   ['recovery/standing/case-note.repository.ts', ['claims']],
   ['recovery/standing/claim-name.repository.ts', ['backups', 'claims']],

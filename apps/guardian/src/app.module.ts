@@ -4,6 +4,7 @@ import { EnrolmentModule } from './modules/enrolment/enrolment.module.js';
 import { EventsModule } from './modules/events/events.module.js';
 import { FederationCoreModule } from './modules/federation-core/federation-core.module.js';
 import { FederationModule } from './modules/federation/federation.module.js';
+import { HealthModule } from './modules/health/health.module.js';
 import { InvitesModule } from './modules/invites/invites.module.js';
 import { LogModule } from './modules/log/log.module.js';
 import { MailModule } from './modules/mail/mail.module.js';
@@ -57,6 +58,7 @@ export class AppModule {
         CarryModule,
         ReshareModule,
         ShareFilesModule,
+        HealthModule,
       ],
     };
   }

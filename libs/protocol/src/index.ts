@@ -27,6 +27,7 @@ export * from './sealing/seal.js';
 export * from './api/frame.js';
 export * from './api/public.js';
 export * from './api/peer.js';
+export * from './api/peer-health.js';
 export * from './admin-api/index.js';
 export * from './identity/index.js';
 export * from './memorable/index.js';
@@ -41,6 +42,7 @@ export * from './at-rest/index.js';
 export * from './share-file/index.js';
 export * from './paper-kit/index.js';
 export * from './reshare/index.js';
+export * from './health/index.js';
 export {
   PORTAL_MAXIMUM_FILES,
   portalDigest,

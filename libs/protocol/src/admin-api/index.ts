@@ -5,6 +5,7 @@ export * from './cases.js';
 export * from './checklists.js';
 export * from './death-notices.js';
 export * from './federation.js';
+export * from './health.js';
 export * from './instances.js';
 export * from './invites.js';
 export * from './mail.js';

@@ -46,7 +46,7 @@ export const COMMITTED = {
   committed_at: 'integer?',
 } as const satisfies Shape;
 
-export const HELD = { manifest_id: 'text', manifest: 'text' } as const satisfies Shape;
+const HELD = { manifest_id: 'text', manifest: 'text' } as const satisfies Shape;
 export const SEALED = {
   ...HELD,
   lookup_tag: 'blob',
@@ -68,4 +68,4 @@ export const ENDING = {
 export type EndingRow = RowOf<typeof ENDING>;
 export const POLICY = { policy: 'text', policy_id: 'text', policy_number: 'integer' } as const satisfies Shape;
 /** Columns that follow from a version's statements. */
-export type Derived = keyof typeof POLICY | 'committed_at' | 'delete_at';
+export type Derived = keyof typeof POLICY | 'manifest' | 'committed_at' | 'delete_at';

@@ -5,7 +5,7 @@ import type { Tx } from '../../platform/database/database.js';
 import type { Reads } from '../../platform/database/reader.js';
 import type { RowOf, Shape } from '../../platform/database/shape.js';
 import type { NewRow } from '../../platform/database/tables.js';
-import { BACKUP, COMMITTED, DUE, ENDING, HELD, LOOKUP, MANIFEST, POLICY, SEALED, VERSION } from './backup-rows.js';
+import { BACKUP, COMMITTED, DUE, ENDING, LOOKUP, MANIFEST, POLICY, SEALED, VERSION } from './backup-rows.js';
 import type { BackupRow, Derived, DueRow, EndingRow, LookupRow, VersionRow } from './backup-rows.js';
 import { LIVE_STATUSES } from './backup-status.js';
 
@@ -272,13 +272,6 @@ export class BackupRepository {
   /** Versions with parts. */
   countHeld(reader: Reads): Promise<number> {
     return reader.count('backups', { status: LIVE_STATUSES });
-  }
-
-  /** @returns Versions with parts after one of them, by manifest id. */
-  async pageHeld(reader: Reads, after: string, limit: number): Promise<RowOf<typeof HELD>[]> {
-    const sql = `SELECT manifest_id, manifest FROM backups
-      WHERE manifest_id > ? AND ${UNINDEXED_STATUS} IN ('committed', 'staged') ORDER BY manifest_id LIMIT ?`;
-    return reader.query(sql, [after, limit], HELD);
   }
 
   async dropAll(tx: Tx): Promise<void> {

@@ -1,35 +1,25 @@
-import { Inject, Injectable } from '@nestjs/common';
-import { decodeBase64url, type Rng } from '@wardkeep/crypto';
+import { Injectable } from '@nestjs/common';
+import { decodeBase64url } from '@wardkeep/crypto';
 import {
   LIMITS,
   parseEnvelopeOf,
-  proveHeld,
   ProtocolError,
-  verifyEpochPart,
-  verifyManifest,
   verifyParsed,
   type Body,
   type CheckUpAnswer,
   type Membership,
-  type SoundManifest,
 } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
-import { RNG } from '../../platform/clock/rng.js';
-import { Keystore } from '../../platform/keystore/keystore.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
-import { BackupPartRepository } from './backup-part.repository.js';
-import { BackupRepository, type BackupRow } from './backup.repository.js';
+import { BackupRepository } from './backup.repository.js';
 import { enrolmentProblem } from './enrolment-problems.js';
-import { EpochPartRepository } from './epoch-part.repository.js';
+import { HoldingProofs } from './holding-proofs.js';
 import { OwnerClaims } from './owner-claims.js';
 import { OwnerMail } from './owner-mail.js';
-import { decryptParts, wipeParts } from './parts-at-rest.js';
 import { PushSubscriptionRepository } from './push-subscription.repository.js';
-
-type Held = Body<'health'>['backups'][number];
 
 /** How old a request may be, beyond the tolerated difference of clocks, milliseconds. */
 const LIFETIME_MS = 5 * 60_000;
@@ -41,13 +31,10 @@ export class CheckUpService {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
-    @Inject(RNG) private readonly rng: Rng,
-    private readonly keystore: Keystore,
     private readonly federation: FederationService,
     private readonly nonces: NonceRepository,
     private readonly backups: BackupRepository,
-    private readonly epochParts: EpochPartRepository,
-    private readonly parts: BackupPartRepository,
+    private readonly proofs: HoldingProofs,
     private readonly claims: OwnerClaims,
     private readonly browsers: PushSubscriptionRepository,
     private readonly mail: OwnerMail,
@@ -70,24 +57,17 @@ export class CheckUpService {
       await this.useNonce(request);
       await this.keepBrowser(request);
     }
-    const parts = await this.partsOf(rows, membership);
-    const backups: Held[] = [];
-    for (const row of rows) backups.push(await this.heldOf(row, parts.get(row.manifest_id), request.nonce, membership));
+    const versions = [];
+    for (const row of rows) versions.push({ ...(await this.proofs.prove(row, request.nonce, membership)), row });
+    const backups = versions.map(({ held }) => held);
     const health = await this.federation.sign('health', { nonce: request.nonce, backups });
-    const statements = rows.flatMap((row) => [row.manifest, parts.get(row.manifest_id) ?? [], row.policy].flat());
+    const statements = versions.flatMap(({ statements: intact, row }) => [...intact, row.policy]);
     const takeOvers = [...(await this.claims.findTakeOvers(request.signer.key))];
     const [claims, deaths] = [[...(await this.claims.find(rows))], [...(await this.claims.findDeaths(rows))]];
     const warnsByMail = await this.mail.listReachable(rows);
     const answer = { health: health.text, statements, claims, deaths, takeOvers, warnsByMail };
     const { mailCode: code } = request;
     return code === undefined ? answer : { ...answer, mailCode: await this.mail.sendCode(code, rows) };
-  }
-
-  /** Texts of the epoch parts in force, by manifest. */
-  private async partsOf(rows: readonly BackupRow[], { current }: Membership): Promise<ReadonlyMap<string, string>> {
-    const ids = rows.map((row) => row.manifest_id);
-    const found = ids.length === 0 ? [] : await this.epochParts.list(this.db, ids, current.epoch);
-    return new Map(found.map((part) => [part.manifest_id, part.text]));
   }
 
   /** Anyone may ask about a key that they hold, so the key that signed is the one that is expected. */
@@ -118,36 +98,5 @@ export class CheckUpService {
     if (!(await this.nonces.use(`check-up/${signer.key}`, decodeBase64url(nonce), expiresAt))) {
       throw enrolmentProblem('NONCE_USED', 'check-up request was answered before');
     }
-  }
-
-  private async heldOf(row: BackupRow, part: string | undefined, nonce: string, membership: Membership): Promise<Held> {
-    const manifest = verifyManifest(row.manifest, { federationId: membership.federationId });
-    const paths = part !== undefined ? await this.prove(manifest, part, nonce, membership) : [];
-    return {
-      backupId: manifest.body.header.backupId,
-      backupVersion: row.backup_version,
-      manifestId: manifest.id,
-      status: row.status === 'committed' || row.status === 'quarantined' ? row.status : 'staged',
-      held: paths.length > 0,
-      paths,
-    };
-  }
-
-  private async prove(
-    manifest: SoundManifest,
-    part: string,
-    nonce: string,
-    membership: Membership,
-  ): Promise<Held['paths']> {
-    const { federationId, current } = membership;
-    const { index } = this.federation.self(membership);
-    const epochPart = verifyEpochPart(part, manifest, membership);
-    const rows = await this.parts.list(this.db, manifest.id, current.epoch);
-    return rows.map(({ path, epoch, sealed }) => {
-      const held = decryptParts(this.keystore, epoch, manifest.id, path, sealed);
-      const proof = proveHeld({ federationId, nonce, manifestId: manifest.id, path, index }, held, epochPart, this.rng);
-      wipeParts(held);
-      return proof;
-    });
   }
 }

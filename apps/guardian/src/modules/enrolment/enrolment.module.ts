@@ -12,6 +12,7 @@ import { CheckInHandler } from './check-in.handler.js';
 import { CheckUpService } from './check-up.service.js';
 import { CommitHandler } from './commit.handler.js';
 import { CommitService } from './commit.service.js';
+import { DamageMarks } from './damage-marks.js';
 import { DeletionHandler } from './deletion.handler.js';
 import { Deletions } from './deletions.js';
 import { DeliveryController } from './delivery.controller.js';
@@ -21,6 +22,7 @@ import { EnrolmentController } from './enrolment.controller.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
 import { HistoryChecks } from './history-checks.js';
 import { HistoryReports } from './history-reports.js';
+import { HoldingProofs } from './holding-proofs.js';
 import { OwnerClaims } from './owner-claims.js';
 import { OwnerKeyOverrideRepository } from './owner-key-override.repository.js';
 import { OwnerMail } from './owner-mail.js';
@@ -37,7 +39,9 @@ import { Quotas } from './quotas.js';
 import { ReceiptHandler } from './receipt.handler.js';
 import { StagingPlace } from './staging-place.js';
 import { StagingService } from './staging.service.js';
+import { StoredVersionRepository } from './stored-version.repository.js';
 import { Sweeper } from './sweeper.js';
+import { VersionChecks } from './version-checks.js';
 
 const REPOSITORIES = [
   AbsentParcelRepository,
@@ -49,7 +53,9 @@ const REPOSITORIES = [
   PayloadRepository,
   PlanKeyRepository,
   PushSubscriptionRepository,
+  StoredVersionRepository,
 ];
+const INTEGRITY = [DamageMarks, HoldingProofs, VersionChecks];
 const HISTORIES = [BackupHistories, HistoryChecks, HistoryReports, PendingHistories];
 const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler, ReceiptHandler];
 
@@ -60,6 +66,7 @@ const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler,
   providers: [
     ...REPOSITORIES,
     ...HANDLERS,
+    ...INTEGRITY,
     ...HISTORIES,
     AbsentParcels,
     BackupContent,
@@ -80,6 +87,6 @@ const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler,
     StagingService,
     Sweeper,
   ],
-  exports: [...REPOSITORIES, ...HISTORIES, BackupCopies, OwnerClaims, OwnerMail, PlanKeys],
+  exports: [...REPOSITORIES, ...INTEGRITY, ...HISTORIES, BackupCopies, OwnerClaims, OwnerMail, PlanKeys],
 })
 export class EnrolmentModule {}

@@ -15,6 +15,11 @@ export class PayloadRepository {
     await tx.insert('payloads', { manifest_id: manifestId, content });
   }
 
+  /** Stores a verified copy in place of a damaged or missing one. */
+  async replace(tx: Tx, manifestId: string, content: Uint8Array): Promise<void> {
+    await tx.insert('payloads', { manifest_id: manifestId, content }, 'replace');
+  }
+
   async drop(tx: Tx, manifestId: string): Promise<void> {
     await tx.delete('payloads', { manifest_id: manifestId });
   }

@@ -7,11 +7,12 @@ import { migrate } from '../../platform/database/migrations.js';
 import { openDatabase } from '../../platform/database/open-database.js';
 import { BackupRepository } from './backup.repository.js';
 import { PlanKeyRepository } from './plan-key.repository.js';
+import { StoredVersionRepository } from './stored-version.repository.js';
 
 const keys = new PlanKeyRepository();
 /** Each with what it is given where a million backups are gone through. */
 const PAGED: readonly [string, (backups: BackupRepository, reader: Reads) => Promise<unknown>][] = [
-  ['versions with parts', (backups, reader) => backups.pageHeld(reader, 'm', 200)],
+  ['versions with parts', (_, reader) => new StoredVersionRepository().pageIds(reader, ['committed'], 'm', 200)],
   ['owners', (backups, reader) => backups.listOwners(reader, 'm', 200)],
   ['lookup ids of earlier epochs', (backups, reader) => backups.listLookupsBefore(reader, 2, 100)],
   ['keys of plans of earlier epochs', (_, reader) => keys.listSealedBefore(reader, 2, 100)],

@@ -24,6 +24,7 @@ const CURSOR = 'mail-cursor';
 const PAGES = Object.freeze({
   cases: { path: '/waiting', name: 'Cases' },
   veto: { path: '/cases?show=closed', name: 'Cases' },
+  repair: { path: '/backup-health', name: 'Backup health' },
   'share-file': { path: '/share-files', name: 'Back up and restore' },
 });
 type Reason = keyof typeof PAGES;
@@ -142,6 +143,8 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
 const WORDS: Readonly<Record<Exclude<Reason, 'cases'>, (federation: string) => string>> = Object.freeze({
   veto: (federation) =>
     `An owner has vetoed a claim in ${federation}: either the claimant is an impostor, or somebody else has the owner's device.`,
+  repair: (federation) =>
+    `Some backups in ${federation} are not held by every guardian. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees by itself in 24 hours at the earliest.`,
   'share-file': (federation) =>
     `This guardian of ${federation} could not make its share file. If its machine dies now, all since the last one is lost.`,
 });

@@ -185,6 +185,7 @@ import { WithdrawHandler } from './standing/withdraw.handler.js';
     ClaimRepository,
     ClaimSettling,
     DeathQuestions,
+    EvidenceRepository,
     NamedPeople,
     NoticeRepository,
     OwnerNoticeRepository,

@@ -80,5 +80,6 @@ import { Stopper } from './stopper.js';
     Stopper,
     ...RESHARE_HANDLERS,
   ],
+  exports: [BackupSources, ReshareProposals, Reshares],
 })
 export class ReshareModule {}

@@ -7,10 +7,15 @@ export type SettingName =
   | `allowed/${string}`
   /** The `publicUrl` that was announced last because `node.json` named it. */
   | 'announced-url'
+  /** Set while this guardian agrees to repair refreshes by itself. */
+  | 'automatic-repair'
   /** How many backups another guardian holds, by its index. */
   | `backups-of/${string}`
   /** That this guardian's operator wants no more of a reshare, by its id. */
   | `called-off/${string}`
+  /** What is damaged of an evidence file or a version, by its id. */
+  | `damaged-evidence/${string}`
+  | `damaged-version/${string}`
   /** That this node was restored or its database put back, until it goes on as a new instance. */
   | 'database-put-back'
   /** Set once the backups that this node copied in format 1 are in the pending histories. */
@@ -21,6 +26,8 @@ export type SettingName =
   | 'frozen'
   /** The node's signed self-description. */
   | 'guardian-card'
+  /** Progress and results of scrub, anti-entropy and repair. */
+  | `health/${string}`
   /** What this node is asked to join, and whether its operators have accepted. */
   | 'invitation'
   /** How mail is sent. */

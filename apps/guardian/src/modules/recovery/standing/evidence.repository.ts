@@ -8,6 +8,7 @@ import { TABLES, type Row } from '../../../platform/database/tables.js';
 
 const { claim_id, digest, size, key_sealed, key_epoch } = TABLES.evidence.columns;
 const NAMED = { digest, size, key_epoch } as const;
+const NAME = { claim_id, digest } as const;
 const KEY = { claim_id, digest, key_sealed, key_epoch } as const;
 const USED = { used: 'integer' } as const;
 const SUM = `SELECT CAST(COALESCE(SUM(e.size), 0) AS BIGINT) AS used FROM evidence e WHERE e.content IS NOT NULL`;
@@ -46,6 +47,23 @@ export class EvidenceRepository {
   /** @returns Whether it was not there yet. */
   async store(tx: Tx, claimId: string, digest: string, stored: StoredEvidence): Promise<boolean> {
     return (await tx.update('evidence', stored, { claim_id: claimId, digest, content: null })) === 1;
+  }
+
+  /** Stores a verified copy in place of a damaged file. A file that was erased stays erased. */
+  async replace(tx: Tx, claimId: string, digest: string, content: Uint8Array): Promise<void> {
+    const sql = 'UPDATE evidence SET content = ? WHERE claim_id = ? AND digest = ? AND content IS NOT NULL';
+    await tx.execute(sql, [content, claimId, digest]);
+  }
+
+  /** Files that are here, after a claim id and digest. */
+  pageStored(reader: Reads, after: readonly [string, string], limit: number): Promise<RowOf<typeof NAME>[]> {
+    const sql = `SELECT claim_id, digest FROM evidence
+      WHERE (claim_id, digest) > (?, ?) AND content IS NOT NULL ORDER BY claim_id, digest LIMIT ?`;
+    return reader.query(sql, [...after, limit], NAME);
+  }
+
+  async countStored(reader: Reads): Promise<number> {
+    return usedOf(await reader.query('SELECT COUNT(*) AS used FROM evidence WHERE content IS NOT NULL', [], USED));
   }
 
   /** Bytes that are here of all claims. */
