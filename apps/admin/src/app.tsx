@@ -18,6 +18,7 @@ const FindPage = lazy(() => import('./modules/claims/find-page.js'));
 const DeathsPage = lazy(() => import('./modules/claims/deaths-page.js'));
 const PracticePage = lazy(() => import('./modules/claims/practice-page.js'));
 const MembersPage = lazy(() => import('./modules/members/members-page.js'));
+const HealthPage = lazy(() => import('./modules/health/health-page.js'));
 const InvitesPage = lazy(() => import('./modules/invites/invites-page.js'));
 const FederationPage = lazy(() => import('./modules/federation/federation-page.js'));
 const FoundingPage = lazy(() => import('./modules/federation/founding-page.js'));
@@ -59,6 +60,7 @@ function Screens(): React.JSX.Element {
         <Route path="/deaths" element={<DeathsPage />} />
         <Route path="/practice" element={<PracticePage />} />
         <Route path="/members" element={<MembersPage />} />
+        <Route path="/backup-health" element={<HealthPage />} />
         <Route path="/invites" element={<InvitesPage />} />
         <Route path="/federation" element={<FederationPage />} />
         <Route path="/renewal" element={<ResharePage />} />

@@ -1,6 +1,7 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import {
   auditAnswer,
+  backupHealthAnswer,
   type CardAnswer,
   cardAnswer,
   casesAnswer,
@@ -51,6 +52,7 @@ const ANSWERS = {
   case: caseView,
   deathNotices: deathNoticesAnswer,
   members: membersAnswer,
+  backupHealth: backupHealthAnswer,
   invites: invitesAnswer,
   checklists: checklistsAnswer,
   checkpoint: checkpointAnswer,

@@ -21,11 +21,14 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   const cases = useAnswer('cases', { query: { status: 'live', limit: 100 }, isWanted: isSealed });
   useCaseNotices(cases.data?.cases);
   const waiting = cases.data?.cases.filter((one) => one.needsVote).length ?? 0;
+  const health = useAnswer('backupHealth', { everyMs: 60_000, isWanted: isSealed }).data;
+  const short = health?.replication?.underReplicated ?? 0;
   const isAdmin = props.role === 'admin';
   const places: readonly Place[] = [
     { to: '/founding', label: t('founding.title'), icon: 'flag', isWanted: !isSealed },
     { to: '/cases', label: t('inbox.title'), icon: 'inbox', isWanted: isSealed },
     { to: '/members', label: t('members.title'), icon: 'people', isWanted: isSealed },
+    { to: '/backup-health', label: t('health.title'), icon: 'refresh', isWanted: isSealed },
     { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed },
     { to: '/federation', label: t('federation.title'), icon: 'network', isWanted: isSealed },
     { to: '/log', label: t('log.title'), icon: 'book', isWanted: true },
@@ -47,6 +50,11 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
                 {place.to === '/cases' && waiting > 0 ? (
                   <Badge color="orange" aria-label={t('inbox.waitingCount', { count: waiting })}>
                     {waiting}
+                  </Badge>
+                ) : null}
+                {place.to === '/backup-health' && short > 0 ? (
+                  <Badge color="orange" aria-label={t('health.attention')}>
+                    !
                   </Badge>
                 ) : null}
               </NavLink>

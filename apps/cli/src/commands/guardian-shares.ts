@@ -146,7 +146,7 @@ export function addShareFileCommands(program: Command, session: Session): void {
       const parts =
         damaged === 0
           ? `All parts of ${String(versions)} backups are sound.`
-          : `Parts of ${String(damaged)} of ${String(versions)} backups are damaged; their owners see it at their next check-up.`;
+          : `Parts of ${String(damaged)} of ${String(versions)} backups are damaged. The running node repairs what it can: wardkeep guardian scrub`;
       const next = check ? ['Nothing was changed.'] : restoredLines(folder, report);
       return { json: { ...report, warnings }, text: [describe(report.header), parts, ...next, ...warnings] };
     },

@@ -16,10 +16,12 @@ import { writeNewFile } from '../input/out-file.js';
 import { runNodeProgram, startNodeProgram } from '../node-process/guardian-program.js';
 import { qrLines } from '../terminal/qr.js';
 import { windingDownLines } from '../terminal/show-config.js';
+import { healthLines } from '../terminal/show-health.js';
 import { mailProblemLines, mailStatusLines } from '../terminal/show-mail.js';
 import { outdatedKeysLines } from '../terminal/show-outdated-keys.js';
 import { table } from '../terminal/table.js';
 import { consoleOf, DIR_OPTION, dirField, nodeFolder } from './folder-option.js';
+import { addHealthCommands, findBackupHealth } from './guardian-health.js';
 import { addKeySourceCommands } from './key-source.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './node-options.js';
 import { addSealCommands } from './seal.js';
@@ -29,7 +31,7 @@ const MAIL_STATUS = { method: 'GET', path: '/admin/v1/mail', answer: mailAnswer 
 /** Another process of a guardian that exists has no setup code. */
 const initAnswer = z.object({ setupCode: z.string().optional() });
 
-/** `guardian init|start|card|announce|status|claim|unseal|seal|key-source`: one node. */
+/** `guardian init|start|card|announce|status|claim|scrub|repair|unseal|seal|key-source`: one node. */
 export function addGuardianCommands(program: Command, session: Session): void {
   const group = program.command('guardian').description('make, run and look at a guardian node');
 
@@ -138,7 +140,12 @@ export function addGuardianCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const federation = await node.send({ method: 'GET', path: '/admin/v1/federation', answer: federationStatus });
       const mail = await node.send(MAIL_STATUS);
-      return { json: { ...federation }, text: [...statusLines(federation), ...mailProblemLines(mail)] };
+      const backupHealth = await findBackupHealth(node);
+      const health = backupHealth === null || !federation.sealed ? [] : healthLines(backupHealth);
+      return {
+        json: { ...federation, backupHealth },
+        text: [...statusLines(federation), ...health, ...mailProblemLines(mail)],
+      };
     },
   });
 
@@ -170,6 +177,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
     },
   });
 
+  addHealthCommands(group, session);
   addSealCommands(group, session);
   addKeySourceCommands(group, session);
 }

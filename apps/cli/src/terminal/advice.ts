@@ -35,6 +35,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Start that node, or wait for it. If it is gone for good, it must leave: wardkeep reshare propose --reason loss --leaving N',
   QUORUM_ABSENT:
     'Restore enough of them from their share files first: wardkeep guardian restore. Where too few others are left to confirm that: wardkeep guardian claim --former-destroyed',
+  NOTHING_TO_REPAIR: 'Check again, and see what is found: wardkeep guardian scrub',
   INVITATION_NOT_FOUND:
     'The guardians may have had to begin again. Compare the words of the invitation that is here now: wardkeep reshare join',
   INVITATION_ACCEPTED: 'A node can join only one federation. Wait until that is over, or set up another node.',
@@ -118,7 +119,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   BACKUP_NOT_FOUND: 'Compare name and date of birth with those under which the backup was made.',
   BACKUP_INCOMPLETE: 'Nothing is lost: the parts are with the other guardians, or in a newer file of the same ones.',
   SHARE_DAMAGED:
-    'The guardian that is here was left as it is. If no better share file is left, restore this one to a new folder: owners see at their next check-up what to enrol again.',
+    'The guardian that is here was left as it is. If no better share file is left, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
   IDENTITY_MISMATCH: 'The papers are not of the person that the claim names. Do not approve.',
 });
 

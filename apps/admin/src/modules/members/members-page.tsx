@@ -7,7 +7,12 @@ import { useAnswer } from '../../api/queries.js';
 
 function Health({ members }: { readonly members: MembersAnswer }): React.JSX.Element {
   const { t } = useTranslation();
-  const troubles = (['underHeld', 'missing', 'quarantined'] as const).filter((name) => members[name] > 0);
+  const health = useAnswer('backupHealth').data;
+  const underReplicated = Math.max(health?.replication?.underReplicated ?? 0, health?.damaged.backups ?? 0);
+  const counts = { ...members, underReplicated };
+  const troubles = (['underReplicated', 'underHeld', 'missing', 'quarantined'] as const).filter(
+    (name) => counts[name] > 0,
+  );
   if (troubles.length === 0) {
     return (
       <Alert color="green" icon={<Icon name="check" />}>
@@ -19,7 +24,7 @@ function Health({ members }: { readonly members: MembersAnswer }): React.JSX.Ele
     <Alert color="yellow" icon={<Icon name="warning" />} title={t('members.unhealthy')}>
       <ul>
         {troubles.map((name) => (
-          <li key={name}>{t(`members.trouble.${name}`, { count: members[name] })}</li>
+          <li key={name}>{t(`members.trouble.${name}`, { count: counts[name] })}</li>
         ))}
       </ul>
     </Alert>
