@@ -1,10 +1,12 @@
 // `npm run test:simulation`: see docs/development/testing.md.
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { register } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { INVARIANTS } from './invariants/violation.js';
 import type { Outcome } from './run-life.js';
+import { installSynchronousCrypto } from './world/randomness.js';
 import { installVirtualTime, realNow } from './world/virtual-time.js';
 
 const USAGE = `usage: npm run test:simulation -- [OPTIONS]
@@ -61,8 +63,9 @@ if (lives === 0 && wanted.length === 0) refuse('there is nothing to run');
 
 // Before the product is loaded, which keeps references to some of what these replace.
 installVirtualTime();
-await import('../support/argon2-light.mjs');
+installSynchronousCrypto();
 await import('../support/cheaper-runtime.mjs');
+register('./world/memoize-parsing.js', import.meta.url);
 const { Coverage } = await import('./coverage.js');
 const { explore } = await import('./explore.js');
 const { COMMANDS } = await import('./random-life.js');

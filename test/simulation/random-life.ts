@@ -16,7 +16,7 @@ import { START } from './world/virtual-time.js';
 const PERIODS = 6;
 const PERIOD = 5 * 365.25 * DAY;
 const FIRST_OWNERS = 10;
-const MAX_COMMANDS_PER_PERIOD = 70;
+const MAX_COMMANDS_PER_PERIOD = 60;
 
 export const COMMANDS = Object.values(commands) as readonly Command[];
 

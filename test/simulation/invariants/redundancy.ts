@@ -10,6 +10,7 @@ import { sleep } from '../world/virtual-time.js';
 const NOTICED_WITHIN = 33 * DAY;
 /** Scrub, anti-entropy and the proposal may each wait for their own daily run. */
 const REPAIR_DAYS = 4;
+const OFFER_MS = 1500;
 
 function findOverdue(life: Life): string | null {
   for (const owner of life.owners)
@@ -25,8 +26,7 @@ export async function checkRedundancy(life: Life): Promise<void> {
   // A refresh needs every guardian.
   if (federation.up.length < federation.history.n || life.options.ignored.includes('redundancy')) return;
   for (let day = 0; day < REPAIR_DAYS && findOverdue(life) !== null; day++) {
-    await sleep(5000);
-    const proposal = await findProposal(life);
+    const proposal = await acceptOffer(life);
     if (proposal !== null) {
       life.record('repair', 'by the refresh that a node proposes');
       life.reshare = new Reshare(federation, proposal, life.planReshare([], []));
@@ -38,9 +38,18 @@ export async function checkRedundancy(life: Life): Promise<void> {
   if (overdue !== null) life.fail('redundancy', `${overdue}, and no repair is offered`);
 }
 
-async function findProposal({ federation }: Life): Promise<string | null> {
+/** @returns the id of the refresh that follows, or null if some node offers none */
+async function acceptOffer({ federation }: Life): Promise<string | null> {
+  await sleep(OFFER_MS);
+  for (const guardian of federation.up) {
+    const { repair } = await guardian.operate('GET', '/backup-health');
+    if (repair.stage !== 'proposed') return null;
+  }
+  for (const guardian of federation.up) await guardian.operate('POST', '/backup-health/repair');
+  await sleep(OFFER_MS);
   const { reshares }: { reshares: ReshareView[] } = await federation.up[0]!.operate('GET', '/reshares');
   return (
-    reshares.find(({ stage, deadline }) => stage === 'proposed' && deadline > Date.now() + HOUR)?.reshareId ?? null
+    reshares.find(({ stage, successor }) => stage !== 'aborted' && successor.epoch > federation.current.epoch)
+      ?.reshareId ?? null
   );
 }
