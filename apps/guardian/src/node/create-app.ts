@@ -4,6 +4,8 @@ import { ExpressAdapter } from '@nestjs/platform-express';
 import express from 'express';
 import { AppModule } from '../app.module.js';
 import { EventStreams } from '../modules/events/event-streams.js';
+import { FederationService } from '../modules/federation-core/federation.service.js';
+import { OwnCardService } from '../modules/federation-core/own-card.service.js';
 import { GuardianOrigins } from '../modules/peers/guardian-origins.js';
 import { SealedModule, type SealParts } from '../modules/seal/seal.module.js';
 import { DatabaseReadiness } from '../platform/health/database-readiness.js';
@@ -16,6 +18,7 @@ import { assertRoutesGuarded } from '../platform/http/routes.js';
 import { nestLogger } from '../platform/logging/logger.js';
 import type { NodeResources } from '../platform/platform.module.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
+import { StartCount } from '../platform/starts/start-count.js';
 import { AppFolder } from '../platform/web/app-folder.js';
 import { WebPages } from '../platform/web/web-pages.js';
 
@@ -24,6 +27,8 @@ export type BuiltApp = {
   readonly app: INestApplication;
   /** Lets go of whoever watches, who would otherwise stay for ever. */
   endStreams(): void;
+  /** Reads again what it keeps in memory and another process of this guardian can change. */
+  reload(): Promise<void>;
 };
 
 /** @returns All that a guardian's node does. */
@@ -37,7 +42,12 @@ export async function createApp(resources: NodeResources, seal: SealParts): Prom
   app.get(OpenApiController).attach(app);
   const guardianOrigins = () => app.get(GuardianOrigins, { strict: false }).list();
   await initialise(app, pages, guardianOrigins);
-  return { app, endStreams: () => app.get(EventStreams, { strict: false }).close() };
+  const reload = async (): Promise<void> => {
+    await app.get(StartCount, { strict: false }).reload();
+    await app.get(FederationService, { strict: false }).refresh();
+    await app.get(OwnCardService, { strict: false }).reload();
+  };
+  return { app, reload, endStreams: () => app.get(EventStreams, { strict: false }).close() };
 }
 
 /** @returns What a sealed node answers. */
@@ -46,7 +56,7 @@ export async function createSealedApp(resources: NodeResources, seal: SealParts)
   const app = await build(SealedModule.with(resources, seal), pages, resources);
   app.get(Readiness, { strict: false }).add('unsealed', () => false);
   await initialise(app, pages, () => Promise.resolve([]));
-  return { app, endStreams: () => undefined };
+  return { app, reload: () => Promise.resolve(), endStreams: () => undefined };
 }
 
 async function build(module: DynamicModule, pages: WebPages, resources: NodeResources): Promise<INestApplication> {

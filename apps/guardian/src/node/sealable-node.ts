@@ -3,8 +3,12 @@ import type { INestApplication } from '@nestjs/common';
 import { Readiness } from '../platform/health/readiness.js';
 import { type KeySource, Keystore, NodeSeal, type RootKey } from '../platform/keystore/index.js';
 import type { NodeResources } from '../platform/platform.module.js';
+import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
+import { Turns } from '../platform/tasks/turns.js';
 import { type BuiltApp, createApp, createSealedApp } from './create-app.js';
+import { ProcessSync } from './process-sync.js';
+import { SharedSeal } from './shared-seal.js';
 
 export const keysMissing = (): StartError =>
   new StartError(
@@ -26,6 +30,10 @@ export class SealableNode extends NodeSeal {
   #sealing: Promise<void> = Promise.resolve();
   /** Until the application before this one has ended: two of one node must not both act. */
   #ending: Promise<void> = Promise.resolve();
+  /** An operator and another process can open it at the same moment. */
+  readonly #openings = new Turns();
+  /** Null on SQLite, which admits only one process. */
+  readonly #others: { readonly seal: SharedSeal; readonly sync: ProcessSync } | null = null;
 
   /**
    * @param resources - What stays the same.
@@ -37,6 +45,14 @@ export class SealableNode extends NodeSeal {
   ) {
     super();
     this.#keystore = this.#keystoreOf(null);
+    const { database, rng, log } = resources;
+    if (database.provider === 'sqlite') return;
+    const seal = new SharedSeal(database, source, rng, {
+      isSealed: () => this.isSealed,
+      seal: () => this.seal(),
+      open: (root) => this.#open(root),
+    });
+    this.#others = { seal, sync: new ProcessSync(new SettingsRepository(database), seal, () => this.#built, log) };
   }
 
   override get isSealed(): boolean {
@@ -45,26 +61,47 @@ export class SealableNode extends NodeSeal {
 
   /** The application that answers now. */
   get app(): INestApplication {
+    return this.#built.app;
+  }
+
+  get #built(): BuiltApp {
     if (this.#served === undefined) throw new Error('node has not started');
-    return this.#served.app;
+    return this.#served;
   }
 
   /** What the doors lead to. */
-  readonly handler: RequestListener = (request, response) => this.#answer(request, response);
+  readonly handler: RequestListener = (request, response) => {
+    if (this.#others === null || request.url === '/health/live') this.#answer(request, response);
+    else void this.#others.sync.catchUp().then(() => this.#answer(request, response));
+  };
 
   /** Begins to answer: sealed, if somebody has to give something for the root key. */
   async start(): Promise<void> {
-    const root = await this.source.findAtStart();
-    await (root === null ? this.#serveSealed() : this.open(root));
+    const isSealed = (await this.source.opensAtStart()) && (await this.#others?.seal.isSealedAtStart()) === true;
+    const root = isSealed ? null : await this.source.findAtStart();
+    await (root === null ? this.#serveSealed() : this.#open(root));
+    this.#others?.sync.start();
   }
 
-  override async open(root: RootKey): Promise<void> {
-    await this.#ending;
-    const keystore = this.#keystoreOf(root);
-    root.wipe();
-    await keystore.refresh();
-    if (keystore.epochs.length === 0) throw keysMissing();
-    this.#serve(await createApp({ ...this.resources, keystore }, this.#parts), keystore);
+  override open(root: RootKey): Promise<void> {
+    return this.#others === null ? this.#open(root) : this.#others.seal.end(root);
+  }
+
+  #open(root: RootKey): Promise<void> {
+    return this.#openings.take(async () => {
+      await this.#sealing;
+      await this.#ending;
+      const keystore = this.isSealed ? this.#keystoreOf(root) : null;
+      root.wipe();
+      if (keystore === null) return;
+      await keystore.refresh();
+      if (keystore.epochs.length === 0) throw keysMissing();
+      this.#serve(await createApp({ ...this.resources, keystore }, this.#parts), keystore);
+    });
+  }
+
+  override async sealOthers(): Promise<void> {
+    await this.#others?.seal.begin();
   }
 
   override seal(): void {
@@ -85,6 +122,7 @@ export class SealableNode extends NodeSeal {
 
   /** Ends what answers. */
   async stop(): Promise<void> {
+    await this.#others?.sync.stop();
     await this.#sealing;
     await this.#ending;
     await this.app.close();

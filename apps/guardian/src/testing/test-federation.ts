@@ -8,6 +8,7 @@ import { initNode } from '../node/init-node.js';
 import { type RunningNode, startNode, type StartOverrides } from '../node/start-node.js';
 import { loadConfig, type StartOptions } from '../platform/config/node-config.js';
 import type { ListenerName } from '../platform/http/request-context.js';
+import { NodeSeal } from '../platform/keystore/index.js';
 import { createLog } from '../platform/logging/logger.js';
 import { type Answer, call, type CallOptions } from './test-node.js';
 
@@ -55,7 +56,7 @@ export class FederationNode {
     const { databaseUrl, portalApp, ...overrides } = this.overrides;
     const config = await loadConfig({ folder: this.folder, databaseUrl, portalApp });
     this.#running = await startNode(config, { log: createLog('debug', sink), ...overrides });
-    this.#waitForPeers();
+    if (!this.get(NodeSeal).isSealed) this.#waitForPeers();
   }
 
   /** All nodes share a process and its processor: how long one waits for another must not decide a test. */

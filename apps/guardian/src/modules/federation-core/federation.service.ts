@@ -18,6 +18,7 @@ import type { Tx } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { StartCount } from '../../platform/starts/start-count.js';
+import { Turns } from '../../platform/tasks/turns.js';
 import { ConfigRepository } from './config.repository.js';
 import { federationProblem } from './federation-problems.js';
 import { MembershipRepository } from './membership.repository.js';
@@ -32,6 +33,8 @@ export class FederationService implements OnModuleInit {
   private membership: Membership | undefined;
   private mark: string | null = null;
   private lacking: string | null = null;
+  /** One at a time, so that a slow read cannot overwrite the result of a later one. */
+  private readonly refreshes = new Turns();
   private readonly listeners: ((membership: Membership) => void)[] = [];
 
   constructor(
@@ -65,11 +68,19 @@ export class FederationService implements OnModuleInit {
   }
 
   /** Reads membership and keys again, after the ceremony, a move or another process of this guardian changed them. */
-  async refresh(): Promise<Membership | null> {
+  refresh(): Promise<Membership | null> {
+    return this.refreshes.take(() => this.read());
+  }
+
+  private async read(): Promise<Membership | null> {
     const mark = await this.memberships.findMark();
     const known = await this.memberships.find();
-    if (known === null) return null;
-    await this.keystore.refresh();
+    // A node without a federation makes keys too, when it is invited to join one.
+    if (known !== null || mark !== this.mark) await this.keystore.refresh();
+    if (known === null) {
+      this.mark = mark;
+      return null;
+    }
     const found = this.recalling(known);
     this.keystore.enterEpoch(found.current.epoch);
     this.mark = mark;

@@ -61,6 +61,11 @@ export class OwnCardService implements OnModuleInit {
     });
   }
 
+  /** Reads the card again, after another process of this guardian may have replaced it. */
+  async reload(): Promise<void> {
+    this.#card = await this.#findOrMakeCard();
+  }
+
   /** The card that this node was made with. The ceremony knows it by that; later epochs have cards of their own. */
   get card(): GuardianCard {
     if (this.#card === undefined) throw new Error('node has no card before its modules are initialised');
@@ -149,7 +154,7 @@ export class OwnCardService implements OnModuleInit {
   async seatFor(epoch: number): Promise<CardBundle> {
     if (!this.keystore.epochs.includes(epoch)) {
       await this.db.write((tx) => this.keystore.createEpochKeys(tx, epoch, this.clock.now()));
-      await this.keystore.refresh();
+      await this.federation.refresh();
     }
     const { card: last, announcement } = await this.bundle();
     const { name } = last.body;

@@ -31,7 +31,10 @@ export class ActingGate implements OnModuleInit {
 
   onModuleInit(): void {
     // What was pulled before is forgotten with the rest.
-    this.starts.onPutBack(() => this.#pulled.clear());
+    this.starts.onPutBack(() => {
+      for (const index of this.#pulled.keys()) this.wantPull(index);
+      this.#pulled.clear();
+    });
     // A node without a federation has nothing to catch up with and must be reachable for the ceremony.
     this.readiness.add('acting', async () => (await this.federation.find()) === null || this.isActing);
   }

@@ -124,6 +124,8 @@ export class ReshareProposals {
     });
     await this.#requireFree({ ...statement, successor });
     await this.statements.publish(statement, undefined, async (tx) => {
+      // Again under the write lock: another process of this guardian may have signed in the meantime.
+      if (this.db.provider === 'postgresql') await this.#requireFree({ ...statement, successor });
       for (const { announcement } of guardians) await this.announcements.save(tx, announcement);
       await this.audit.record(tx, operator, 'reshare.propose', `${federationId} ${String(epoch)}`);
       // With the proposal or not at all: nobody would ask its operator to agree to what it has proposed.
@@ -143,6 +145,7 @@ export class ReshareProposals {
       const record = await this.#get(reshareId);
       await this.#requireFree(record.proposal);
       await this.db.write(async (tx) => {
+        if (this.db.provider === 'postgresql') await this.#requireFree(record.proposal);
         await this.#sign(tx, record.id, record.proposal.successor);
         await this.audit.record(tx, operator, 'reshare.agree', reshareId);
       });

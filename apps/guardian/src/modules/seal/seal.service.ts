@@ -29,7 +29,12 @@ export class SealService {
    */
   async seal(operator: OperatorCaller): Promise<void> {
     this.node.seal();
-    for (const note of [() => this.source.markSealed(true), () => this.#record(operator, 'node.seal', '')]) {
+    const notes = [
+      () => this.node.sealOthers(),
+      () => this.source.markSealed(true),
+      () => this.#record(operator, 'node.seal', ''),
+    ];
+    for (const note of notes) {
       await note().catch((error: unknown) => {
         this.log.error({ err: error }, 'node is sealed, and cannot write that down');
       });

@@ -87,6 +87,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'newest-evidence': 'in the file',
   'pending-history': 'in the file',
   'plan-keys-cursor': 'in the file',
+  seal: 'not needed: a restored node starts unsealed',
   'setup-code': 'in the file',
   'share-file': 'not needed: it is about files that lie elsewhere',
   'share-schedule': 'in the file',

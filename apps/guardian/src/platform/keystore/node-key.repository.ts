@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import type { Reads, Tx } from '../database/database.js';
 import { type NewRow, TABLES } from '../database/tables.js';
 import type { RowOf } from '../database/shape.js';
+import { SettingsRepository } from '../settings/settings.repository.js';
 
 /** Kinds of node keys: one of each per epoch, and a signing key per generation of it. */
 export const NODE_KEY_KINDS = Object.freeze(['signing', 'sealing', 'reshare', 'storage'] as const);
@@ -27,10 +29,17 @@ export async function insertNodeKey(
   tx: Tx,
   row: NewRow<'node_keys'> & { readonly kind: NodeKeyKind },
 ): Promise<boolean> {
-  return (await tx.insert('node_keys', row, 'ignore')) === 1;
+  const isNew = (await tx.insert('node_keys', row, 'ignore')) === 1;
+  if (isNew) await markChanged(tx);
+  return isNew;
 }
 
 /** Forgets keys of an epoch, all generations of them. */
 export async function deleteEpochKeys(tx: Tx, epoch: number, kinds: readonly NodeKeyKind[]): Promise<void> {
-  await tx.delete('node_keys', { epoch, kind: kinds });
+  if ((await tx.delete('node_keys', { epoch, kind: kinds })) > 0) await markChanged(tx);
+}
+
+/** Makes every process of this guardian reload its keys. */
+function markChanged(tx: Tx): Promise<void> {
+  return SettingsRepository.saveIn(tx, 'membership-mark', `keys/${randomUUID()}`);
 }

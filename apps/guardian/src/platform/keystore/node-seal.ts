@@ -15,4 +15,7 @@ export abstract class NodeSeal {
 
   /** Wipes the keys at once and ends the application; from now on the node answers little more than how to open it. */
   abstract seal(): void;
+
+  /** After {@link seal}: makes the guardian's other processes seal themselves before their next request. */
+  abstract sealOthers(): Promise<void>;
 }

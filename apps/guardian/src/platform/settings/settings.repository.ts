@@ -42,7 +42,7 @@ export type SettingName =
   | `mail-sent-at/${string}`
   /** The reshare of which this guardian has not made its parts yet. */
   | 'lacks-parts'
-  /** Changes whenever more of the membership is stored. */
+  /** Changes whenever more of the membership is stored, or a key of this node is made or erased. */
   | 'membership-mark'
   /** Written to see whether the database takes writes. */
   | 'last-write-check'
@@ -52,6 +52,8 @@ export type SettingName =
   | `pending-history/${string}`
   /** The last policy whose plan was opened for the time after its epoch. */
   | 'plan-keys-cursor'
+  /** Whether an operator has sealed or unsealed a guardian with several processes. */
+  | 'seal'
   /** Hash of the code that makes the first operator. */
   | 'setup-code'
   /** When the last share file was made, and where it went. */
@@ -81,6 +83,12 @@ export class SettingsRepository {
    */
   async find(name: SettingName, reader: Pick<Tx, 'find'> = this.database): Promise<string | null> {
     return (await reader.find('settings', { key: name }))?.value ?? null;
+  }
+
+  /** @returns The values of several settings from one query, in the order of the names; null for each that is not set. */
+  async findEach(names: readonly SettingName[]): Promise<(string | null)[]> {
+    const rows = await this.database.list('settings', { key: [...names] });
+    return names.map((name) => rows.find(({ key }) => key === name)?.value ?? null);
   }
 
   /** Settings of one kind in the order of their names, after the one whose name ends in `after`. */

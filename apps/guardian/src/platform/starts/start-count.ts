@@ -106,6 +106,16 @@ export class StartCount implements OnModuleInit, BeforeApplicationShutdown {
     this.#listeners.push(listener);
   }
 
+  /** Takes over a rollback that another process of this guardian has noticed or ended. */
+  async reload(): Promise<void> {
+    const before = this.#isNoted;
+    const isNoted = (await this.settings.find(PUT_BACK)) !== null;
+    // A write of this process during the read is newer than what was read.
+    if (isNoted === before || this.#isNoted !== before) return;
+    [this.#isPutBack, this.#isNoted] = [isNoted, isNoted];
+    if (isNoted) for (const listener of this.#listeners) listener();
+  }
+
   /**
    * Refuses while the database is one that was put back. Call it before anything is signed that must never be signed twice
    * differently.

@@ -72,11 +72,20 @@ export class OwnInstance implements OnApplicationBootstrap, OnApplicationShutdow
   /** Takes the next step, if this node has one to take. */
   async work(signal?: AbortSignal): Promise<void> {
     if (!this.starts.isPutBack) return;
+    const note = await this.starts.findNote();
+    await this.starts.reload();
+    await this.step(note?.claimId, signal);
+  }
+
+  /** @param claimId - In the rollback note when the step began; undefined without a note. */
+  private async step(claimId: string | null | undefined, signal?: AbortSignal): Promise<void> {
+    // Another process of this guardian may have finished.
+    if (!this.starts.isPutBack) return;
     const membership = await this.federation.find();
     // Nothing that it signed without a federation can be signed twice to anybody's harm.
     if (membership === null) return this.release();
     if (this.federation.findSelf(membership.current) === null || !this.gate.hasCaughtUp(membership)) return;
-    const claim = (await this.claims.find(membership)) ?? (await this.claimByItself(membership));
+    const claim = (await this.claims.find(membership)) ?? (await this.claimByItself(membership, claimId));
     if (claim === null || claim.isOvertaken) return;
     if (!claim.isInForce) return this.tell(claim, membership, signal);
     const waiting = claim.acknowledged.filter((index) => !this.gate.hasPulledSince(index, this.seenAt(claim, index)));
@@ -115,16 +124,22 @@ export class OwnInstance implements OnApplicationBootstrap, OnApplicationShutdow
       const detail = `node must first learn from other guardians what it signed, missing ${missing.join(', ')}`;
       throw refuse('NOT_CAUGHT_UP', detail, { missing: [...missing] });
     }
-    const generation = await this.make(membership, formerDestroyed, async (tx) => {
+    const generation = await this.db.write(async (tx) => {
       await this.audit.record(tx, operator, 'node.claim-instance', formerDestroyed ? 'former destroyed' : '');
+      return this.make(tx, membership, formerDestroyed);
     });
+    await this.federation.refresh();
     return { generation };
   }
 
   /** A machine whose place another has taken never claims it by itself, unless an operator has restored it since. */
-  private async claimByItself(membership: Membership): Promise<OwnClaim | null> {
+  private async claimByItself(membership: Membership, claimId: string | null | undefined): Promise<OwnClaim | null> {
     if (await this.isTaken(membership)) return null;
-    await this.make(membership, false);
+    await this.db.write(async (tx) => {
+      // Another process of this guardian may have claimed, or even finished, in the meantime.
+      if ((await this.starts.findNote(tx))?.claimId === claimId) await this.make(tx, membership, false);
+    });
+    await this.federation.refresh();
     return this.claims.find(membership);
   }
 
@@ -142,26 +157,18 @@ export class OwnInstance implements OnApplicationBootstrap, OnApplicationShutdow
     return restoredAt === null || Math.max(...times) > restoredAt;
   }
 
-  private async make(
-    membership: Membership,
-    formerDestroyed: boolean,
-    alongside?: (tx: Tx) => Promise<void>,
-  ): Promise<number> {
+  /** @returns The generation that it claims. Refresh the federation after the write unit. */
+  private async make(tx: Tx, membership: Membership, formerDestroyed: boolean): Promise<number> {
     const { epoch } = membership.current;
-    const generation = await this.db.write(async (tx) => {
-      const next = 1 + (await this.claims.highest(tx, membership));
-      const key = await this.keystore.createSigningKey(tx, { epoch, generation: next }, this.clock.now());
-      if (key === null) throw new Error('a generation that nobody has claimed has a key');
-      const fields = { next, nextKey: encodeBase64url(key), ...(formerDestroyed ? { formerDestroyed } : {}) };
-      const statement = await this.federation.sign('instance-claim', fields as never);
-      await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'self' }]);
-      await alongside?.(tx);
-      await this.starts.noteClaim(tx, statement.id, this.clock.now());
-      return next;
-    });
-    await this.federation.refresh();
-    this.log.info({ generation }, 'claims to go on as a new instance of its guardian');
-    return generation;
+    const next = 1 + (await this.claims.highest(tx, membership));
+    const key = await this.keystore.createSigningKey(tx, { epoch, generation: next }, this.clock.now());
+    if (key === null) throw new Error('a generation that nobody has claimed has a key');
+    const fields = { next, nextKey: encodeBase64url(key), ...(formerDestroyed ? { formerDestroyed } : {}) };
+    const statement = await this.federation.sign('instance-claim', fields as never);
+    await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'self' }]);
+    await this.starts.noteClaim(tx, statement.id, this.clock.now());
+    tx.afterCommit(() => this.log.info({ generation: next }, 'claims to go on as a new instance of its guardian'));
+    return next;
   }
 
   /** By the door that is open to everybody: others may take nothing from this node's key any more. */

@@ -1,0 +1,437 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { ADMIN_ROUTES, type AdminRoute, buildClaim, signStatement } from '@wardkeep/protocol';
+import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
+import { findFreePort } from '@wardkeep/testing/free-ports';
+import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
+import { FederationService } from '../modules/federation-core/federation.service.js';
+import { ActingGate } from '../modules/peers/acting-gate.js';
+import { IDENTITY } from '../modules/recovery/claimants.fixture.js';
+import { APPROVE, DEATH, HEIR } from '../modules/recovery/heirs.fixture.js';
+import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
+import { shownBy } from '../modules/reshare/refresh.fixture.js';
+import { Database } from '../platform/database/database.js';
+import { Keystore } from '../platform/keystore/index.js';
+import { SettingsRepository } from '../platform/settings/settings.repository.js';
+import { StartCount } from '../platform/starts/start-count.js';
+import { startMailServer } from '../testing/mail-server.js';
+import { SoftwareAuthenticator } from '../testing/software-authenticator.js';
+import { eventually, type FederationNode, isActing, startTestNodes } from '../testing/test-federation.js';
+import type { NodeFederation } from '../testing/test-federation.js';
+import { ADMIN_URL, TwoProcesses } from './two-processes.fixture.js';
+
+/** The operator actions that each test below performs. A new admin route has to be added to one of the tests, and here. */
+const COVERED = {
+  accounts: ['createSetupCode', 'setUp', 'createOperator', 'setOperatorRole', 'resetOperator', 'disableOperator'],
+  logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
+  passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
+  ceremony: ['setNode', 'propose', 'abandon', 'sign'],
+  settings: ['setUrls', 'signTerms', 'createInvite', 'revokeInvite', 'setMail', 'testMail', 'setWebhook'],
+  shareFiles: ['makeShareFile', 'scheduleShareFiles'],
+  cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
+  decisions: ['vote', 'unlock', 'override', 'hold', 'match'],
+  health: ['scrub', 'setAutomaticRepair', 'repair'],
+  rollback: ['claimInstance'],
+  reshare: [
+    'proposeReshare',
+    'callOffReshare',
+    'agreeToReshare',
+    'acceptInvitation',
+    'consentToReshare',
+    'settleReshare',
+  ],
+  end: ['windDown'],
+  seal: ['seal', 'unseal'],
+  keySource: ['changeKeySource', 'cancelKeyChange', 'verifyKey'],
+} as const satisfies Record<string, readonly AdminRoute[]>;
+
+describe('operator actions', () => {
+  it('are all tested with two processes', () => {
+    const actions = Object.entries(ADMIN_ROUTES).flatMap(([name, { method }]) => (method === 'GET' ? [] : name));
+    expect(Object.values(COVERED).flat().toSorted()).toEqual(actions.toSorted());
+  });
+});
+
+const password = 'correct horse battery';
+const page = { host: new URL(ADMIN_URL).host, origin: ADMIN_URL, 'wardkeep-csrf': '1' };
+const bearer = ({ token }: { token: string }) => ({ headers: { ...page, authorization: `Bearer ${token}` } });
+const cardOf = async (node: FederationNode): Promise<string> => (await node.admin('GET', '/card')).card;
+const isOpen = async (node: FederationNode): Promise<boolean> => (await node.admin('GET', '/seal')).opening === null;
+
+describeOnPostgres('when requests alternate between two processes of one guardian', () => {
+  let server: PostgresServer;
+  let folder: string;
+  let ada: TwoProcesses;
+  let newcomer: TwoProcesses | undefined;
+  let peers: NodeFederation;
+  let [second, third] = [] as unknown as [FederationNode, FederationNode];
+
+  beforeAll(async () => {
+    server = await sharePostgres();
+    folder = await mkdtemp(join(tmpdir(), 'wardkeep-processes-'));
+    ada = await TwoProcesses.start(folder, 'Ada', await server.createDatabase('ada'));
+    peers = await startTestNodes(2);
+    [second, third] = peers.nodes as [FederationNode, FederationNode];
+  });
+  afterAll(async () => {
+    await Promise.all([ada?.stop(), newcomer?.stop(), peers?.stop()]);
+    await server.stop();
+    await rm(folder, { recursive: true });
+  });
+
+  /** Runs a test, and checks that it performs the actions that it is listed with. */
+  const covering = (group: keyof typeof COVERED, test: () => Promise<void>) => async (): Promise<void> => {
+    ada.used.clear();
+    await test();
+    const used = [...ada.used, ...(newcomer?.used ?? [])];
+    expect(used).toEqual(expect.arrayContaining([...COVERED[group]]));
+  };
+  const logIn = (name: string, typed = password) => ada.attempt('logIn', { name, password: typed }, { headers: page });
+  const me = async (login: { token: string }) =>
+    (await ada.other.call('admin', 'GET', '/admin/v1/me', bearer(login))).body;
+
+  it(
+    'shares accounts',
+    covering('accounts', async () => {
+      const { code } = await ada.act('createSetupCode');
+      await ada.act('setUp', { code, name: 'ann', password }, { headers: page });
+      await ada.act('createOperator', { name: 'bob', role: 'viewer', password });
+      const params = ['bob'];
+      await ada.act('setOperatorRole', { role: 'admin' }, { params });
+      await ada.act('resetOperator', { password: `${password}!` }, { params });
+      const login = (await logIn('bob', `${password}!`)).body;
+      expect(await me(login)).toMatchObject({ name: 'bob', role: 'admin' });
+      await ada.act('disableOperator', undefined, { params });
+      expect(await me(login)).toMatchObject({ code: 'UNAUTHENTICATED' });
+    }),
+  );
+
+  it(
+    'shares logins',
+    covering('logins', async () => {
+      const login = (await logIn('ann', password)).body;
+      await ada.act('stepUp', { password }, bearer(login));
+      await ada.act('setOwnMail', { address: 'ann@example.org' }, bearer(login));
+      expect(JSON.stringify(await me(login))).toContain('ann@example.org');
+      await ada.act('setOwnPassword', { current: password, password: `${password}!` }, bearer(login));
+      const [revoked, ended] = [(await logIn('ann', `${password}!`)).body, (await logIn('ann', `${password}!`)).body];
+      await ada.act('revokeLogin', undefined, { ...bearer(ended), params: [revoked.loginId] });
+      expect(await me(revoked)).toMatchObject({ code: 'UNAUTHENTICATED' });
+      await ada.act('logOut', undefined, bearer(ended));
+      expect(await me(ended)).toMatchObject({ code: 'UNAUTHENTICATED' });
+    }),
+  );
+
+  it(
+    'accepts a passkey for a challenge of the other process',
+    covering('passkeys', async () => {
+      const key = new SoftwareAuthenticator(ADMIN_URL);
+      const signed = ({ challengeId, options }: { challengeId: string; options: { challenge: string } }) => ({
+        challengeId,
+        response: key.get(options.challenge),
+      });
+      const as = bearer((await logIn('ann', `${password}!`)).body);
+      const { challengeId, options } = await ada.act('passkeyOptions', undefined, as);
+      const { passkeyId } = await ada.act(
+        'addPasskey',
+        { challengeId, label: 'key', response: key.create(options.challenge) },
+        as,
+      );
+      const offer = await ada.act('passkeyLoginOptions', {}, { headers: page });
+      const login = await ada.act('logInByPasskey', signed(offer), { headers: page });
+      await ada.act('stepUp', signed(await ada.act('stepUpOptions', undefined, as)), as);
+      expect(await me(login)).toMatchObject({ passkeys: 1 });
+      await ada.act('removePasskey', undefined, { ...bearer(login), params: [passkeyId] });
+      expect(await me(login)).toMatchObject({ passkeys: 0 });
+    }),
+  );
+
+  it(
+    'founds a federation with a card that the other process made',
+    covering('ceremony', async () => {
+      const { urls } = await ada.read('/card');
+      await ada.act('setNode', { name: 'Ada & Co', contact: 'ada@example.org', urls });
+      expect(await ada.read('/card')).toMatchObject({ name: 'Ada & Co' });
+      const cards = await Promise.all([ada.other, second, third].map(cardOf));
+      const dropped = await ada.act('propose', { name: 'Dropped', cards });
+      await ada.act('abandon', { configId: dropped.configId });
+      const { configId } = await second.admin('POST', '/federation/propose', {
+        name: 'Test',
+        cards,
+        policies: { openEnrolment: true },
+      });
+      for (const node of [ada.other, third])
+        await eventually(async () =>
+          JSON.stringify(await node.admin('GET', '/federation/proposal?preflight=false')).includes(configId),
+        );
+      await ada.act('sign', { configId });
+      await third.admin('POST', '/federation/sign', { configId });
+      for (const node of [...ada.processes, second, third]) await eventually(() => isActing(node));
+    }),
+  );
+
+  it(
+    'applies settings in both at once',
+    covering('settings', async () => {
+      const { urls } = await ada.read('/card');
+      await ada.act('setUrls', { urls, contact: '+41 44' });
+      expect(await ada.read('/card')).toMatchObject({ contact: '+41 44' });
+      const { trial: _trial, ...policies } = (await ada.read('/federation')).config.policies;
+      await second.admin('POST', '/federation/terms', { name: 'Renamed', policies });
+      await eventually(async () => (await ada.read('/federation/terms')).proposals.length > 0);
+      await ada.act('signTerms', { number: 1, name: 'Renamed', policies });
+      expect((await ada.read('/federation')).config.name).toBe('Renamed');
+      const { inviteId } = await ada.act('createInvite', {});
+      await ada.act('revokeInvite', undefined, { params: [inviteId] });
+      expect((await ada.read('/invites')).invites).toMatchObject([{ inviteId, status: 'revoked' }]);
+      const port = await findFreePort();
+      const inbox = await startMailServer(port, '');
+      await ada.act('setMail', {
+        settings: { host: '127.0.0.1', port, security: 'none', user: '', from: 'g@example.org' },
+      });
+      await ada.act('testMail', { to: 'ann@example.org' }).finally(() => inbox.stop());
+      expect(inbox.mails).toHaveLength(1);
+      await ada.act('setMail', { settings: null });
+      for (const url of [`${urls[0]}/hook`, null]) {
+        await ada.act('setWebhook', { url });
+        expect(await ada.read('/webhook')).toMatchObject({ url });
+      }
+    }),
+  );
+
+  it(
+    'shares the record and the schedule of share files',
+    covering('shareFiles', async () => {
+      await ada.act('makeShareFile', { passphrase: null });
+      await eventually(async () => (await ada.read('/share-file')).last !== null);
+      const schedule = { folder, everyHours: 24, keep: 1 };
+      await ada.act('scheduleShareFiles', { schedule: { ...schedule, passphrase: password } });
+      expect(await ada.read('/share-file')).toMatchObject({ schedule });
+      await ada.act('scheduleShareFiles', { schedule: null });
+      expect(await ada.read('/share-file')).toMatchObject({ schedule: null });
+    }),
+  );
+
+  /** Opens a claim on every guardian. */
+  async function openClaim(extra: object = {}): Promise<string> {
+    const { current: config } = await second.get(FederationService).current();
+    const input = { config, identity: IDENTITY, contact: '', now: Date.now(), ...extra };
+    const { claim, parcels } = await buildClaim(input, systemRng);
+    for (const node of [ada.other, second, third])
+      await node.call('public', 'POST', '/v1/claims', { body: { claim: claim.text, parcels: [...parcels] } });
+    return claim.id;
+  }
+
+  it(
+    'shares the work on cases',
+    covering('cases', async () => {
+      expect(await ada.act('createAdmissionCode', {})).toHaveProperty('code');
+      await ada.act('tellDeath', { identity: HEIR });
+      expect((await ada.attempt('tellDeath', { identity: HEIR })).body.code).toBe('DEATH_KNOWN');
+      const { claimId } = await ada.act('practise', { identity: HEIR });
+      const params = [claimId];
+      await ada.act('admit', undefined, { params });
+      await ada.act('assign', { operator: 'ann' }, { params });
+      await ada.act('addNote', { text: 'called' }, { params });
+      const shown = await ada.read(`/cases/${claimId}`);
+      expect(shown).toMatchObject({ isAdmittedHere: true, assignedTo: 'ann', notes: [{ text: 'called' }] });
+      await ada.act('removeNote', undefined, { params: [claimId, shown.notes[0].noteId] });
+      expect((await ada.read(`/cases/${claimId}`)).notes).toEqual([]);
+    }),
+  );
+
+  it(
+    'builds each decision on those of the other process',
+    covering('decisions', async () => {
+      const { manifest, ownerKey } = await enrolOn([ada.other, second, third]);
+      const { backupId } = manifest.body.header;
+      const approve = async (claimId: string, vote: object): Promise<void> => {
+        await ada.act('vote', vote, { params: [claimId] });
+        await second.admin('POST', `/cases/${claimId}/vote`, vote);
+        await eventually(
+          async () =>
+            (await ada.read(`/cases/${claimId}`)).backups.length > 0 &&
+            (await ada.read(`/cases/${claimId}`)).approvals === 2,
+        );
+      };
+      const met = { identity: IDENTITY, method: 'in-person', documents: ['passport'] };
+      const claimId = await openClaim();
+      await approve(claimId, { decision: 'approve', ...met });
+      await ada.act('unlock', { manifestId: manifest.id, limit: 20 }, { params: [claimId] });
+      const { federationId } = manifest.body;
+      const signer = { role: 'owner', key: encodeBase64url(ownerKey.publicKey) };
+      const veto = {
+        type: 'veto',
+        version: 1,
+        federationId,
+        epoch: 1,
+        signer,
+        issuedAt: Date.now(),
+        claimId,
+        backupId,
+      };
+      const statements = [signStatement<'veto'>(veto as never, ownerKey).text];
+      await ada.processes[0].call('public', 'POST', '/v1/statements', { body: { statements } });
+      await ada.act('override', { backupId, ...met }, { params: [claimId] });
+      expect(await ada.read(`/cases/${claimId}`)).toMatchObject({
+        unlocks: [{ limit: 20 }],
+        overrides: [{ backupId }],
+      });
+
+      const heirs = await openClaim({ heir: { identity: HEIR } });
+      await approve(heirs, { ...APPROVE, death: { ...DEATH, date: new Date().toISOString().slice(0, 10) } });
+      const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
+      const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
+      await ada.act('match', { seen, backups }, { params: [heirs] });
+      await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
+      expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
+        matches: [{}],
+        holds: [{ reason: 'a second will' }],
+      });
+    }),
+  );
+
+  it(
+    'shares scrubs and the settings of repair',
+    covering('health', async () => {
+      const { scrub } = await ada.act('scrub');
+      expect((await ada.read('/backup-health')).scrub.startedAt).toBe(scrub.startedAt);
+      for (const isAutomatic of [true, false]) {
+        await ada.act('setAutomaticRepair', { isAutomatic });
+        expect((await ada.read('/backup-health')).repair).toMatchObject({ isAutomatic });
+      }
+      expect((await ada.attempt('repair')).body.code).toBe('NOTHING_TO_REPAIR');
+    }),
+  );
+
+  it(
+    'stops both when one notices a rollback, and resumes both as one new instance',
+    covering('rollback', async () => {
+      // Without this guardian's acknowledgement, no claim to go on takes effect.
+      await third.stop();
+      const [noticing, unaware] = ada.processes;
+      const path = join(noticing.folder, 'starts.json');
+      const starts = JSON.parse(await readFile(path, 'utf8'));
+      await writeFile(path, JSON.stringify({ ...starts, count: starts.count + 5 }));
+      await noticing.get(StartCount).raise();
+      expect(await isActing(unaware)).toBe(false);
+      await eventually(async () => (await ada.read('/federation')).putBack.acknowledged.length === 1);
+      expect((await ada.read('/federation')).putBack.generation).toBe(2);
+      const membership = await noticing.get(FederationService).current();
+      await eventually(() => ada.other.get(ActingGate).hasCaughtUp(membership));
+      expect(await ada.act('claimInstance', { formerDestroyed: true })).toEqual({ generation: 3 });
+      await third.start();
+      for (const node of [...ada.processes, third]) await eventually(() => isActing(node));
+      for (const node of ada.processes) expect(node.get(Keystore).generationOf(1)).toBe(3);
+    }),
+  );
+
+  it(
+    'completes a reshare in which both a member and the newcomer have two processes',
+    covering('reshare', async () => {
+      const stageOf = async (node: FederationNode, id: string) =>
+        (await node.admin('GET', '/reshares')).reshares.find(({ reshareId }: { reshareId: string }) => reshareId === id)
+          ?.stage;
+      const rivals = await Promise.all([1, 2].map(() => ada.attempt('proposeReshare', { reason: 'routine' })));
+      expect(rivals.map(({ body }) => body.code ?? 'proposed').toSorted()).toEqual(['RESHARE_PENDING', 'proposed']);
+      const aborted = { reshareId: rivals.find(({ status }) => status < 300)!.body.reshareId };
+      // Both take a reshare that is stuck or disputed, so this shows only that each process knows the reshare.
+      expect((await ada.attempt('consentToReshare', aborted)).body.code).toBe('RESHARE_ASKS_NOTHING');
+      expect((await ada.attempt('settleReshare', { ...aborted, outcome: null })).body.code).toBe(
+        'RESHARE_ASKS_NOTHING',
+      );
+      await ada.act('callOffReshare', aborted);
+      for (const node of [second, third])
+        await eventually(async () => (await stageOf(node, aborted.reshareId)) !== undefined);
+      await second.admin('POST', '/reshares/call-off', aborted);
+      for (const node of [...ada.processes, second, third])
+        await eventually(async () => (await stageOf(node, aborted.reshareId)) === 'aborted');
+
+      const joining = (newcomer = await TwoProcesses.start(folder, 'Dora', await server.createDatabase('dora')));
+      const request = { reason: 'more-guardians', joining: [await cardOf(joining.other)] };
+      const { reshareId } = await second.admin('POST', '/reshares', request);
+      for (const node of [ada.other, third])
+        await eventually(async () => (await stageOf(node, reshareId)) !== undefined);
+      // Only one process of each made the keys, and both have them before they handle a request.
+      const { epoch } = (await shownBy(second))!.successor;
+      for (const node of [...ada.processes, ...joining.processes]) {
+        await cardOf(node);
+        expect(node.get(Keystore).epochs).toContain(epoch);
+      }
+      await ada.act('agreeToReshare', { reshareId });
+      await third.admin('POST', '/reshares/agree', { reshareId });
+      await eventually(async () => (await joining.read('/invitation')).invitation?.reshareId === reshareId);
+      await joining.act('acceptInvitation', { reshareId });
+      for (const node of [...ada.processes, ...joining.processes]) {
+        await eventually(async () => (await stageOf(node, reshareId)) === 'done' && isActing(node));
+        expect(node.get(Keystore).newestEpoch).toBe(epoch);
+      }
+    }),
+  );
+
+  it(
+    'shows a declaration to wind down in both',
+    covering('end', async () => {
+      await ada.act('windDown', { name: (await ada.read('/federation')).config.name });
+      expect((await ada.read('/federation')).windingDown.declaredBy).toHaveLength(1);
+    }),
+  );
+
+  it(
+    'seals and unseals both, also one that was stopped in between',
+    covering('seal', async () => {
+      const keystores = ada.processes.map((node) => node.get(Keystore));
+      await ada.act('seal', {});
+      expect((await ada.other.call('public', 'GET', '/v1/federation')).body.code).toBe('SEALED');
+      expect(keystores.map(({ isSealed }) => isSealed)).toEqual([true, true]);
+      await ada.act('unseal', {});
+      expect(await isOpen(ada.other)).toBe(true);
+
+      const [running, stopped] = ada.processes;
+      await stopped.stop();
+      await running.admin('POST', '/seal', {});
+      await stopped.start();
+      expect(await isOpen(stopped)).toBe(false);
+      await running.admin('POST', '/unseal', {});
+      expect(await isOpen(stopped)).toBe(true);
+    }),
+  );
+
+  it('stays sealed when the database says otherwise without proof', async () => {
+    await ada.act('seal', {});
+    expect(await isOpen(ada.other)).toBe(false);
+    const [settings, db] = [ada.other.get(SettingsRepository), ada.other.get(Database)];
+    const sealed = (await settings.find('seal'))!;
+    await db.write((tx) => settings.save(tx, 'seal', `${sealed.replace('sealed', 'opened')} ${'A'.repeat(43)}`));
+    expect(await Promise.all(ada.processes.map(isOpen))).toEqual([false, false]);
+    await db.write((tx) => settings.save(tx, 'seal', sealed));
+    await ada.act('unseal', {});
+    expect(await Promise.all(ada.processes.map(isOpen))).toEqual([true, true]);
+  });
+
+  it(
+    'keeps a key source for each folder, and opens a process with a passphrase only by that',
+    covering('keySource', async () => {
+      const [guarded, plain] = ada.processes;
+      const onGuarded = (name: AdminRoute, body: object) => {
+        ada.continueWith(0);
+        return ada.act(name, body);
+      };
+      const begin = async () =>
+        (await onGuarded('changeKeySource', { present: [], next: { kind: 'passphrase', passphrase: password } })).change
+          .nonce;
+      await onGuarded('cancelKeyChange', { nonce: await begin() });
+      await onGuarded('verifyKey', { nonce: await begin(), secret: password });
+      expect(await plain.admin('GET', '/key-source')).toMatchObject({ kind: 'file' });
+      await plain.admin('POST', '/seal', {});
+      expect(await isOpen(guarded)).toBe(false);
+      await plain.admin('POST', '/unseal', {});
+      expect(await isOpen(guarded)).toBe(false);
+      await guarded.admin('POST', '/unseal', { secret: password });
+      expect(await Promise.all(ada.processes.map(isOpen))).toEqual([true, true]);
+    }),
+  );
+});
