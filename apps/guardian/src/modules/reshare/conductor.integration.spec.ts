@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { Database } from '../../platform/database/database.js';
 import { eventually } from '../../testing/test-federation.js';
 import { Conductor } from './conductor.js';
 import { Dealer } from './dealer.js';
@@ -33,5 +34,20 @@ describe('a conductor that receives no dealing from the others for ten minutes',
     isSilent = false;
     for (const node of lifetime.guardians) await eventually(async () => (await shownBy(node))?.stage === 'done');
     expect((await record()).course?.leftBehind).toEqual([]);
+  });
+});
+
+describe('a newcomer whose dealers have a damaged payload', () => {
+  it('takes the payload from a guardian that was not selected', async () => {
+    const [first, second, third] = lifetime.guardians;
+    const payloadOn = async (node: typeof first) => (await node!.get(Database).find('payloads', {}))!.content;
+    const intact = await payloadOn(third);
+    for (const node of [first!, second!])
+      await node.get(Database).write((tx) => tx.update('payloads', { content: intact.toReversed() }, {}));
+    third!.get(Dealer).deal = () => Promise.resolve();
+
+    await lifetime.replace([third!]);
+
+    expect(await payloadOn(lifetime.newcomers[0])).toEqual(intact);
   });
 });

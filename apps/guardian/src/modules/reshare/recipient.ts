@@ -142,7 +142,11 @@ export class Recipient {
     }
     const { epoch, id: configId } = batch.successor;
     const [first] = dealings;
-    const dealers = dealings.map(({ dealing }) => dealing.dealer);
+    // The selected dealers first. Their payloads may be damaged although their shares are not.
+    const others = record.membership.current.guardians
+      .map((guardian) => guardian.index)
+      .filter((each) => each !== index);
+    const dealers = [...new Set([...dealings.map(({ dealing }) => dealing.dealer), ...others])];
     const from = { dealers, reportsOn: this.fetcher.reportsFor(record, batch.backups) };
     let hasAll = true;
     for (const { manifest } of batch.backups) {
