@@ -190,7 +190,7 @@ describe('when a renewal goes on', () => {
         leftBehind: 2,
         backups: [
           { manifestId: 'M'.repeat(43), backupId: 'B'.repeat(43), version: 2, lacking: [1], silent: [4] },
-          { manifestId: 'N'.repeat(43), backupId: null, version: null, lacking: [1, 2], silent: [] },
+          { manifestId: 'Q'.repeat(43), backupId: null, version: null, lacking: [1, 2], silent: [] },
         ],
       },
     });
