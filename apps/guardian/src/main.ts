@@ -2,6 +2,7 @@
 import 'reflect-metadata';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
 import { loadConfig, type StartOptions } from './platform/config/node-config.js';
 import { removePassingAtSignals } from './platform/config/passing-files.js';
@@ -159,6 +160,9 @@ async function readPassphrase(): Promise<string | null> {
 }
 
 async function start(values: Values): Promise<void> {
+  // V8 otherwise lets the heap grow to four times its live size, and long jobs such as a reshare always get there. It reads this flag
+  // after each full collection.
+  setFlagsFromString('--heap-growing-percent=30');
   const config = await loadConfig(optionsOf(values));
   const { startNode } = await import('./node/start-node.js');
   const { createLog } = await import('./platform/logging/logger.js');

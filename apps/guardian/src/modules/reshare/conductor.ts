@@ -29,6 +29,10 @@ const STOP_MS = 15_000;
 const LIST_MS = 10_000;
 /** Points of a backup's commitments that fit into a batch, so that a dealing fits into an answer of a peer. */
 const BATCH_POINTS = 12_000;
+/** Every node holds a few batches in memory, so they are small unless that would make too many. */
+const SMALL_BATCH = 500;
+/** Half of what a course can name; the rest is for retries and late enrolments. */
+const PLANNED_BATCHES = 500;
 
 /** Guardians that have stopped, and what they had committed. */
 interface Stopped {
@@ -70,7 +74,8 @@ export class Conductor {
       call === null ? { committed: own, freezeIds: [] } : await this.#stopped(record, call.seenAt, own, progress);
     if (stopped === null) return false;
     const groups = groupsOf(record, progress, stopped.committed);
-    if (groups.length > 0) await this.#announce(record, groups, MOST_OPEN - open.length);
+    if (groups.length > 0)
+      await this.#announce(record, slicesOf(record, groups, stopped.committed.size).slice(0, MOST_OPEN - open.length));
     if (open.length > 0 || groups.length > 0) return false;
     if (call === null) {
       if (!(await this.questions.mayStop(record, agreed))) return false;
@@ -140,15 +145,20 @@ export class Conductor {
     return this.words.say('reshare-selection', { reshareId, batchId: batch.id, dealingIds });
   }
 
-  async #announce(record: ReshareRecord, groups: readonly (readonly StatementId[])[], most: number): Promise<void> {
-    const size = Math.min(BATCH_BACKUPS, Math.floor(BATCH_POINTS / record.proposal.successor.size.recoverThreshold));
+  async #announce(record: ReshareRecord, slices: readonly StatementId[][]): Promise<void> {
     const last = Math.max(0, ...[...record.batches.values()].map(({ number }) => number));
-    const slices = groups.flatMap((group) =>
-      Array.from({ length: Math.ceil(group.length / size) }, (_, at) => group.slice(at * size, (at + 1) * size)),
-    );
-    for (const [at, manifestIds] of slices.slice(0, most).entries())
+    for (const [at, manifestIds] of slices.entries())
       await this.words.say('reshare-batch', { reshareId: record.id, number: last + 1 + at, manifestIds });
   }
+}
+
+/** Cuts groups into batches. */
+function slicesOf({ proposal }: ReshareRecord, groups: readonly StatementId[][], backups: number): StatementId[][] {
+  const wanted = Math.max(SMALL_BATCH, Math.ceil(backups / PLANNED_BATCHES));
+  const size = Math.min(wanted, BATCH_BACKUPS, Math.floor(BATCH_POINTS / proposal.successor.size.recoverThreshold));
+  return groups.flatMap((group) =>
+    Array.from({ length: Math.ceil(group.length / size) }, (_, at) => group.slice(at * size, (at + 1) * size)),
+  );
 }
 
 /** Groups the committed backups that need a batch, so that the same guardians can deal all backups of a group. */

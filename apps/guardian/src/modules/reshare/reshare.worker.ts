@@ -15,7 +15,6 @@ import { FederationService } from '../federation-core/federation.service.js';
 import { ActingGate } from '../peers/acting-gate.js';
 import { StatementStore } from '../statements/statement-store.js';
 import { SyncLease } from '../sync/sync-lease.js';
-import { limitHeapGrowth } from './heap-growth.js';
 import { ReshareActionsService } from './reshare-actions.service.js';
 import { Reshares } from './reshares.js';
 
@@ -26,11 +25,6 @@ const SOON_MS = 500;
 const GATHER_MS = 50;
 
 type Lane = 'control' | 'bulk';
-
-/** From the agreement until an abort, or until the new guardians have erased the old epoch. */
-const isUnderWay = ({ agreed, certificate, erased }: ReshareRecord): boolean =>
-  agreed !== null &&
-  (certificate === null || (certificate.decision === 'commit' && erased.size < agreed.guardians.length));
 
 /**
  * Runs the actions that `planReshare` derives for every reshare. They are idempotent, so interrupted work resumes here. Bulk work has
@@ -75,7 +69,6 @@ export class ReshareWorker implements OnApplicationBootstrap, BeforeApplicationS
 
   async #runAll(lane: Lane): Promise<void> {
     const records = await this.reshares.list();
-    limitHeapGrowth(records.some(isUnderWay));
     if (records.length === 0 || !(await this.lease.isHeld())) return;
     for (const record of records) await this.#isolate(() => this.#run(record, lane));
   }
