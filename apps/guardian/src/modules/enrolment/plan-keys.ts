@@ -12,7 +12,7 @@ import {
 import { Database, type Tx } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
-import { type EpochContents, HoldsEpochContents } from '../federation-core/epoch-contents.js';
+import { type EpochContents, HoldsEpochContents, reseal } from '../federation-core/epoch-contents.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { sealedParcel } from '../statements/sealed-parcel.js';
 import { StatementRepository } from '../statements/statement.repository.js';
@@ -95,7 +95,10 @@ export class PlanKeys implements EpochContents {
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
     const rows = await this.rows.listSealedBefore(tx, toEpoch, limit);
-    for (const row of rows) await this.rows.reseal(tx, this.encrypt(row.policy_id, toEpoch, this.decrypt(row)));
+    for (const row of rows) {
+      const sealed = reseal(this.keystore, contextOf(row.policy_id), row.sealed, row.epoch, toEpoch);
+      await this.rows.reseal(tx, { ...row, epoch: toEpoch, sealed });
+    }
     return rows.length;
   }
 

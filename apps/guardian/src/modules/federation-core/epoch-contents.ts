@@ -1,6 +1,8 @@
 // What modules keep under the storage key of an epoch, so that a node can go on when that key is erased.
 import { DiscoveryService } from '@nestjs/core';
+import { CryptoError } from '@wardkeep/crypto';
 import type { Tx } from '../../platform/database/database.js';
+import type { Keystore } from '../../platform/keystore/keystore.js';
 
 /** A class with the decorator {@link HoldsEpochContents} is found by `EpochMove`, which knows no module by name. */
 export interface EpochContents {
@@ -23,3 +25,22 @@ export interface EpochContents {
 
 /** Marks a class that keeps something encrypted at rest by epoch. */
 export const HoldsEpochContents = DiscoveryService.createDecorator();
+
+/**
+ * Moves a stored value under the storage key of another epoch. A damaged value is returned unchanged: it fails again when it is read,
+ * and must not keep the old keys from being erased.
+ */
+export function reseal(keystore: Keystore, context: string, sealed: Uint8Array, from: number, to: number): Uint8Array {
+  let secret;
+  try {
+    secret = keystore.decryptAtRest(from, context, sealed);
+  } catch (error) {
+    if (error instanceof CryptoError) return sealed;
+    throw error;
+  }
+  try {
+    return keystore.encryptAtRest(to, context, secret.reveal());
+  } finally {
+    secret.wipe();
+  }
+}

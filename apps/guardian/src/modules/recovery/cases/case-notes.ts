@@ -8,7 +8,7 @@ import { RNG } from '../../../platform/clock/rng.js';
 import { Database, type Tx } from '../../../platform/database/database.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
-import { HoldsEpochContents, type EpochContents } from '../../federation-core/epoch-contents.js';
+import { HoldsEpochContents, type EpochContents, reseal } from '../../federation-core/epoch-contents.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import { CaseNoteRepository, type CaseNoteRow } from '../standing/case-note.repository.js';
 import { claimProblem } from '../standing/claim-problems.js';
@@ -73,7 +73,7 @@ export class CaseNotes implements EpochContents {
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
     const rows = await this.notes.listSealedBefore(tx, toEpoch, limit);
     for (const row of rows) {
-      const anew = this.keystore.encryptAtRest(toEpoch, contextOf(row), utf8(this.open(row)));
+      const anew = reseal(this.keystore, contextOf(row), row.sealed, row.epoch, toEpoch);
       if (!(await this.notes.reseal(tx, row, anew, toEpoch))) throw new Error('note changed within a write unit');
     }
     return rows.length;

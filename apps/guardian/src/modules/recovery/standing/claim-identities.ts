@@ -20,7 +20,7 @@ import { Database, type Tx } from '../../../platform/database/database.js';
 import type { Reads } from '../../../platform/database/reader.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { Turns } from '../../../platform/tasks/turns.js';
-import { HoldsEpochContents, type EpochContents } from '../../federation-core/epoch-contents.js';
+import { HoldsEpochContents, type EpochContents, reseal } from '../../federation-core/epoch-contents.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { ClaimRepository, type ClaimRow } from './claim.repository.js';
@@ -186,14 +186,9 @@ export class ClaimIdentities implements EpochContents {
     for (const claim of rows) {
       const { identity_sealed: sealed, identity_epoch: epoch } = claim;
       if (sealed === null || epoch === null) throw new Error('identity of a claim has an epoch and no content');
-      const secret = this.keystore.decryptAtRest(epoch, contextOf(claim), sealed);
-      try {
-        const anew = this.keystore.encryptAtRest(toEpoch, contextOf(claim), secret.reveal());
-        if (!(await this.claims.resealIdentity(tx, claim, anew, toEpoch)))
-          throw new Error('identity of a claim changed within a write unit');
-      } finally {
-        secret.wipe();
-      }
+      const anew = reseal(this.keystore, contextOf(claim), sealed, epoch, toEpoch);
+      if (!(await this.claims.resealIdentity(tx, claim, anew, toEpoch)))
+        throw new Error('identity of a claim changed within a write unit');
     }
     return rows.length;
   }

@@ -4,7 +4,7 @@ import { utf8 } from '@wardkeep/crypto';
 import { isProtocolError, openEvidenceKeys, parseEnvelopeOf } from '@wardkeep/protocol';
 import { Database, type Tx } from '../../../platform/database/database.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
-import { HoldsEpochContents, type EpochContents } from '../../federation-core/epoch-contents.js';
+import { HoldsEpochContents, type EpochContents, reseal } from '../../federation-core/epoch-contents.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import type { ClaimRow } from './claim.repository.js';
@@ -71,7 +71,8 @@ export class EvidenceKeys implements EpochContents {
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
     const rows = await this.evidence.listSealedBefore(tx, toEpoch, limit);
     for (const row of rows) {
-      const anew = this.keystore.encryptAtRest(toEpoch, contextOf(row), utf8(this.decrypt(row)));
+      if (row.key_sealed === null || row.key_epoch === null) throw new Error('evidence is stored without its key');
+      const anew = reseal(this.keystore, contextOf(row), row.key_sealed, row.key_epoch, toEpoch);
       if (!(await this.evidence.resealKey(tx, row, anew, toEpoch)))
         throw new Error('key of evidence changed within a write unit');
     }

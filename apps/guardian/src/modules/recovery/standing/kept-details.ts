@@ -4,7 +4,7 @@ import { fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto';
 import type { ClaimantDetails } from '@wardkeep/protocol';
 import { Database, type Tx } from '../../../platform/database/database.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
-import { HoldsEpochContents, type EpochContents } from '../../federation-core/epoch-contents.js';
+import { HoldsEpochContents, type EpochContents, reseal } from '../../federation-core/epoch-contents.js';
 import { KeptDetailsRepository, type KeptDetailsRow } from './kept-details.repository.js';
 
 /** Keeps what `ClaimIdentities` has opened, once the key that opened it goes. */
@@ -36,7 +36,10 @@ export class KeptDetails implements EpochContents {
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {
     const rows = await this.rows.listSealedBefore(tx, toEpoch, limit);
-    for (const row of rows) await this.rows.reseal(tx, this.encrypt(row.statement_id, toEpoch, this.decrypt(row)));
+    for (const row of rows) {
+      const sealed = reseal(this.keystore, contextOf(row.statement_id), row.sealed, row.epoch, toEpoch);
+      await this.rows.reseal(tx, { ...row, epoch: toEpoch, sealed });
+    }
     return rows.length;
   }
 
