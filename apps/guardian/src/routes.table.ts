@@ -112,6 +112,7 @@ export const ROUTES: readonly string[] = [
   'POST /peer/v1/health/summary | public | peer (header)',
   'POST /peer/v1/health/versions | public | peer (header)',
   'GET /peer/v1/hello | public | peer (statement)',
+  'POST /peer/v1/notices | public | peer (header)',
   'POST /peer/v1/offer | public | peer (header)',
   'POST /peer/v1/parcel | public | peer (header)',
   'POST /peer/v1/pull | public | peer (header)',

@@ -35,6 +35,7 @@ export const POLICY_HELP = `The policy file is JSON; whatever is not needed is l
     "facts": "what tells you from others of the same name: birthplace, address, relatives",
     "instruction": "what guardians are asked to do, such as to call your sister first"
   }
+An executor with "mail" is also sent the new addresses when the guardians change, while you live, without your name.
 Fields of "owner" that are left out stay as they are; "mail": null removes the address, but one in "contact" still gets warnings.
 Only guardians can read names, contacts, facts and instruction.`;
 

@@ -39,7 +39,7 @@ export function ExecutorStep({ federation, initial, onBack, onDone }: ExecutorSt
           onDone({ identity, contact, mail, language, guardianIndex, digest });
         }}
       >
-        <MailFields reach={more} onChange={setMore} />
+        <MailFields reach={more} onChange={setMore} isExecutor />
         <NativeSelect
           size="md"
           label={t('family.person.guardian')}

@@ -8,16 +8,20 @@ import type { ReachDraft } from './family-draft.js';
 export function MailFields<R extends ReachDraft>({
   reach,
   onChange,
+  isExecutor = false,
 }: {
   readonly reach: R;
   readonly onChange: (reach: R) => void;
+  /** Executors are also mailed while the owner lives, which the owner must know before giving an address. */
+  readonly isExecutor?: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation('later');
+  const hint = t('family.reach.mailText');
   return (
     <>
       <TextInput
         label={t('family.reach.mail')}
-        description={t('family.reach.mailText')}
+        description={isExecutor ? `${hint} ${t('family.reach.mailChangeText')}` : hint}
         error={isMailFit(reach) ? null : t('family.reach.mailWrong')}
         {...AS_TYPED}
         inputMode="email"

@@ -158,6 +158,11 @@ export const reshareConsentBody = z.strictObject({
 });
 export const reshareConsentAnswer = z.object({ isGiven: z.boolean() });
 
+/** POST /peer/v1/notices: whether the guardian mails owners and executors about the change of guardians in an epoch, or a later one. */
+export const changeNoticesBody = z.strictObject({ epoch: epochField });
+export const changeNoticesAnswer = z.object({ status: z.enum(['idle', 'sending', 'done']) });
+export type ChangeNoticesStatus = z.infer<typeof changeNoticesAnswer>['status'];
+
 /** POST /peer/v1/reshare/seat: the card that the guardian would have in an epoch to come. */
 export const reshareSeatBody = z.strictObject({ epoch: epochField });
 export const reshareSeatAnswer = z.object({ card: envelopeTextField, announcement: envelopeTextField });

@@ -31,6 +31,12 @@ export class PushSubscriptionRepository {
     }));
   }
 
+  /** Owner keys that have a subscription, in order. */
+  async listOwners(reader: Reads, after: string, limit: number): Promise<string[]> {
+    const sql = 'SELECT DISTINCT owner_key FROM push_subscriptions WHERE owner_key > ? ORDER BY owner_key LIMIT ?';
+    return (await reader.query(sql, [after, limit], { owner_key: 'text' })).map((row) => row.owner_key);
+  }
+
   /** Keeps the newest few of an owner. */
   async save(tx: Tx, ownerKey: string, endpoint: string, now: number): Promise<void> {
     const digest = encodeBase64url(sha256(utf8(endpoint)));

@@ -18,6 +18,8 @@ const BATCH = 100;
  */
 @Injectable()
 export class EpochMove implements OnApplicationBootstrap {
+  private readonly beforeErasing: (() => Promise<void>)[] = [];
+
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
@@ -51,6 +53,11 @@ export class EpochMove implements OnApplicationBootstrap {
     await this.federation.refresh();
   }
 
+  /** Has {@link eraseEpoch} wait for local work that needs data which a departed guardian erases. */
+  onBeforeErasing(work: () => Promise<void>): void {
+    this.beforeErasing.push(work);
+  }
+
   /**
    * Erases this node's keys of an epoch that is over. Nothing of it opens any more; the node goes on. One that has left keeps the
    * signing key of its last epoch, by which the others know it, and drops all that it held of backups and people.
@@ -60,6 +67,7 @@ export class EpochMove implements OnApplicationBootstrap {
   async eraseEpoch(epoch: number): Promise<void> {
     const membership = await this.federation.current();
     if (epoch >= membership.current.epoch) throw new Error(`epoch ${String(epoch)} is not over`);
+    for (const work of this.beforeErasing) await work();
     await this.reencrypt(membership);
     if (this.federation.findSelf(membership.current) !== null)
       for (const contents of this.contents()) await contents.rescue?.(membership.current.epoch);

@@ -9,7 +9,7 @@ import { type Mail, MailError, Mailer } from './mailer.js';
 
 /** The outbox kinds of each queue. `news` becomes one `notice` per recipient. Codes are sent at once and never wait. */
 const OUTBOX_KINDS: Readonly<Record<MailQueueName, readonly string[]>> = Object.freeze({
-  notices: ['notice', 'news'],
+  notices: ['notice', 'news', 'change-mail'],
   operators: ['mail'],
   codes: [],
 });

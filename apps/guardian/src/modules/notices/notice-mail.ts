@@ -3,9 +3,9 @@ import { Injectable } from '@nestjs/common';
 import { encodeBase64url, sha256 } from '@wardkeep/crypto';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { type Delivery, Outbox } from '../../platform/outbox/outbox.js';
-import { AnnouncementRepository } from '../federation-core/announcement.repository.js';
 import { MailQueues } from '../mail/mail-queues.js';
 import { PeopleConcerned } from '../recovery/standing/people-concerned.js';
+import { GuardianChanges } from './guardian-changes.js';
 import { NewsTopics, type Topic } from './news-topics.js';
 import { NoticeResults } from './notice-results.js';
 import { type NoticeMessage, readNotice } from './notice-spread.js';
@@ -17,7 +17,7 @@ export class NoticeMail {
   constructor(
     private readonly config: NodeConfig,
     private readonly outbox: Outbox,
-    private readonly announcements: AnnouncementRepository,
+    private readonly changes: GuardianChanges,
     private readonly queues: MailQueues,
     private readonly topics: NewsTopics,
     private readonly people: PeopleConcerned,
@@ -50,12 +50,7 @@ export class NoticeMail {
     { event, reminder, place: { role } }: NoticeMessage,
     { kind, date, membership }: Topic,
   ): Promise<Omit<NoticeAbout, 'language'>> {
-    const guardians = await Promise.all(
-      membership.current.guardians.map(async ({ index, name, signingKey, contact }) => {
-        const keys = [signingKey, ...membership.keysOfMember(index)];
-        return { name, contact: (await this.announcements.findFirst(keys))?.body.contact ?? contact };
-      }),
-    );
+    const guardians = await this.changes.listAddresses(membership);
     return {
       kind,
       event,

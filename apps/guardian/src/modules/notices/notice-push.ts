@@ -41,6 +41,15 @@ export class NoticePush {
     const known = await this.subscriptions.list(this.database, message.ownerKey);
     const browser = known.find(({ digest }) => message.recipient === `${PUSH}${digest}`);
     if (browser === undefined) return;
+    if (await this.wake(browser, signal)) await this.results.noteSent(message, topic, 'owner');
+    else await this.results.noteRefused(message, 'the browser is gone');
+  }
+
+  /**
+   * @returns False if the browser has ended the subscription, which is then removed.
+   * @throws Error when the push service does not accept the message now.
+   */
+  async wake(browser: { readonly digest: string; readonly endpoint: string }, signal: AbortSignal): Promise<boolean> {
     const { status } = await this.transport.send({
       method: 'POST',
       url: browser.endpoint,
@@ -51,10 +60,9 @@ export class NoticePush {
     });
     if (GONE.includes(status)) {
       await this.database.write((tx) => this.subscriptions.remove(tx, browser.digest));
-      await this.results.noteRefused(message, 'the browser is gone');
-      return;
+      return false;
     }
     if (status < 200 || status > 299) throw new Error(`the push service answered ${String(status)}`);
-    await this.results.noteSent(message, topic, 'owner');
+    return true;
   }
 }

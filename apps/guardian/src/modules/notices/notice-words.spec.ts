@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { DEATH_ANSWERS, NOTICE_EVENTS } from '@wardkeep/protocol';
 import { en } from './messages/en.js';
 import { es } from './messages/es.js';
-import { type NoticeAbout, writeNotice } from './notice-words.js';
+import { type NoticeAbout, writeGuardianChange, writeNotice } from './notice-words.js';
 
 const ABOUT: NoticeAbout = {
   kind: 'recovery',
@@ -63,5 +63,23 @@ describe('when a notice is written', () => {
 
   it('tells nobody but the owner that a claim is open', () => {
     expect(() => writeNotice({ ...ABOUT, role: 'informed', event: 'opened' })).toThrow('no text for others.opened');
+  });
+});
+
+describe.each(['en', 'es'])('when a change of guardians is written in %s', (language) => {
+  const guardians = [{ name: 'Anna', contact: '+41 44 111', urls: ['https://a.example', 'https://b.example'] }];
+  const write = (role: NoticeAbout['role']) =>
+    writeGuardianChange({ role, language, federation: 'Harbour', guardians });
+
+  it.each(['owner', 'executors'] as const)('gives the %s every address', (role) => {
+    const { subject, text } = write(role);
+    expect(text).toContain('\nAnna: +41 44 111\nhttps://a.example\nhttps://b.example\n');
+    expect(text).toContain('Harbour');
+    expect(subject + text).not.toMatch(/[{}]|undefined/);
+  });
+
+  it('tells an executor nothing of a death, a plan or a backup', () => {
+    const { subject, text } = write('executors');
+    expect(subject + text).not.toMatch(/death|died|plan|backup|named|muert|fallec|copia|nombr/i);
   });
 });

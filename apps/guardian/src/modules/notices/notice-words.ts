@@ -1,6 +1,7 @@
 // What a notice says. Mail is read by others: it names nobody but guardians, and holds no secret.
 import type { NewsEvent } from '../recovery/standing/notice.repository.js';
 import type { Place } from '../recovery/standing/people-concerned.js';
+import type { GuardianAddress } from './guardian-changes.js';
 import { en, type Messages } from './messages/en.js';
 import { es } from './messages/es.js';
 import type { Topic } from './news-topics.js';
@@ -64,6 +65,22 @@ export function writeNotice(about: NoticeAbout): { readonly subject: string; rea
   const subject = say(isOwner ? `subject.${kind}.${event}` : 'subject.others');
   const title = about.isReminder ? fill(messages.reminder, { subject }) : subject;
   return { subject: `Wardkeep: ${title}`, text: `${paragraphs.join('\n\n')}\n` };
+}
+
+/** The mail about a change of guardians. An executor may not know of the plan, so theirs mentions neither the owner nor a death. */
+export function writeGuardianChange(
+  about: Pick<NoticeAbout, 'role' | 'language' | 'federation'> & { readonly guardians: readonly GuardianAddress[] },
+): { readonly subject: string; readonly text: string } {
+  const { messages } = wordsIn(about.language);
+  const reader = about.role === 'owner' ? 'owner' : 'others';
+  const values = { federation: about.federation };
+  const paragraphs = [
+    fill(messages[`changed.${reader}`], values),
+    ...about.guardians.map(({ name, contact, urls }) => [`${name}: ${contact}`, ...urls].join('\n')),
+    messages[`act.changed.${reader}`],
+    messages.foot,
+  ];
+  return { subject: `Wardkeep: ${messages[`subject.changed.${reader}`]}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
 function actOf({ kind, event, role }: NoticeAbout): string {

@@ -75,6 +75,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   frozen: 'in the file',
   'guardian-card': 'in the file',
   health: 'not needed: a restored node scrubs and compares at once',
+  'guardian-change': 'not needed: peers say whether the mail was sent',
   invitation: 'in the file',
   'lacks-parts': 'in the file',
   'last-write-check': 'not needed: the machine writes its own',

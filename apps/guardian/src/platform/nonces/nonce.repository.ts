@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto';
 import { Clock } from '../clock/clock.js';
-import { Database } from '../database/database.js';
+import { Database, type Tx } from '../database/database.js';
 
 const DAY_MS = 86_400_000;
 /** How often expired nonces are swept away, milliseconds. */
@@ -33,11 +33,15 @@ export class NonceRepository {
     const now = this.clock.now();
     const isSweep = performance.now() - this.#sweptAt >= SWEEP_MS;
     if (isSweep) this.#sweptAt = performance.now();
-    const inserted = await this.db.write(async (tx) => {
+    return this.db.write(async (tx) => {
       if (isSweep) await tx.execute('DELETE FROM nonces WHERE expires_at < ?', [now]);
-      return tx.insert('nonces', { purpose, value, expires_at: expiresAt }, 'ignore');
+      return this.useWithin(tx, purpose, value, expiresAt);
     });
-    return inserted === 1;
+  }
+
+  /** As {@link use}, in the write unit of what must happen only once. */
+  async useWithin(tx: Tx, purpose: string, value: Uint8Array, expiresAt: number): Promise<boolean> {
+    return (await tx.insert('nonces', { purpose, value, expires_at: expiresAt }, 'ignore')) === 1;
   }
 
   /**

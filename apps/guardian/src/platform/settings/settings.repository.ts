@@ -28,6 +28,8 @@ export type SettingName =
   | 'guardian-card'
   /** Progress and results of scrub, anti-entropy and repair. */
   | `health/${string}`
+  /** The last change of guardians, and how far owners and executors have been notified of it. */
+  | 'guardian-change'
   /** What this node is asked to join, and whether its operators have accepted. */
   | 'invitation'
   /** How mail is sent. */

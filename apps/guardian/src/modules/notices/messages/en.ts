@@ -17,6 +17,8 @@ export const en = {
   'subject.death.asked': 'A guardian has been told that you have died',
   'subject.winding-down.closing': 'Move your backup: your guardians come to an end',
   'subject.reshare.left-behind': 'Your backup is lost: please make a new one',
+  'subject.changed.owner': 'Your guardians have changed',
+  'subject.changed.others': 'New addresses to keep',
   'subject.code': '{code} is your code',
   reminder: 'Reminder: {subject}',
   'subject.others': 'You are named in a plan for after somebody’s death',
@@ -52,6 +54,9 @@ export const en = {
     'The guardians of {federation} have decided to end their work together. They still keep your backup, but take no new ones. Protect your secret with other guardians soon, while enough of these can be reached. If nothing is heard from you until {date} (UTC), the people whom you have named for after your death are told.',
   'reshare.left-behind':
     'The guardians of {federation} have renewed their keys and could not carry your backup over, because too few of them still had an undamaged part of it. It can no longer be opened, by you or by your heirs. Nobody has gained access to it through this.',
+  'changed.owner': 'The guardians of {federation}, or their addresses, have changed. These are your guardians now:',
+  'changed.others':
+    'Somebody gave your e-mail address to the guardians of {federation}, so that they can reach you. The guardians, or their addresses, have changed. This is how to reach them now:',
   'others.certified':
     'Somebody has named you in a plan for after their death. Enough guardians of {federation} have now seen proof of that death. What this person has left can be handed over from {date} (UTC) on.',
   'others.soon':
@@ -84,6 +89,10 @@ export const en = {
   'act.overruled':
     'If it was you who stopped it, call the guardians today and meet them: only they can put it right. This page, on a device that has your backup, shows how it stands:',
   'act.ended': 'There is nothing to do. This page, on a device that has your backup, shows what happened:',
+  'act.changed.owner':
+    'Open Wardkeep on the device that has your backup, and check that these guardians hold it. If the device reaches nobody, choose “Recover”, enter the code on your kit, and give one of the addresses above when it asks.\n\nYour old kit and letters still work with these addresses. Print new ones when you can. People whom you named to get your backup are sent the addresses too, if you gave their e-mail address. Their message does not name you.',
+  'act.changed.others':
+    'You do not have to do anything. Keep this message. If you have a Wardkeep letter, or get one later, it still works: enter its code first, and one of these addresses if you are asked for one.',
   'act.others.open': 'If you know that this person is alive, call a guardian at once. This page says how it goes on:',
   'act.others.ended': 'There is nothing to do. This page says more about Wardkeep:',
 

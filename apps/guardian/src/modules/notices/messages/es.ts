@@ -19,6 +19,8 @@ export const es: Messages = {
   'subject.death.asked': 'Han comunicado a un guardián que usted ha fallecido',
   'subject.winding-down.closing': 'Traslade su copia de seguridad: sus guardianes terminan su labor',
   'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: haga una nueva',
+  'subject.changed.owner': 'Sus guardianes han cambiado',
+  'subject.changed.others': 'Nuevas direcciones para guardar',
   'subject.code': '{code} es su código',
   reminder: 'Recordatorio: {subject}',
   'subject.others': 'Alguien le nombra en un plan para después de su muerte',
@@ -54,6 +56,9 @@ export const es: Messages = {
     'Los guardianes de {federation} han decidido terminar su labor conjunta. Todavía guardan su copia de seguridad, pero no aceptan otras nuevas. Proteja pronto su secreto con otros guardianes, mientras se pueda localizar a suficientes de estos. Si no hay noticias de usted antes del {date} (UTC), se avisará a las personas que ha nombrado para después de su muerte.',
   'reshare.left-behind':
     'Los guardianes de {federation} han renovado sus claves y no han podido conservar su copia de seguridad, porque muy pocos tenían aún una parte intacta. Ya no se puede abrir: ni usted ni sus herederos podrán hacerlo. Nadie ha obtenido acceso a ella por este motivo.',
+  'changed.owner': 'Los guardianes de {federation}, o sus direcciones, han cambiado. Estos son ahora sus guardianes:',
+  'changed.others':
+    'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan escribirle. Los guardianes, o sus direcciones, han cambiado. Así puede localizarlos ahora:',
   'others.certified':
     'Alguien le ha nombrado en un plan para después de su muerte. Suficientes guardianes de {federation} han visto ahora pruebas de esa muerte. Lo que esta persona ha dejado podrá entregarse a partir del {date} (UTC).',
   'others.soon':
@@ -87,6 +92,10 @@ export const es: Messages = {
     'Si fue usted quien la detuvo, llame hoy mismo a los guardianes y reúnase con ellos: solo ellos pueden arreglarlo. Esta página, en un dispositivo que tenga su copia de seguridad, muestra cómo está:',
   'act.ended':
     'No tiene que hacer nada. Esta página, en un dispositivo que tenga su copia de seguridad, muestra lo ocurrido:',
+  'act.changed.owner':
+    'Abra Wardkeep en el dispositivo que tiene su copia de seguridad y compruebe que estos guardianes la guardan. Si el dispositivo no llega a ninguno, elija «Recuperar», introduzca el código de su hoja del propietario y, cuando se lo pida, una de las direcciones de arriba.\n\nSu hoja y sus cartas antiguas siguen sirviendo con estas direcciones. Imprima otras nuevas cuando pueda. Las personas que nombró para recibir su copia también reciben las direcciones, si usted dio su correo. Ese mensaje no dice su nombre.',
+  'act.changed.others':
+    'No tiene que hacer nada. Guarde este mensaje. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue sirviendo: introduzca primero su código y, si se le pide, una de estas direcciones.',
   'act.others.open': 'Si sabe que esta persona vive, llame enseguida a un guardián. Esta página explica cómo sigue:',
   'act.others.ended': 'No tiene que hacer nada. Esta página explica más sobre Wardkeep:',
 
