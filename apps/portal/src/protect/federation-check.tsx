@@ -23,6 +23,7 @@ export function FederationCheck(props: FederationCheckProps): React.JSX.Element 
   const [isCompared, setCompared] = useState(false);
   const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
   const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
+  const known = hasEarlierWords ? 'federation.comparedKnownOrPrinted' : 'federation.comparedOrKnown';
   return (
     <Stack gap="lg">
       <WindingDownNotice federation={federation} />
@@ -43,7 +44,7 @@ export function FederationCheck(props: FederationCheckProps): React.JSX.Element 
         </Alert>
         <Checkbox
           size="md"
-          label={t(mustCompare ? compared : 'federation.comparedOrKnown')}
+          label={t(mustCompare ? compared : known)}
           checked={isCompared}
           onChange={(event) => setCompared(event.currentTarget.checked)}
         />
