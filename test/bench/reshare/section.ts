@@ -38,8 +38,8 @@ export const reshare: Section = {
 export const reshareOfNodes = nodesOf('reshare-nodes', { guardians: 5, joining: 2, backups: [1000, 10_000] });
 /** The same with as many backups as a large federation may have. */
 export const largeReshare = nodesOf('reshare-large', { guardians: 3, joining: 0, backups: [1000, 100_000] });
-/** A shorter look at the same: takes a quarter of an hour of processor time. */
-export const mediumReshare = nodesOf('reshare-medium', { guardians: 3, joining: 0, backups: [1000, 30_000] });
+/** A shorter look at the same: takes eight minutes of processor time. */
+export const mediumReshare = nodesOf('reshare-medium', { guardians: 3, joining: 0, backups: [1000, 20_000] });
 /** The length of the freeze while a newcomer takes every backup. */
 export const reshareFreeze = nodesOf('reshare-freeze', { guardians: 3, joining: 1, backups: [BACKUPS_IN_TIME] });
 /** Processor time with a newcomer, beside the first release built from git history. */

@@ -34,7 +34,7 @@ export class EpochMove implements OnApplicationBootstrap {
     const membership = await this.federation.find();
     const last = membership === null ? null : this.findDepartedEpoch(membership);
     if (last === null || this.keystore.opensEpoch(last)) return;
-    await this.db.write((tx) => this.depart(tx));
+    await this.db.writeBulk((tx) => this.depart(tx));
     await this.db.scrub();
   }
 
@@ -72,7 +72,7 @@ export class EpochMove implements OnApplicationBootstrap {
     if (this.federation.findSelf(membership.current) !== null)
       for (const contents of this.contents()) await contents.rescue?.(membership.current.epoch);
     const isLast = this.federation.seat(membership).epoch === epoch;
-    await this.db.write(async (tx) => {
+    await this.db.writeBulk(async (tx) => {
       for (const contents of this.contents()) await contents.drop(tx, epoch);
       if (this.findDepartedEpoch(membership) === epoch) await this.depart(tx);
       await this.keystore.eraseEpochKeys(tx, epoch, isLast ? ['sealing', 'reshare', 'storage'] : undefined);

@@ -126,7 +126,7 @@ export class Mover {
     // Parts are stored with their batch.
     const hasParts = (await this.contents.hasAny(id)) || (await this.batches.list(this.db, id)).size > 0;
     if (!hasKeys && !hasParts) return;
-    await this.db.write(async (tx) => {
+    await this.db.writeBulk(async (tx) => {
       // Should another reshare have led to the same number after all, those are its parts.
       if (!hasBegun) {
         await this.epochParts.dropEpoch(tx, epoch);
@@ -149,7 +149,7 @@ export class Mover {
     const { epochs } = this.keystore;
     for (const epoch of epochs)
       if (epoch < agreed.epoch && this.keystore.opensEpoch(epoch)) await this.moves.eraseEpoch(epoch);
-    await this.db.write(async (tx) => {
+    await this.db.writeBulk(async (tx) => {
       await this.keystore.eraseEpochKeys(tx, agreed.epoch, ['reshare']);
       await this.#forget(tx, record.id);
     });

@@ -96,6 +96,14 @@ export abstract class Database extends Reader {
   abstract write<T>(unit: (tx: Tx) => Promise<T>): Promise<T>;
 
   /**
+   * As {@link write}, for a unit that changes whole tables. SQLite does not group it with others, because a savepoint keeps a copy of
+   * every changed page in memory.
+   */
+  writeBulk<T>(unit: (tx: Tx) => Promise<T>): Promise<T> {
+    return this.write(unit);
+  }
+
+  /**
    * @returns Free bytes where the database lies, or infinity where the node cannot know (PostgreSQL).
    */
   abstract freeBytes(): Promise<number>;

@@ -128,6 +128,10 @@ export class SqliteDatabase extends Database {
     return this.#queue.run(unit);
   }
 
+  override writeBulk<T>(unit: (tx: Tx) => Promise<T>): Promise<T> {
+    return this.#queue.run(unit, true);
+  }
+
   override async freeBytes(): Promise<number> {
     const { bavail, bsize } = await statfs(dirname(this.path));
     return bavail * bsize;

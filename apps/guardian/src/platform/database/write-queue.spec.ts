@@ -44,6 +44,13 @@ describe('WriteQueue', () => {
     expect(connection.calls).toEqual(['begin', 'savepoint', 'a', 'savepoint', 'b', 'commit', 'release']);
   });
 
+  it('runs a bulk unit in order, in its own transaction and without a savepoint', async () => {
+    const connection = new FakeConnection();
+    const queue = queueOn(connection);
+    await Promise.all([put(queue, 'a'), queue.run((tx) => tx.execute('bulk'), true), put(queue, 'b')]);
+    expect(connection.calls).toEqual(['a', 'bulk', 'b'].flatMap((sql) => ['begin', sql, 'commit', 'release']));
+  });
+
   it('tells nobody of success before the commit, and everybody of its failure', async () => {
     const connection = new FakeConnection({ commit: () => coded('EIO') });
     const queue = queueOn(connection);

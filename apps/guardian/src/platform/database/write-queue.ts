@@ -23,6 +23,7 @@ export interface WriteConnection extends Statements {
 
 type Waiting = {
   readonly unit: (tx: Tx) => Promise<unknown>;
+  readonly isAlone: boolean;
   readonly resolve: (value: unknown) => void;
   readonly reject: (reason: unknown) => void;
 };
@@ -65,11 +66,12 @@ export class WriteQueue {
 
   /**
    * @param unit - Work to be done as one durable step.
+   * @param isAlone - Gives it a transaction of its own.
    * @returns What it returned, once durable.
    */
-  run<T>(unit: (tx: Tx) => Promise<T>): Promise<T> {
+  run<T>(unit: (tx: Tx) => Promise<T>, isAlone = false): Promise<T> {
     return new Promise<T>((resolve, reject) => {
-      this.#waiting.push({ unit, resolve: resolve as (value: unknown) => void, reject });
+      this.#waiting.push({ unit, isAlone, resolve: resolve as (value: unknown) => void, reject });
       this.#draining ??= this.#drain();
     });
   }
@@ -83,7 +85,8 @@ export class WriteQueue {
     while (this.#waiting.length > 0) {
       // Requests that arrived together get as far as their own `write` before the transaction opens.
       for (let turn = 0; turn < GATHERING_TURNS; turn++) await new Promise(setImmediate);
-      const group = this.#waiting.splice(0, LARGEST_GROUP);
+      const alone = this.#waiting.findIndex(({ isAlone }) => isAlone);
+      const group = this.#waiting.splice(0, alone < 0 ? LARGEST_GROUP : Math.min(LARGEST_GROUP, Math.max(alone, 1)));
       try {
         await this.#commit(group);
       } catch (error) {
