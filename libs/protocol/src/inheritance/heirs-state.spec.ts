@@ -114,6 +114,19 @@ describe('when the guardians who made a certificate no longer do, and those of t
   });
 });
 
+describe('when a certificate becomes valid only after a reshare', () => {
+  it('counts from when the guardians of the new config say so, on a newcomer too', () => {
+    const newcomers = SECOND.indexes.filter((index) => !FIRST.indexes.includes(index));
+    const signers = [...newcomers, ...SECOND.indexes.slice(0, SECOND.config.size.approvalThreshold - newcomers.length)];
+    const certified = signers.map((index) => certifiedBy(index, NOW + DAY, approvals, SECOND));
+    const certifiedAt = (facts: Partial<HeirsFacts>) =>
+      heirsBackupState(factsOf({ ballots: ballotsWith(approvals, SECOND), self: null, ...facts })).heirs.certifiedAt;
+    expect(certifiedAt({ certified })).toBe(NOW + DAY);
+    expect(certifiedAt({ certified: certified.slice(1) })).toBeNull();
+    expect(certifiedAt({ certified: certified.slice(0, 1), self: parseGuardianIndex(newcomers[0]!) })).toBe(NOW + DAY);
+  });
+});
+
 describe('when a claim of heirs gets older', () => {
   const stateAt = (now: number, admittedAt: number | null, votes = approvals) =>
     claimState({

@@ -79,14 +79,7 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
     return { status: statusOf(facts, false), approvalsNeeded, certificate: null, releasableAt: null, heirs };
   }
   const { certificate, hasStandIn, heir } = verdict;
-  const certifiedAt = waitingSince({
-    // An index is nobody else's, in whatever epoch it was said.
-    certified: facts.certified.filter(({ by }) => ballot.config.guardians.some(({ index }) => index === by.index)),
-    // The certificate may be of one config now and of another before: what was said of it rests on votes of either.
-    standing: new Set(ballots.flatMap((each) => [...standingApprovals(facts.claimId, each)])),
-    size: ballot.config.size,
-    self: facts.self,
-  });
+  const certifiedAt = findCertifiedAt(facts, ballot.config.epoch);
   const known = facts.earlier ?? null;
   // A claim that gets nothing itself must not end the one that it goes on with.
   const isInTime = certifiedAt !== null && certifiedAt <= facts.decidedBy && !facts.vetoed;
@@ -102,6 +95,25 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
   const heirs = { refusal: refused, certifiedAt, since, earlier, heir, waiting, expiresAt };
   const status = statusOf(facts, refused === null);
   return { status, approvalsNeeded, certificate, releasableAt: waiting.until, heirs };
+}
+
+/**
+ * Guardians of later configs count too: a certificate can become valid after most of its voters have left, for example when an
+ * override takes effect.
+ *
+ * @param epoch - of the votes in the certificate
+ */
+function findCertifiedAt({ claimId, ballots, certified, self }: HeirsFacts, epoch: number): number | null {
+  // The certificate may be of one config now and of another before: what was said of it rests on votes of either.
+  const standing = new Set(ballots.flatMap((each) => [...standingApprovals(claimId, each)]));
+  const times = ballots
+    .filter(({ config }) => config.epoch >= epoch)
+    .flatMap(({ config: { guardians, size } }) => {
+      // An index is nobody else's, in whatever epoch it was said.
+      const ofConfig = certified.filter(({ by }) => guardians.some(({ index }) => index === by.index));
+      return waitingSince({ certified: ofConfig, standing, size, self }) ?? [];
+    });
+  return times.length === 0 ? null : Math.min(...times);
 }
 
 const NOTHING_YET = Object.freeze({
