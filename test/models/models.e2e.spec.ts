@@ -50,6 +50,7 @@ const FAILING: readonly Case[] = [
   ['one acknowledgement fewer is enough', 'generations', [...sizes(5, 3, 0), 'T=3', 'A=2']],
   ['one liar more than no guess is minted with', 'counters', [...sizes(5, 3, 1), 'T=3']],
   ['a frozen guardian still evaluates', 'counters', [...sizes(5, 3, 0), 'T=3', 'NOSTOP']],
+  ['a report from before the freeze counts', 'counters', [...sizes(5, 3, 0), 'T=3', 'EARLY']],
   ['who acknowledged anything counts as present', 'prepare_erase', ['LIT']],
 ];
 
