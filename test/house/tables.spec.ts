@@ -17,12 +17,17 @@ const JOINS = new Map([
   // These are the early format's tables of the same names.
   ['early-format/early-rows.repository.ts', ['backups', 'federation_configs', 'node_keys']],
   ['members/figures.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
-  ['enrolment/backup.repository.ts', ['claim_names', 'claims', 'owner_key_overrides', 'owners', 'statements']],
+  ['enrolment/backup.repository.ts', ['owners']],
+  [
+    'enrolment/due-versions.repository.ts',
+    ['backups', 'claim_names', 'claims', 'owner_key_overrides', 'settings', 'statements'],
+  ],
   ['enrolment/epoch-part.repository.ts', ['backups']],
   ['enrolment/plan-key.repository.ts', ['statements']],
   ['enrolment/stored-version.repository.ts', ['backup_parts', 'backups', 'settings']],
   ['health/shared-id.repository.ts', ['statements']],
   ['operators/logins.repository.ts', ['operators']],
+  ['records/record-log.repository.ts', ['backups', 'statements']],
   ['recovery/standing/case-note.repository.ts', ['claims']],
   ['recovery/standing/claim-name.repository.ts', ['backups', 'claims']],
   ['recovery/standing/claim.repository.ts', ['claim_names', 'releases', 'statements']],

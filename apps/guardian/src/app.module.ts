@@ -12,6 +12,7 @@ import { MembersModule } from './modules/members/members.module.js';
 import { NoticesModule } from './modules/notices/notices.module.js';
 import { PeersModule } from './modules/peers/peers.module.js';
 import { PortalModule } from './modules/portal/portal.module.js';
+import { RecordsModule } from './modules/records/records.module.js';
 import { RecoveryModule } from './modules/recovery/recovery.module.js';
 import { ReshareModule } from './modules/reshare/reshare.module.js';
 import { ShareFilesModule } from './modules/share-files/share-files.module.js';
@@ -56,6 +57,7 @@ export class AppModule {
         EnrolmentModule,
         RecoveryModule,
         CarryModule,
+        RecordsModule,
         ReshareModule,
         ShareFilesModule,
         HealthModule,

@@ -163,7 +163,7 @@ describe('when a reshare is over', () => {
     ] as const;
     const text = textOf({ ...done, transfer: { missing: 2, locked: 3, sources } });
     expect(text).toContain('could not copy yet: 2.');
-    expect(text).toContain("supplies the owner's conditions: 3.");
+    expect(text).toContain('complete their records: 3.');
     expect(text).toContain('1 Ada runs an older release and has to upgrade (NOT_FOUND).');
     expect(text).toContain('2 Bruno sends invalid data (WRONG_SIGNER).');
     expect(textOf(done)).not.toContain('Backups that this node');

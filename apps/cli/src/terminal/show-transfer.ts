@@ -12,13 +12,16 @@ export function transferLines({ transfer }: ReshareView, called: (index: number)
   if (transfer === undefined) return [];
   const { missing, locked, sources } = transfer;
   return [
+    ...(missing + locked === 0
+      ? ['This node is waiting for a quorum of the old guardians to report their records.']
+      : []),
     ...(missing === 0 ? [] : [`Backups that this node could not copy yet: ${String(missing)}. It keeps trying.`]),
     ...(locked === 0
       ? []
       : [
-          `Backups that this node does not release until a guardian supplies the owner's conditions: ${String(locked)}.`,
+          `Backups and claims that are locked on this node until other guardians complete their records: ${String(locked)}.`,
         ]),
     ...sources.map(({ index, cause, code }) => `  ${called(index)} ${CAUSES[cause]} (${code}).`),
-    "  Keep the nodes of departing guardians running meanwhile. This node's log names the backups.",
+    "  Keep the nodes of departing guardians running meanwhile. This node's log names the records.",
   ];
 }

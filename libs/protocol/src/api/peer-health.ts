@@ -44,10 +44,6 @@ export const statementListAnswer = z.object({
 });
 export type StatementListAnswer = z.infer<typeof statementListAnswer>;
 
-/** POST /peer/v1/health/evidence: a piece of an encrypted document. The response is a `payloadPieceAnswer`. */
-export const evidencePieceBody = z.object({ claimId: statementIdField, digest: digestField, from: count });
-export type EvidencePieceBody = z.infer<typeof evidencePieceBody>;
-
 /** POST /peer/v1/health/repair: the sender's `RepairSignal` in a config. */
 export const repairSignalBody = z.object({
   configId: statementIdField,

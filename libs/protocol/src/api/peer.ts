@@ -103,7 +103,7 @@ export const backupCopy = z.strictObject({
 export type BackupCopy = z.infer<typeof backupCopy>;
 export const backupCopiesAnswer = z.object({ copies: z.array(backupCopy).max(256) });
 
-/** POST /peer/v1/reshare/histories: what owners have signed about backups, and when the guardian accepted it. */
+/** POST /peer/v1/reshare/histories: the records of backups, unsigned, for nodes of an earlier release. */
 export const historiesBody = z.strictObject({
   backupIds: z.array(backupIdField).max(64),
   /** Entries of the first backup that the asking node has from earlier responses. */

@@ -60,7 +60,7 @@ export function plainIdentity(identity: IdentityInput): IdentityInput {
   return { ...identity, surname: plainText(identity.surname), givenNames: plainText(identity.givenNames) };
 }
 
-const claimantDetails = z.strictObject({
+export const claimantDetails = z.strictObject({
   identity: typedIdentity,
   nonce: nonceField,
   /** How the claimant can be reached for the identity check. */

@@ -4,7 +4,7 @@ export * from './evidence.js';
 export * from './evidence-list.js';
 export * from './admission.js';
 export * from './claim.js';
-export { verifyClaimParcels, type ClaimParcel } from './parcels.js';
+export { areNamedParcels, verifyClaimParcels, type ClaimParcel } from './parcels.js';
 export * from './claim-code.js';
 export * from './vote.js';
 export * from './certificate.js';

@@ -73,7 +73,10 @@ export function verifyClaimParcels(statement: WithParcels, parcels: readonly Cla
 }
 
 /** Whether parcels are those that a statement was signed with. */
-export function areNamedParcels({ body: { parcelDigests } }: WithParcels, parcels: readonly ClaimParcel[]): boolean {
+export function areNamedParcels(
+  { body: { parcelDigests } }: { readonly body: Pick<NamedParcels, 'parcelDigests'> },
+  parcels: readonly ClaimParcel[],
+): boolean {
   const matches = (parcel: ClaimParcel, at: number): boolean =>
     parcelDigests[at]?.index === parcel.index && parcelDigests[at].digest === sealedDigest(parcel.sealed);
   return parcels.length === parcelDigests.length && parcels.every(matches);

@@ -1,8 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto';
-import { FederationSize, parseGuardianIndex } from '../federation-size.js';
 import { signStatement } from '../statements/envelope.js';
-import { deletionCovers, type HistoryReport, mergeReports, readCommit } from './backup-history.js';
+import { deletionCovers, readCommit } from './backup-history.js';
 
 const HOUR = 3_600_000;
 const T = Date.UTC(2031, 0, 1);
@@ -51,37 +50,5 @@ describe('whether a deletion covers a version', () => {
     ['signed after a commit that is dated in the future', T + 1, T + 1, T + HOUR, true],
   ])('%s', (_, issuedAt, receivedAt, deletableFrom, isCovered) => {
     expect(deletionCovers({ issuedAt, receivedAt }, { deletableFrom }, T)).toBe(isCovered);
-  });
-});
-
-describe('when reports of a 3-of-4 federation are merged', () => {
-  const report = (index: number, receivedAt: number | null, more: Partial<HistoryReport> = {}): HistoryReport => ({
-    index: parseGuardianIndex(index),
-    isWitness: true,
-    ownerKey: 'key',
-    entries: receivedAt === null ? [] : [{ text: 'policy', shared: true, receivedAt, planKey: null }],
-    ...more,
-  });
-  const merge = (...reports: HistoryReport[]) => mergeReports(reports, FederationSize.of(4, 3, 3), T);
-
-  it('takes the q-th earliest time, so that one guardian moves it neither back nor forward', () => {
-    const honest = [report(1, 10), report(2, 20), report(3, 30)];
-    expect(merge(...honest, report(4, 0)).entries).toMatchObject([{ isConfirmed: true, receivedAt: 20 }]);
-    expect(merge(...honest, report(4, T + HOUR)).entries).toMatchObject([{ isConfirmed: true, receivedAt: 30 }]);
-  });
-
-  it.each([
-    ['does not list it', report(3, null, { ownerKey: 'other' })],
-    ['is a repeat', report(2, 5)],
-    ['is not of a guardian in office', report(3, 5, { isWitness: false })],
-  ])('keeps a statement, dated now, and names no owner key when the q-th report %s', (_, last) => {
-    expect(merge(report(1, 10), report(2, 20), last)).toMatchObject({
-      ownerKey: null,
-      entries: [{ text: 'policy', isConfirmed: false, receivedAt: T }],
-    });
-  });
-
-  it('names the owner key that q guardians name', () => {
-    expect(merge(report(1, 1, { ownerKey: 'thief' }), report(2, 1), report(3, 1), report(4, 1)).ownerKey).toBe('key');
   });
 });

@@ -1,6 +1,4 @@
-/** Rules for a backup's history that do not depend on when a guardian received it (protocol.md §9, "Owners' conditions"). */
-import type { CarriedStatement, HistoryEntry } from '../api/peer.js';
-import type { FederationSize, GuardianIndex } from '../federation-size.js';
+/** Rules for a backup's history that do not depend on when a guardian received it (protocol.md §9, "Records"). */
 import { LIMITS } from '../limits.js';
 import { parseEnvelopeOf } from '../statements/envelope.js';
 import type { StatementId } from '../statements/fields.js';
@@ -45,74 +43,4 @@ export function deletionCovers(
   committedAt: number,
 ): boolean {
   return deletion.receivedAt >= committedAt && deletion.issuedAt >= Math.min(deletableFrom, committedAt);
-}
-
-/** One guardian's unverified report on one backup. */
-export interface HistoryReport {
-  readonly index: GuardianIndex;
-  /** True for a guardian of the config in force. Only witnesses count towards times and the owner key. */
-  readonly isWitness: boolean;
-  readonly ownerKey: string | null;
-  readonly entries: readonly HistoryEntry[];
-}
-
-/** One statement, as all reports together describe it. */
-export interface MergedEntry {
-  readonly text: string;
-  /** The first guardian that reported it. */
-  readonly from: GuardianIndex;
-  /** Whether q guardians have accepted it. */
-  readonly isConfirmed: boolean;
-  /** When the q-th guardian accepted it, or now: never before an honest guardian did. */
-  readonly receivedAt: number;
-  readonly shared: boolean;
-  /** Every version of the attachments that was offered. */
-  readonly parcels: readonly NonNullable<CarriedStatement['parcels']>[];
-  readonly planKeys: readonly string[];
-}
-
-/** All reports on one backup together. */
-export interface MergedHistory {
-  /** The owner key in force according to q guardians; null when fewer agree. */
-  readonly ownerKey: string | null;
-  readonly entries: readonly MergedEntry[];
-}
-
-/**
- * Merges reports. One guardian is enough to supply a statement; it takes q to date it back or to name the owner key.
- *
- * @param size - the thresholds of the witnesses' config
- * @param now - milliseconds since 1970
- */
-export function mergeReports(reports: readonly HistoryReport[], size: FederationSize, now: number): MergedHistory {
-  const witnesses = reports.filter(({ isWitness }) => isWitness);
-  const agreed = witnesses.find(({ ownerKey }) =>
-    size.hasApprovalQuorum(witnesses.filter((other) => other.ownerKey === ownerKey).map(({ index }) => index)),
-  );
-  const byText = new Map<string, { from: GuardianIndex; listed: Map<HistoryReport, HistoryEntry> }>();
-  for (const report of reports)
-    for (const entry of report.entries) {
-      const found = byText.get(entry.text) ?? { from: report.index, listed: new Map() };
-      byText.set(entry.text, found);
-      found.listed.set(report, entry);
-    }
-  const entries = [...byText].map(([text, { from, listed }]): MergedEntry => {
-    const times = new Map(
-      [...listed].flatMap(([{ index, isWitness }, { receivedAt }]) =>
-        isWitness ? [[index, receivedAt] as const] : [],
-      ),
-    );
-    const qth = [...times.values()].toSorted((a, b) => a - b)[size.approvalThreshold - 1];
-    const offered = [...listed.values()];
-    return {
-      text,
-      from,
-      isConfirmed: qth !== undefined,
-      receivedAt: Math.min(qth ?? now, now),
-      shared: offered.some(({ shared }) => shared),
-      parcels: offered.flatMap(({ parcels }) => (parcels === undefined ? [] : [parcels])),
-      planKeys: offered.flatMap(({ planKey }) => planKey ?? []),
-    };
-  });
-  return { ownerKey: agreed?.ownerKey ?? null, entries };
 }

@@ -65,10 +65,16 @@ export function requireWholeCourse(
  * @returns 0 when they prove none
  */
 export function provenAttempt(tickets: readonly Ticket[], membership: Membership): number {
+  return findProvenTicket(tickets, membership)?.attempt.attempt ?? 0;
+}
+
+/** A ticket on the guess that {@link provenAttempt} counts; null when the tickets prove none. */
+export function findProvenTicket(tickets: readonly Ticket[], membership: Membership): Ticket | null {
   const isProven = ({ attempt }: Ticket): boolean => {
-    const { size } = membership.getConfig(attempt.configId).config;
+    // Tickets of an epoch that was rolled back prove nothing.
+    const size = membership.findConfig(attempt.configId)?.config.size;
     const alike = tickets.filter((other) => isSameAttempt(other.attempt, attempt));
-    return size.hasApprovalQuorum(alike.map(({ guardian }) => guardian));
+    return size?.hasApprovalQuorum(alike.map(({ guardian }) => guardian)) === true;
   };
-  return Math.max(0, ...tickets.filter(isProven).map(({ attempt }) => attempt.attempt));
+  return tickets.toSorted((a, b) => b.attempt.attempt - a.attempt.attempt).find(isProven) ?? null;
 }

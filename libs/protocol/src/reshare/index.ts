@@ -9,7 +9,7 @@ export {
   type SelectedBatch,
   type SelectionRecord,
 } from './batch-record.js';
-export { provenAttempt, requireWholeCourse, type Course, type Freeze } from './course.js';
+export { findProvenTicket, provenAttempt, requireWholeCourse, type Course, type Freeze } from './course.js';
 export {
   batchDueAt,
   dealingProgress,

@@ -136,7 +136,7 @@ export class BackupCopies {
   /**
    * Stores a copy as a committed version. The caller merges its history in the same transaction, which stores its policy.
    *
-   * @param payload - C.
+   * @param payload - C; null if no guardian has it intact.
    * @param lookup - As dealers gave it.
    * @param membership - The one it was verified with.
    * @param epoch - Under whose key the lookup id is kept.
@@ -146,13 +146,14 @@ export class BackupCopies {
   async insert(
     tx: Tx,
     { manifest, copy }: SoundCopy,
-    payload: Uint8Array,
+    payload: Uint8Array | null,
     lookup: Pick<Parcel, 'lookupId' | 'nonce'>,
     membership: Membership,
     { epoch, now }: { readonly epoch: number; readonly now: number },
   ): Promise<void> {
     const { header } = manifest.body;
-    requirePayload(payload, manifest.body.payload);
+    const { length } = manifest.body.payload;
+    if (payload !== null) requirePayload(payload, manifest.body.payload);
     if ((await this.backups.find(tx, manifest.id)) !== null) return;
     const policy = parseEnvelopeOf(copy.policy, 'policy');
     const commit = parseEnvelopeOf(copy.commit, 'commit');
@@ -169,13 +170,13 @@ export class BackupCopies {
       policy_id: policy.id,
       policy_number: policy.body.number,
       receipt: null,
-      stored_bytes: payload.length,
+      stored_bytes: length,
       staged_at: now,
     });
     for (const text of copy.epochParts)
       await this.epochParts.insert(tx, manifest.id, verifyEpochPart(text, manifest, membership));
-    await this.payloads.insert(tx, manifest.id, payload);
-    await this.#admit(tx, header.ownerKey, payload.length, copy.quotaBytes, now);
+    if (payload !== null) await this.payloads.insert(tx, manifest.id, payload);
+    await this.#admit(tx, header.ownerKey, length, copy.quotaBytes, now);
     const origin = 'self' as const;
     await this.store.record(tx, [
       { statement: manifest, shared: false, origin },

@@ -7,6 +7,7 @@ import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupContent } from './backup-content.js';
 import { BackupRepository, type DueRow } from './backup.repository.js';
 import { Deletions } from './deletions.js';
+import { DueVersionsRepository } from './due-versions.repository.js';
 import { OwnerRepository } from './owner.repository.js';
 import { PlanKeyRepository } from './plan-key.repository.js';
 
@@ -19,6 +20,7 @@ export class BackupRetirement {
   constructor(
     private readonly db: Database,
     private readonly backups: BackupRepository,
+    private readonly due: DueVersionsRepository,
     private readonly content: BackupContent,
     private readonly owners: OwnerRepository,
     private readonly statements: StatementRepository,
@@ -47,6 +49,11 @@ export class BackupRetirement {
     return true;
   }
 
+  /** As {@link retire}, as superseded or deleted. */
+  async erase(tx: Tx, row: DueRow, now: number): Promise<boolean> {
+    return this.retire(tx, row.manifest_id, row.status, await this.endOf(tx, row), now);
+  }
+
   /**
    * Retires everything whose time has come.
    *
@@ -55,10 +62,10 @@ export class BackupRetirement {
   async sweep(now: number): Promise<number> {
     const { withoutReceipt, withReceipt } = stagingCutoffs(now);
     const forgotten = await this.retireAll(
-      (reader) => this.backups.listForgotten(reader, withoutReceipt, withReceipt, BATCH),
+      (reader) => this.due.listForgotten(reader, withoutReceipt, withReceipt, BATCH),
       now,
     );
-    return forgotten + (await this.retireAll((reader) => this.backups.listDue(reader, now, BATCH), now));
+    return forgotten + (await this.retireAll((reader) => this.due.listDue(reader, now, BATCH), now));
   }
 
   private async retireAll(list: (reader: Reads) => Promise<readonly DueRow[]>, now: number): Promise<number> {
@@ -70,7 +77,7 @@ export class BackupRetirement {
         const done: boolean[] = [];
         for (const row of await list(tx)) {
           const isKept = row.status !== 'staged' && (await this.deletions.cancelUnfounded(tx, row));
-          done.push(!isKept && (await this.retire(tx, row.manifest_id, row.status, await this.endOf(tx, row), now)));
+          done.push(!isKept && (await this.erase(tx, row, now)));
         }
         return done;
       });

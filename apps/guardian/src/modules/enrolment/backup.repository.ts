@@ -5,8 +5,8 @@ import type { Tx } from '../../platform/database/database.js';
 import type { Reads } from '../../platform/database/reader.js';
 import type { RowOf, Shape } from '../../platform/database/shape.js';
 import type { NewRow } from '../../platform/database/tables.js';
-import { BACKUP, COMMITTED, DUE, ENDING, LOOKUP, MANIFEST, POLICY, SEALED, VERSION } from './backup-rows.js';
-import type { BackupRow, Derived, DueRow, EndingRow, LookupRow, VersionRow } from './backup-rows.js';
+import { BACKUP, COMMITTED, ENDING, LOOKUP, MANIFEST, POLICY, SEALED, VERSION } from './backup-rows.js';
+import type { BackupRow, Derived, EndingRow, LookupRow, VersionRow } from './backup-rows.js';
 import { LIVE_STATUSES } from './backup-status.js';
 
 export type { BackupRow, DueRow, VersionRow } from './backup-rows.js';
@@ -15,12 +15,10 @@ export type { BackupRow, DueRow, VersionRow } from './backup-rows.js';
 type StagedRow = Omit<NewRow<'backups'>, 'status' | 'committed_at' | 'delete_at'>;
 
 const OWNER = { owner_key: 'text' } as const satisfies Shape;
-const RECEIPT = { receipt: 'text' } as const satisfies Shape;
 const ONE = { one: 'integer' } as const satisfies Shape;
 const COUNT = { n: 'integer' } as const satisfies Shape;
 const LIVE = LIVE_STATUSES.map((status) => `'${status}'`).join(', ');
 const BACKUP_COLUMNS = Object.keys(BACKUP).join(', ');
-const DUE_COLUMNS = Object.keys(DUE).join(', ');
 /** Most versions that an owner is told of at once. */
 const MOST_OWNED = 64;
 /**
@@ -132,12 +130,6 @@ export class BackupRepository {
     return (await reader.find('backups', { manifest_id: manifestId }, MANIFEST))?.manifest ?? null;
   }
 
-  /** Receipts of this node for every version of a backup that was ever committed; they name the policy staged with each. */
-  async listReceipts(reader: Reads, backupId: string): Promise<string[]> {
-    const sql = 'SELECT receipt FROM backups WHERE backup_id = ? AND committed_at IS NOT NULL AND receipt IS NOT NULL';
-    return (await reader.query(sql, [backupId], RECEIPT)).map((row) => row.receipt);
-  }
-
   /** Whether a newer version of a backup is committed, under whatever identity. */
   async isReplaced(reader: Reads, backupId: string, version: number): Promise<boolean> {
     const sql =
@@ -192,47 +184,15 @@ export class BackupRepository {
    * Sets when committed versions below one are dropped, all when it is null; an earlier date stays.
    *
    * @param receivedAt - When this node took what its owner said, milliseconds since 1970.
+   * @param earliest - No date before this is set.
    */
-  async scheduleDrop(tx: Tx, backupId: string, below: number | null, receivedAt: number): Promise<void> {
+  async scheduleDrop(tx: Tx, backupId: string, below: number | null, receivedAt: number, earliest = 0): Promise<void> {
     const where = { backup_id: backupId, status: ['committed', 'quarantined'] } as const;
     for (const row of await tx.list('backups', where, { shape: ENDING })) {
-      const at = retirementDueAt(receivedAt, parseEnvelopeOf(row.manifest, 'manifest').body.header);
+      const at = Math.max(retirementDueAt(receivedAt, parseEnvelopeOf(row.manifest, 'manifest').body.header), earliest);
       if (row.backup_version >= (below ?? Infinity) || (row.delete_at ?? Infinity) <= at) continue;
       await tx.update('backups', { delete_at: at }, { manifest_id: row.manifest_id });
     }
-  }
-
-  /** Versions staged too long: without a receipt since the first time, at all since the second. */
-  listForgotten(reader: Reads, bareSince: number, since: number, limit: number): Promise<DueRow[]> {
-    const sql = `SELECT ${DUE_COLUMNS} FROM backups
-      WHERE status = 'staged' AND ((receipt IS NULL AND staged_at <= ?) OR staged_at <= ?) LIMIT ?`;
-    return reader.query(sql, [bareSince, since, limit], DUE);
-  }
-
-  /**
-   * Versions to be dropped: replaced or deleted, the date is over, no claim could still need it, and the key that asked for it
-   * has the rights. A claim whose identity is not computed yet could be on any backup; one that is vetoed goes on if guardians
-   * override the key. Heirs hold an owner up only where a guardian approves their claim and the owner has not vetoed it, or while an
-   * override waits: anybody can say that somebody has died.
-   */
-  listDue(reader: Reads, now: number, limit: number): Promise<DueRow[]> {
-    const sql = `SELECT ${DUE_COLUMNS} FROM backups AS b
-      WHERE status IN ('committed', 'quarantined') AND delete_at <= ?
-        AND NOT EXISTS (SELECT 1 FROM claims AS c
-          WHERE c.kind = 'recovery' AND c.status IN ('open', 'approved', 'vetoed', 'released') AND c.expires_at > ?
-            AND (c.lookup_tag = b.lookup_tag OR c.identity_status = 'pending'))
-        AND NOT EXISTS (SELECT 1 FROM claim_names AS n JOIN claims AS c ON c.claim_id = n.claim_id
-          WHERE n.lookup_tag = b.lookup_tag AND c.status IN ('open', 'approved', 'released') AND c.expires_at > ?
-            AND EXISTS (SELECT 1 FROM statements AS v WHERE v.claim_id = c.claim_id AND v.type = 'vote'
-              AND v.text LIKE '%"decision":"approve"%' AND NOT EXISTS (SELECT 1 FROM statements AS r
-                WHERE r.claim_id = c.claim_id AND r.type = 'vote' AND r.signer_index = v.signer_index
-                  AND r.text LIKE '%"decision":"reject"%'))
-            AND NOT EXISTS (SELECT 1 FROM statements AS v WHERE v.claim_id = c.claim_id AND v.type = 'veto'
-              AND v.backup_id = b.backup_id AND v.signer_key = b.owner_key))
-        AND NOT EXISTS (SELECT 1 FROM owner_key_overrides AS o WHERE o.backup_id = b.backup_id
-          AND o.owner_key = b.owner_key AND (o.kind = 'inheritance' OR o.effective_at <= ?))
-      LIMIT ?`;
-    return reader.query(sql, [now, now, now, now, limit], DUE);
   }
 
   /** Lookup ids sealed under the key of an earlier epoch than this one. */

@@ -17,6 +17,7 @@ const BOUNDS: readonly StatementBound[] = [
   shared: true,
   urgent: true,
   event: 'log',
+  record: 'backup',
   saidOfBackup: 'to every claim',
   bounds: BOUNDS,
 })

@@ -38,6 +38,7 @@ interface CommittedVersion extends BackupVersion {
   shared: true,
   urgent: false,
   event: 'log',
+  record: 'backup',
   awaitedOn: 'backup',
   comesWithParcel: true,
   bounds: [{ per: 'version', most: 16 }],
@@ -101,6 +102,13 @@ export class CommitHandler implements StatementHandler<'commit'> {
     if (older.some(({ status }) => status === 'committed' || status === 'quarantined')) {
       await this.backups.scheduleDrop(tx, backupId, own.backup_version, receivedAt);
     }
+  }
+
+  /** Commits a version that was staged after a transfer had stored its commit. */
+  async applyIfStaged(statement: ParsedStatement<'commit'>): Promise<void> {
+    if ((await this.backups.find(this.db, statement.body.manifestId))?.status !== 'staged') return;
+    const commit = await this.verify(statement);
+    await this.db.write((tx) => this.apply(tx, commit, { receivedAt: this.clock.now(), origin: 'client' }));
   }
 
   /**

@@ -28,7 +28,8 @@ export class CommitService {
     const { body } = await fromInput(async () => {
       const parsed = parseEnvelopeOf(commit, 'commit');
       requireNamedParcels(parsed.body, absentParcels);
-      await this.statements.accept({ text: commit }, 'client');
+      const { outcome } = await this.statements.accept({ text: commit }, 'client');
+      if (outcome === 'known') await this.commits.applyIfStaged(parsed);
       return parsed;
     });
     // It may have come from other guardians alone.

@@ -19,6 +19,7 @@ import { OwnerWord } from './owner-word.js';
   shared: true,
   urgent: false,
   event: 'log',
+  record: 'backup',
   saidOfBackup: 'to every claim',
   bounds: [{ per: 'backup', most: 16 }],
 })

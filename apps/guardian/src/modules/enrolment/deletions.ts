@@ -4,8 +4,9 @@ import { type CommitFacts, deletionCovers, parseEnvelopeOf } from '@wardkeep/pro
 import type { Tx } from '../../platform/database/database.js';
 import type { Reads } from '../../platform/database/reader.js';
 import { StatementRepository } from '../statements/statement.repository.js';
+import { isLive } from './backup-status.js';
 import { BackupRepository, type VersionRow } from './backup.repository.js';
-import { findCommitFacts } from './staged-policy.js';
+import { findCommitFacts, type KnownCommit, listCommits } from './staged-policy.js';
 
 /** When a deletion was signed and received, milliseconds since 1970. */
 type DeletionTimes = Parameters<typeof deletionCovers>[0];
@@ -14,6 +15,14 @@ type DeletionTimes = Parameters<typeof deletionCovers>[0];
 interface Committed {
   readonly row: VersionRow;
   readonly commit: CommitFacts;
+}
+
+interface History {
+  /** The newest first. */
+  readonly versions: readonly Committed[];
+  readonly commits: readonly KnownCommit[];
+  /** Of the owner key in force. */
+  readonly deletions: readonly DeletionTimes[];
 }
 
 /** Derives erasure from the stored statements, so that the order in which they arrived does not matter. */
@@ -30,11 +39,36 @@ export class Deletions {
     return newest !== undefined && !isCovered(newest, [deletion]);
   }
 
-  /** Schedules the erasure of every version that a deletion covers, counted from now. An earlier date stays. */
-  async schedule(tx: Tx, backupId: string, now: number): Promise<void> {
-    const { versions, deletions } = await this.#read(tx, backupId);
-    const covered = versions.find((version) => isCovered(version, deletions));
-    if (covered !== undefined) await this.backups.scheduleDrop(tx, backupId, covered.row.backup_version + 1, now);
+  /**
+   * Schedules the erasure of every version that a deletion covers. An earlier date stays.
+   *
+   * @param earliest - No erasure is scheduled before this time, in milliseconds since 1970.
+   */
+  async schedule(tx: Tx, backupId: string, earliest: number): Promise<void> {
+    await this.#schedule(tx, backupId, await this.#read(tx, backupId), earliest);
+  }
+
+  /** As {@link schedule}, after statements were added or backdated: also for replaced versions, and cancels what has no reason. */
+  async reschedule(tx: Tx, backupId: string, earliest: number): Promise<void> {
+    const history = await this.#read(tx, backupId);
+    const { versions, commits } = history;
+    const [newest] = versions;
+    if (newest === undefined) return;
+    if (newest.row.delete_at !== null) await this.cancelUnfounded(tx, newest.row);
+    await this.#schedule(tx, backupId, history, earliest);
+    const oldest = Math.min(...versions.filter(({ row }) => isLive(row)).map(({ row }) => row.backup_version));
+    // Versions that a former owner key replaced are kept, because that key may have been a thief's.
+    for (const { ownerKey, backupVersion, receivedAt } of commits)
+      if (ownerKey === newest.row.owner_key && backupVersion > oldest)
+        await this.backups.scheduleDrop(tx, backupId, backupVersion, receivedAt, earliest);
+  }
+
+  async #schedule(tx: Tx, backupId: string, { versions, deletions }: History, earliest: number): Promise<void> {
+    for (const deletion of deletions) {
+      const covered = versions.find((version) => isCovered(version, [deletion]));
+      if (covered !== undefined)
+        await this.backups.scheduleDrop(tx, backupId, covered.row.backup_version + 1, deletion.receivedAt, earliest);
+    }
   }
 
   /**
@@ -44,15 +78,15 @@ export class Deletions {
    * @returns Whether it is kept after all.
    */
   async cancelUnfounded(tx: Tx, version: Pick<VersionRow, 'backup_id' | 'manifest_id'>): Promise<boolean> {
-    const { versions, deletions } = await this.#read(tx, version.backup_id);
+    const { versions, commits, deletions } = await this.#read(tx, version.backup_id);
     const [newest] = versions;
     if (newest?.row.manifest_id !== version.manifest_id || isCovered(newest, deletions)) return false;
+    if (commits.some(({ backupVersion }) => backupVersion > newest.row.backup_version)) return false;
     await this.backups.amend(tx, version.manifest_id, { delete_at: null });
     return true;
   }
 
-  /** Versions, the newest first, and the deletions of the owner key in force. */
-  async #read(reader: Reads, backupId: string): Promise<{ versions: Committed[]; deletions: DeletionTimes[] }> {
+  async #read(reader: Reads, backupId: string): Promise<History> {
     const rows = await this.backups.listVersions(reader, backupId);
     const said = await this.statements.list(reader, { backup_id: backupId }, ['commit', 'deletion']);
     const versions = rows.flatMap((row) => {
@@ -64,7 +98,7 @@ export class Deletions {
       .map(({ text, received_at: receivedAt }) => {
         return { issuedAt: parseEnvelopeOf(text, 'deletion').body.issuedAt, receivedAt };
       });
-    return { versions, deletions };
+    return { versions, commits: listCommits(said), deletions };
   }
 }
 

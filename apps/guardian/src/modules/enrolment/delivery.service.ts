@@ -6,6 +6,7 @@ import { Database } from '../../platform/database/database.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { StatementStore } from '../statements/statement-store.js';
 import { CommitHandler } from './commit.handler.js';
+import { PendingHistories } from './pending-histories.js';
 import { type PreparedStaging, StagingService } from './staging.service.js';
 
 /** Stages and commits in one step. The owner has signed all of it, so the peer needs no trust. */
@@ -17,6 +18,7 @@ export class DeliveryService {
     private readonly store: StatementStore,
     private readonly staging: StagingService,
     private readonly commits: CommitHandler,
+    private readonly pending: PendingHistories,
   ) {}
 
   /**
@@ -41,8 +43,10 @@ export class DeliveryService {
         holders: commit.holders,
         quotaBytes,
       });
-      const { newIds } = await this.store.record(tx, [{ statement: commit, shared: true, origin }]);
-      if (newIds.has(commit.id)) await this.commits.apply(tx, commit, { receivedAt: this.clock.now(), origin });
+      await this.store.record(tx, [{ statement: commit, shared: true, origin, notBefore: 0 }]);
+      // A transfer may have stored the commit before its version arrived.
+      await this.commits.apply(tx, commit, { receivedAt: this.clock.now(), origin });
+      await this.pending.add(tx, { kind: 'backup', id: commit.body.backupId }, commit.id);
       return receipt;
     });
   }

@@ -4,7 +4,6 @@ import { AbsentParcelRepository } from './absent-parcel.repository.js';
 import { AbsentParcels } from './absent-parcels.js';
 import { BackupContent } from './backup-content.js';
 import { BackupCopies } from './backup-copies.js';
-import { BackupHistories } from './backup-histories.js';
 import { BackupPartRepository } from './backup-part.repository.js';
 import { BackupRetirement } from './backup-retirement.js';
 import { BackupRepository } from './backup.repository.js';
@@ -17,11 +16,10 @@ import { DeletionHandler } from './deletion.handler.js';
 import { Deletions } from './deletions.js';
 import { DeliveryController } from './delivery.controller.js';
 import { DeliveryService } from './delivery.service.js';
+import { DueVersionsRepository } from './due-versions.repository.js';
 import { EnrolmentContents } from './enrolment-contents.js';
 import { EnrolmentController } from './enrolment.controller.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
-import { HistoryChecks } from './history-checks.js';
-import { HistoryReports } from './history-reports.js';
 import { HoldingProofs } from './holding-proofs.js';
 import { OwnerClaims } from './owner-claims.js';
 import { OwnerKeyOverrideRepository } from './owner-key-override.repository.js';
@@ -56,7 +54,7 @@ const REPOSITORIES = [
   StoredVersionRepository,
 ];
 const INTEGRITY = [DamageMarks, HoldingProofs, VersionChecks];
-const HISTORIES = [BackupHistories, HistoryChecks, HistoryReports, PendingHistories];
+const FOR_TRANSFER = [BackupRetirement, Deletions, PendingHistories, Sweeper];
 const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler, ReceiptHandler];
 
 /** Enrolment, check-up, and the end of backups. */
@@ -67,15 +65,14 @@ const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler,
     ...REPOSITORIES,
     ...HANDLERS,
     ...INTEGRITY,
-    ...HISTORIES,
+    ...FOR_TRANSFER,
     AbsentParcels,
     BackupContent,
     BackupCopies,
-    BackupRetirement,
     CheckUpService,
     CommitService,
-    Deletions,
     DeliveryService,
+    DueVersionsRepository,
     EnrolmentContents,
     OwnerClaims,
     OwnerMail,
@@ -85,8 +82,7 @@ const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler,
     Quotas,
     StagingPlace,
     StagingService,
-    Sweeper,
   ],
-  exports: [...REPOSITORIES, ...INTEGRITY, ...HISTORIES, BackupCopies, OwnerClaims, OwnerMail, PlanKeys],
+  exports: [...REPOSITORIES, ...INTEGRITY, ...FOR_TRANSFER, BackupCopies, OwnerClaims, OwnerMail, PlanKeys],
 })
 export class EnrolmentModule {}

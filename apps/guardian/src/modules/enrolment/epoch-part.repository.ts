@@ -51,6 +51,13 @@ export class EpochPartRepository {
     return (await reader.query(sql, [epoch], { manifest_id: 'text' })).map((row) => row.manifest_id);
   }
 
+  /** Erased versions that have a part in an epoch, because a reshare dealt them. */
+  async listErased(reader: Reads, epoch: number): Promise<string[]> {
+    const sql = `SELECT manifest_id FROM backups AS b WHERE status IN ('superseded', 'deleted')
+      AND EXISTS (SELECT 1 FROM epoch_parts AS p WHERE p.manifest_id = b.manifest_id AND p.epoch = ?)`;
+    return (await reader.query(sql, [epoch], { manifest_id: 'text' })).map((row) => row.manifest_id);
+  }
+
   /** Drops what was prepared for an epoch that does not come. */
   async dropEpoch(tx: Tx, epoch: number): Promise<void> {
     await tx.delete('epoch_parts', { epoch });

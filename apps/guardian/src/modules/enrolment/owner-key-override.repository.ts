@@ -30,7 +30,7 @@ export class OwnerKeyOverrideRepository {
   }
 
   /**
-   * Starts the wait of a key, unless it runs already; what guardians say of the key's past may change meanwhile.
+   * Starts the wait of a key, unless it began earlier; what guardians say of the key's past may change meanwhile.
    *
    * @returns Whether anything is new.
    */
@@ -38,8 +38,9 @@ export class OwnerKeyOverrideRepository {
     if ((await tx.insert('owner_key_overrides', row, 'ignore')) === 1) return true;
     const { backup_id, owner_key, kind, since } = row;
     const known = await this.find(tx, backup_id, owner_key, kind);
-    if (known === null || known.since === since) return false;
-    return (await tx.update('owner_key_overrides', { since }, { backup_id, owner_key, kind })) === 1;
+    if (known === null || (known.since === since && known.effective_at <= row.effective_at)) return false;
+    const changes = { since, effective_at: Math.min(known.effective_at, row.effective_at) };
+    return (await tx.update('owner_key_overrides', changes, { backup_id, owner_key, kind })) === 1;
   }
 
   /**

@@ -1,16 +1,20 @@
-// Backups whose history this node still has to fetch. Each has one row among the settings.
+// Records that this node still has to fetch. Each has one row among the settings.
 import { Injectable } from '@nestjs/common';
-import { type BackupId, backupIdField } from '@wardkeep/protocol';
+import { backupIdField, type ParsedStatement, type RecordSubject, statementIdField } from '@wardkeep/protocol';
 import { z } from 'zod';
 import { Database, type Tx } from '../../platform/database/database.js';
+import type { Reads } from '../../platform/database/reader.js';
+import { Keystore } from '../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { FederationService } from '../federation-core/federation.service.js';
 import { BackupRepository } from './backup.repository.js';
 
-const PREFIX = 'pending-history/';
+const PREFIXES = { backup: 'pending-history/', claim: 'pending-claim/' } as const;
+const LOCKED = '{"isLocked":true';
 const LISTED_AT_ONCE = 500;
 
 const pendingState = z.object({
-  /** Whether a version lacks the policy that its receipts name. */
+  /** Whether the record is so incomplete that this node neither releases nor erases. */
   isLocked: z.boolean(),
   /** Id of the statement that made it pending, so that a fetch which began before that one does not settle it. */
   cause: z.string(),
@@ -19,47 +23,73 @@ const pendingState = z.object({
 });
 type PendingState = z.infer<typeof pendingState>;
 
-/** A backup whose history is to be fetched. */
-export interface PendingHistory extends PendingState {
-  readonly backupId: BackupId;
+/** A {@link RecordSubject} whose id comes from a database row. */
+interface Subject {
+  readonly kind: RecordSubject['kind'];
+  readonly id: string;
 }
 
-/** The durable work list of the history transfer. */
+/** A record that is to be fetched. */
+export interface PendingHistory extends PendingState {
+  readonly subject: RecordSubject;
+}
+
+/** The durable work list of the record transfer. */
 @Injectable()
 export class PendingHistories {
   constructor(
     private readonly db: Database,
+    private readonly keystore: Keystore,
+    private readonly federation: FederationService,
     private readonly settings: SettingsRepository,
     private readonly backups: BackupRepository,
   ) {}
 
-  save(tx: Tx, backupId: string, { isLocked, cause, tried }: PendingState): Promise<void> {
-    return this.settings.save(tx, `${PREFIX}${backupId}`, JSON.stringify({ isLocked, cause, tried }));
+  save(tx: Tx, subject: Subject, { isLocked, cause, tried }: PendingState): Promise<void> {
+    return this.settings.save(tx, nameOf(subject), JSON.stringify({ isLocked, cause, tried }));
   }
 
   /** Asks for another fetch. */
-  async add(tx: Tx, backupId: string, cause: string): Promise<void> {
-    const isLocked = (await this.#find(tx, backupId))?.isLocked ?? false;
-    await this.save(tx, backupId, { isLocked, cause, tried: null });
+  async add(tx: Tx, subject: Subject, cause: string): Promise<void> {
+    const isLocked = (await this.#find(tx, subject))?.isLocked ?? false;
+    await this.save(tx, subject, { isLocked, cause, tried: null });
   }
 
-  /** Records the outcome of a fetch (null if nothing is missing), unless a newer fetch was requested meanwhile. */
-  async settle(tx: Tx, { backupId, cause }: PendingHistory, left: Omit<PendingState, 'cause'> | null): Promise<void> {
-    if ((await this.#find(tx, backupId))?.cause !== cause) return;
-    if (left === null) await this.settings.remove(tx, `${PREFIX}${backupId}`);
-    else await this.save(tx, backupId, { ...left, cause });
+  /** Asks for a fetch if a statement's parcels are sealed to an epoch whose key this node does not have: others must reseal them. */
+  async addIfUnreadable(tx: Tx, subject: Subject, { id, body }: ParsedStatement): Promise<void> {
+    const config = (await this.federation.current()).findEpoch(body.epoch);
+    if (config !== null && (this.federation.findSelf(config) === null || !this.keystore.opensEpoch(body.epoch)))
+      await this.add(tx, subject, id);
   }
 
-  /** @param after - Id of the last backup of the page before, or empty. */
-  async page(after: string, limit: number): Promise<PendingHistory[]> {
-    return (await this.settings.page(PREFIX, after, limit)).map(({ key, value }) => {
-      return { backupId: backupIdField.parse(key.slice(PREFIX.length)), ...pendingState.parse(JSON.parse(value)) };
+  /** Records the outcome of a fetch (null if nothing is missing). A fetch that was requested meanwhile stays pending. */
+  async settle(tx: Tx, { subject, cause }: PendingHistory, left: Omit<PendingState, 'cause'> | null): Promise<void> {
+    const stored = await this.#find(tx, subject);
+    if (stored !== null && stored.cause !== cause)
+      await this.save(tx, subject, { ...stored, isLocked: left?.isLocked ?? false });
+    else if (left === null) await this.settings.remove(tx, nameOf(subject));
+    else await this.save(tx, subject, { ...left, cause });
+  }
+
+  /** @param after - Id of the last subject of the page before, or empty. */
+  async page(kind: Subject['kind'], after: string, limit: number): Promise<PendingHistory[]> {
+    return (await this.settings.page(PREFIXES[kind], after, limit)).map(({ key, value }) => {
+      const id = key.slice(PREFIXES[kind].length);
+      const subject =
+        kind === 'backup' ? { kind, id: backupIdField.parse(id) } : { kind, id: statementIdField.parse(id) };
+      return { subject, ...pendingState.parse(JSON.parse(value)) };
     });
   }
 
-  /** Number of backups that this node does not release because it lacks their policy. */
-  countLocked(): Promise<number> {
-    return this.settings.count(PREFIX, '{"isLocked":true');
+  /** @returns The ids of those subjects whose records are locked. */
+  async findLocked(reader: Reads, subjects: readonly Subject[]): Promise<ReadonlySet<string>> {
+    const values = await this.settings.findEach(subjects.map(nameOf), reader);
+    return new Set(subjects.filter((_, at) => values[at]?.startsWith(LOCKED) === true).map(({ id }) => id));
+  }
+
+  /** Number of backups and claims for which this node releases nothing because their records are incomplete. */
+  async countLocked(): Promise<number> {
+    return (await this.settings.count(PREFIXES.backup, LOCKED)) + (await this.settings.count(PREFIXES.claim, LOCKED));
   }
 
   /** Adds every backup that this node copied as a format 1 node, once. */
@@ -68,15 +98,17 @@ export class PendingHistories {
     for (let after: string | undefined = ''; after !== undefined;) {
       const ids: string[] = await this.backups.pageCopied(this.db, after, LISTED_AT_ONCE);
       await this.db.write(async (tx) => {
-        for (const id of ids) await this.add(tx, id, '');
+        for (const id of ids) await this.add(tx, { kind: 'backup', id }, '');
         if (ids.length === 0) await this.settings.save(tx, 'earlier-copies-listed', '1');
       });
       after = ids.at(-1);
     }
   }
 
-  async #find(tx: Tx, backupId: string): Promise<PendingState | null> {
-    const value = await this.settings.find(`${PREFIX}${backupId}`, tx);
+  async #find(tx: Tx, subject: Subject): Promise<PendingState | null> {
+    const value = await this.settings.find(nameOf(subject), tx);
     return value === null ? null : pendingState.parse(JSON.parse(value));
   }
 }
+
+const nameOf = ({ kind, id }: Subject) => `${PREFIXES[kind]}${id}` as const;

@@ -37,6 +37,7 @@ const BOUNDS: readonly StatementBound[] = [
   shared: true,
   urgent: false,
   event: 'log',
+  record: 'backup',
   saidOfBackup: 'to every claim',
   bounds: BOUNDS,
 })
@@ -75,12 +76,10 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     return verified;
   }
 
-  async apply(tx: Tx, { id, text, body }: VerifiedStatement<'policy'>): Promise<void> {
+  async apply(tx: Tx, policy: VerifiedStatement<'policy'>): Promise<void> {
+    const { id, text, body } = policy;
     await this.quotas.takeMore(tx, body.signer.key, text.length);
     await this.backups.setPolicy(tx, body.backupId, { policy: text, policy_id: id, policy_number: body.number });
-    // The plan is sealed to guardians of an epoch before this node joined: it has to ask them for the key.
-    const config = (await this.federation.current()).findEpoch(body.epoch);
-    if (body.plan !== null && config !== null && this.federation.findSelf(config) === null)
-      await this.pending.add(tx, body.backupId, id);
+    if (body.plan !== null) await this.pending.addIfUnreadable(tx, { kind: 'backup', id: body.backupId }, policy);
   }
 }

@@ -3,7 +3,25 @@ import { type CommitFacts, parseEnvelopeOf, readCommit, type StatementId } from 
 import type { StatementRow } from '../statements/statement.repository.js';
 
 const MAX_COMMITS = 1000;
-const factsOf = remember((text) => readCommit(parseEnvelopeOf(text, 'commit').body), MAX_COMMITS);
+const factsOf = remember((text) => {
+  const { body } = parseEnvelopeOf(text, 'commit');
+  return { ...readCommit(body), backupVersion: body.backupVersion, manifestId: body.manifestId };
+}, MAX_COMMITS);
+
+/** A stored commit. This node need not hold its version. */
+export interface KnownCommit extends CommitFacts {
+  readonly manifestId: string;
+  readonly backupVersion: number;
+  readonly ownerKey: string;
+  readonly receivedAt: number;
+}
+
+/** The commits among a backup's statements. Each supersedes the versions before it, even if its own was lost or erased. */
+export function listCommits(stored: readonly StatementRow[]): KnownCommit[] {
+  return stored
+    .filter(({ type }) => type === 'commit')
+    .map(({ text, signer_key: ownerKey, received_at: receivedAt }) => ({ ...factsOf(text), ownerKey, receivedAt }));
+}
 
 /**
  * Reads the policy id and the times from a version's commit. A guardian that joined later needs them, because it has no receipt.

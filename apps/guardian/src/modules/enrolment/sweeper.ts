@@ -1,30 +1,34 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { Clock } from '../../platform/clock/clock.js';
+import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { BackupRetirement } from './backup-retirement.js';
 
-const EVERY_MS = 10 * 60_000;
+const RETRY_MS = 10 * 60_000;
 
-/** Retires what is due, at start and every ten minutes. Several processes of one guardian may do so at once. */
+/**
+ * Retires what is due, but only as of a time at which this node was in sync with a quorum. A node that was offline or restored would
+ * otherwise erase a version whose deletion has been undone since.
+ */
 @Injectable()
-export class Sweeper implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class Sweeper implements BeforeApplicationShutdown {
   readonly #task: RepeatingTask;
+  #syncedAt = 0;
 
   constructor(
-    private readonly clock: Clock,
     private readonly retirement: BackupRetirement,
     @Inject(LOG) private readonly log: Log,
   ) {
     this.#task = new RepeatingTask({
       work: () => this.sweep(),
-      everyMs: EVERY_MS,
-      retryMs: EVERY_MS,
+      everyMs: null,
+      retryMs: RETRY_MS,
       onFailure: (error) => this.log.error({ err: error }, 'backups cannot be retired'),
     });
   }
 
-  onApplicationBootstrap(): void {
+  /** @param syncedAt - When a complete transfer of records began, in milliseconds since 1970. */
+  allow(syncedAt: number): void {
+    this.#syncedAt = syncedAt;
     this.#task.poke();
   }
 
@@ -33,7 +37,7 @@ export class Sweeper implements OnApplicationBootstrap, BeforeApplicationShutdow
   }
 
   private async sweep(): Promise<void> {
-    const retired = await this.retirement.sweep(this.clock.now());
+    const retired = await this.retirement.sweep(this.#syncedAt);
     if (retired > 0) this.log.info({ retired }, 'backups retired');
   }
 }

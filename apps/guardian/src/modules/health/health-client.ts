@@ -10,7 +10,6 @@ const PATHS = {
   summary: '/peer/v1/health/summary',
   versions: '/peer/v1/health/versions',
   statements: '/peer/v1/health/statements',
-  evidence: '/peer/v1/health/evidence',
   repair: '/peer/v1/health/repair',
   pull: '/peer/v1/pull',
 } as const;

@@ -1,8 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
 import {
-  evidencePieceBody,
-  type EvidencePieceBody,
   repairSignalBody,
   type RepairSignalBody,
   type StatementListAnswer,
@@ -15,12 +12,8 @@ import {
   versionListBody,
   type VersionListBody,
 } from '@wardkeep/protocol';
-import { Database } from '../../platform/database/database.js';
 import { Access, Caller, ZodBody } from '../../platform/http/index.js';
-import { PAYLOAD_PIECE } from '../enrolment/backup-copies.js';
 import type { PeerCaller } from '../peers/peer-authenticator.js';
-import { claimProblem } from '../recovery/standing/claim-problems.js';
-import { EvidenceRepository } from '../recovery/standing/evidence.repository.js';
 import { Inventory } from './inventory.js';
 import { RepairProposal } from './repair-proposal.js';
 import { ScanBudget } from './scan-budget.js';
@@ -30,10 +23,8 @@ import { ScanBudget } from './scan-budget.js';
 @Access({ listener: 'public', who: 'peer', by: 'header' })
 export class HealthPeerController {
   constructor(
-    private readonly db: Database,
     private readonly budget: ScanBudget,
     private readonly inventory: Inventory,
-    private readonly files: EvidenceRepository,
     private readonly proposal: RepairProposal,
   ) {}
 
@@ -59,18 +50,6 @@ export class HealthPeerController {
     @ZodBody(statementListBody) body: StatementListBody,
   ): Promise<StatementListAnswer> {
     return this.budget.run(index, () => this.inventory.listStatements(body));
-  }
-
-  /** Ciphertext only: a guardian needs its own key from the claimant to read it. */
-  @Post('evidence')
-  @HttpCode(200)
-  async evidence(
-    @Caller() { index }: PeerCaller,
-    @ZodBody(evidencePieceBody) { claimId, digest, from }: EvidencePieceBody,
-  ): Promise<{ bytes: string; length: number }> {
-    const content = (await this.budget.run(index, () => this.files.find(this.db, claimId, digest)))?.content ?? null;
-    if (content === null) throw claimProblem('EVIDENCE_NOT_FOUND', 'evidence is not here');
-    return { bytes: encodeBase64url(content.subarray(from, from + PAYLOAD_PIECE)), length: content.length };
   }
 
   @Post('repair')

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { EnrolmentModule } from '../enrolment/enrolment.module.js';
 import { MailModule } from '../mail/mail.module.js';
+import { RecordsModule } from '../records/records.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
 import { ReshareModule } from '../reshare/reshare.module.js';
 import { SyncModule } from '../sync/sync.module.js';
@@ -27,7 +28,7 @@ const ANTI_ENTROPY = [AntiEntropyWorker, HolderCensus, Inventory, ScanBudget, Sh
 
 /** Scrub, anti-entropy, and the refresh that restores missing shares (protocol.md §R). */
 @Module({
-  imports: [EnrolmentModule, MailModule, RecoveryModule, ReshareModule, SyncModule],
+  imports: [EnrolmentModule, MailModule, RecordsModule, RecoveryModule, ReshareModule, SyncModule],
   controllers: [HealthAdminController, HealthPeerController],
   providers: [...SCRUB, ...ANTI_ENTROPY, HealthClient, HealthService, HealthState, RepairProposal, RepairWorker],
 })

@@ -1,23 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { concatBytes, CryptoError, decodeBase64url } from '@wardkeep/crypto';
-import {
-  backupCopiesAnswer,
-  evidenceDigest,
-  findEpochPart,
-  findManifest,
-  LIMITS,
-  payloadPieceAnswer,
-  type SoundManifest,
-} from '@wardkeep/protocol';
+import { backupCopiesAnswer, findEpochPart, findManifest, type SoundManifest } from '@wardkeep/protocol';
 import { Database } from '../../platform/database/database.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { PAYLOAD_PIECE } from '../enrolment/backup-copies.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
 import type { Damage } from '../enrolment/damage-marks.js';
 import { EpochPartRepository } from '../enrolment/epoch-part.repository.js';
 import { PayloadRepository } from '../enrolment/payload.repository.js';
 import { StoredVersionRepository } from '../enrolment/stored-version.repository.js';
 import { FederationService } from '../federation-core/federation.service.js';
+import { EvidenceTransfer } from '../records/evidence-transfer.js';
+import { SourceClient } from '../records/source-client.js';
 import { EvidenceRepository } from '../recovery/standing/evidence.repository.js';
 import { BackupSources } from '../reshare/backup-sources.js';
 import { evidenceKeyOf } from './damage-checks.js';
@@ -33,7 +25,9 @@ export class ReplicaFetcher {
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly client: HealthClient,
-    private readonly sources: BackupSources,
+    private readonly sources: SourceClient,
+    private readonly payloadSources: BackupSources,
+    private readonly files: EvidenceTransfer,
     private readonly backups: BackupRepository,
     private readonly versions: StoredVersionRepository,
     private readonly epochParts: EpochPartRepository,
@@ -46,24 +40,23 @@ export class ReplicaFetcher {
     if (damage.some((each) => each !== 'payload' && each !== 'shares')) await this.#fetchTexts(manifestId);
     const manifest = await this.#findManifest(manifestId);
     if (manifest === null || !damage.some((each) => each === 'payload' || each === 'unreadable')) return;
-    const supplied = await this.sources.payload(await this.client.listPeers(), manifest);
-    if (supplied === null) return;
+    const { current } = await this.federation.current();
+    const payload = await this.payloadSources.payload(await this.client.listPeers(), manifest, current);
+    if (payload === 'lost' || payload === 'later') return;
     await this.db.write(async (tx) => {
       if ((await this.versions.find(tx, manifestId))?.status === 'committed')
-        await this.payloads.replace(tx, manifestId, supplied.payload);
+        await this.payloads.replace(tx, manifestId, payload);
     });
-    this.log.info({ manifestId, peer: supplied.index }, 'payload was restored from a peer');
+    this.log.info({ manifestId }, 'payload was restored from a peer');
   }
 
   async repairEvidence(id: string): Promise<void> {
     const [claimId, digest] = evidenceKeyOf(id);
-    for (const peer of await this.client.listPeers()) {
-      const content = await this.#fetchEvidence(peer, claimId, digest);
-      if (content === null) continue;
-      await this.db.write((tx) => this.evidence.replace(tx, claimId, digest, content));
-      this.log.info({ claimId, digest, peer }, 'evidence was restored from a peer');
-      return;
-    }
+    const file = (await this.evidence.list(this.db, claimId)).find((each) => each.digest === digest);
+    const copy = file === undefined ? null : await this.files.download(claimId, file, await this.client.listPeers());
+    if (copy === null) return;
+    await this.db.write((tx) => this.evidence.replace(tx, claimId, digest, copy.content));
+    this.log.info({ claimId, digest }, 'evidence was restored from a peer');
   }
 
   async #findManifest(manifestId: string): Promise<SoundManifest | null> {
@@ -75,7 +68,12 @@ export class ReplicaFetcher {
   async #fetchTexts(manifestId: string): Promise<void> {
     const membership = await this.federation.current();
     for (const peer of await this.client.listPeers()) {
-      const answer = await this.sources.post(peer, 'backups', { manifestIds: [manifestId] }, backupCopiesAnswer);
+      const answer = await this.sources.post(
+        peer,
+        'reshare/backups',
+        { manifestIds: [manifestId] },
+        backupCopiesAnswer,
+      );
       const [copy] = answer?.copies ?? [];
       if (copy === undefined) continue;
       const manifest = (await this.#findManifest(manifestId)) ?? findManifest(copy.manifest, manifestId, membership);
@@ -97,30 +95,5 @@ export class ReplicaFetcher {
         }
       });
     }
-  }
-
-  async #fetchEvidence(peer: number, claimId: string, digest: string): Promise<Uint8Array | null> {
-    const pieces: Uint8Array[] = [];
-    for (let from = 0; from <= LIMITS.evidenceBytes; from += PAYLOAD_PIECE) {
-      const { answer } = await this.client.ask(peer, 'evidence', { claimId, digest, from }, payloadPieceAnswer);
-      if (answer === null) return null;
-      const piece = decodePiece(answer.bytes);
-      pieces.push(piece);
-      if (piece.length !== PAYLOAD_PIECE) break;
-    }
-    const content = concatBytes(...pieces);
-    if (evidenceDigest(content) === digest) return content;
-    this.log.warn({ claimId, digest, peer }, 'evidence of a peer does not match its digest');
-    return null;
-  }
-}
-
-/** A malformed piece is empty, so that the digest does not match. */
-function decodePiece(text: string): Uint8Array {
-  try {
-    return decodeBase64url(text);
-  } catch (error) {
-    if (error instanceof CryptoError) return new Uint8Array();
-    throw error;
   }
 }

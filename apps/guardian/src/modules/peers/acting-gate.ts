@@ -20,6 +20,7 @@ export class ActingGate implements OnModuleInit {
   /** By index of a peer: the {@link mark} at which the last pull to the end of its log began. */
   readonly #pulled = new Map<number, number>();
   readonly #listeners: PullListener[] = [];
+  #catchUpRecords: (signal?: AbortSignal) => Promise<boolean> = () => Promise.resolve(true);
   #marks = 0;
   #isOpen = false;
 
@@ -103,6 +104,16 @@ export class ActingGate implements OnModuleInit {
   /** Whether a pull from a peer has ended that began after a moment. */
   hasPulledSince(index: number, mark: number): boolean {
     return (this.#pulled.get(index) ?? 0) > mark;
+  }
+
+  /** @param catchUp - Fetches the records that replication cannot bring, and says whether they are complete. */
+  beforeNewInstanceActs(catchUp: (signal?: AbortSignal) => Promise<boolean>): void {
+    this.#catchUpRecords = catchUp;
+  }
+
+  /** @returns Whether a restored node has the records of a quorum. */
+  catchUpRecords(signal?: AbortSignal): Promise<boolean> {
+    return this.#catchUpRecords(signal);
   }
 
   /** Asks for a pull from a peer now. */

@@ -7,14 +7,13 @@ import {
   type HistoryReport,
   type KnownBackup,
   type Membership,
-  namedPeopleAnswer,
   type Parcel,
+  type ParsedStatement,
   parseEnvelopeOf,
   parseGuardianIndex,
   readCommit,
   type ReshareRecord,
   type ReshareView,
-  type SealedConfig,
   type SoundEpochPart,
   type StatementId,
   verifyEpochPart,
@@ -23,26 +22,25 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { BackupCopies, type SoundCopy } from '../enrolment/backup-copies.js';
-import { BackupHistories } from '../enrolment/backup-histories.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
-import { type CheckedHistory, HistoryChecks } from '../enrolment/history-checks.js';
+import { DamageMarks } from '../enrolment/damage-marks.js';
 import { PendingHistories } from '../enrolment/pending-histories.js';
 import { FederationService } from '../federation-core/federation.service.js';
-import { NamedPeople } from '../recovery/standing/named-people.js';
-import { StatementIntake } from '../sync/statement-intake.js';
-import { BackupSources, HISTORIES_AT_ONCE } from './backup-sources.js';
+import { BackupRecords } from '../records/backup-records.js';
+import { type CheckedRecord, RecordEntries } from '../records/record-entries.js';
+import { SourceClient } from '../records/source-client.js';
+import { BackupSources } from './backup-sources.js';
+import { type CopyReports, RecordHandover } from './record-handover.js';
 import { ReshareContents } from './reshare-contents.js';
 
 const ASKED_AT_ONCE = 64;
-/** How long guardians get to say who is named beside claims, milliseconds. */
-const PEOPLE_MS = 60_000;
 
 /** The sources of a backup's payload and history. */
 interface Suppliers {
   /** Indexes of guardians that have it. */
   readonly dealers: readonly number[];
   /** From {@link BackupFetcher.reportsFor}. */
-  readonly reportsOn: (backupId: BackupId) => Promise<readonly HistoryReport[]>;
+  readonly reportsOn: (backupId: BackupId) => Promise<CopyReports>;
 }
 
 /** Fetches copies of backups, and stores them once dealers have said whose they are. */
@@ -57,22 +55,24 @@ export class BackupFetcher {
     private readonly contents: ReshareContents,
     private readonly copies: BackupCopies,
     private readonly backups: BackupRepository,
-    private readonly checks: HistoryChecks,
-    private readonly histories: BackupHistories,
+    private readonly entries: RecordEntries,
+    private readonly records: BackupRecords,
     private readonly pending: PendingHistories,
     private readonly federation: FederationService,
-    private readonly named: NamedPeople,
-    private readonly sources: BackupSources,
-    private readonly intake: StatementIntake,
+    private readonly marks: DamageMarks,
+    private readonly handover: RecordHandover,
+    private readonly payloads: BackupSources,
+    private readonly sources: SourceClient,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
-  /** @returns Counts of missing and locked backups, with the sources' problems; null when both are zero. */
+  /** @returns Counts of missing and locked backups, with the sources' problems; null when nothing is outstanding. */
   async status(reshareId: string): Promise<NonNullable<ReshareView['transfer']> | null> {
     const isFetching = this.federation.lacksPartsOf(reshareId);
     const missing = isFetching ? [...this.#missing.values()].filter((id) => id === reshareId).length : 0;
     const locked = await this.pending.countLocked();
-    return missing + locked === 0 ? null : { missing, locked, sources: this.sources.problems() };
+    const isComplete = missing + locked === 0 && !(isFetching && this.handover.isWaiting(reshareId));
+    return isComplete ? null : { missing, locked, sources: this.sources.problems() };
   }
 
   /** @returns Backups that this node does not have, as others know them; what nobody gives now is missing. */
@@ -85,7 +85,7 @@ export class BackupFetcher {
       const copy = await this.#kept(record, id);
       if (copy !== null) found.set(id, knownOf(copy, record));
     }
-    for (const index of await this.#oldGuardians(record)) {
+    for (const index of await this.handover.oldGuardians(record)) {
       for (;;) {
         const missing = manifestIds.filter((id) => !found.has(id)).slice(0, ASKED_AT_ONCE);
         const copies = missing.length === 0 ? [] : await this.#ask(record, index, missing);
@@ -100,19 +100,9 @@ export class BackupFetcher {
     return found;
   }
 
-  /** Returns a function that gets the old guardians' reports on one of these backups, and fetches those of the next ones with them. */
+  /** See {@link RecordHandover.reportsFor}. */
   reportsFor(record: ReshareRecord, backups: readonly KnownBackup[]): Suppliers['reportsOn'] {
-    const ids = backups.map(({ manifest }) => manifest.body.header.backupId);
-    let fetched: ReadonlyMap<BackupId, readonly HistoryReport[]> = new Map();
-    let at = 0;
-    return async (backupId) => {
-      at = Math.max(at, ids.indexOf(backupId, at));
-      if (!fetched.has(backupId)) {
-        const next = [backupId, ...ids.slice(at + 1, at + HISTORIES_AT_ONCE)];
-        fetched = await this.sources.histories(record.membership, await this.#oldGuardians(record), next);
-      }
-      return fetched.get(backupId) ?? [];
-    };
+    return this.handover.reportsFor(record, backups);
   }
 
   /**
@@ -126,58 +116,42 @@ export class BackupFetcher {
     record: ReshareRecord,
     manifestId: StatementId,
     lookup: Pick<Parcel, 'lookupId' | 'nonce'>,
-    epoch: number,
     { dealers, reportsOn }: Suppliers,
   ): Promise<boolean> {
     if ((await this.backups.findCommitted(this.db, manifestId)) !== null) return true;
     const sound = await this.#kept(record, manifestId);
     if (sound === null) return this.#miss(record, manifestId, 'copy');
-    const supplied = await this.sources.payload(dealers, sound.manifest);
-    if (supplied === null) return this.#miss(record, manifestId, 'payload');
-    const { backupId } = sound.manifest.body.header;
-    const reports = await reportsOn(backupId);
-    const all = [...reports, reportOf(sound.copy, supplied.index)];
-    const history = await this.checks.check(backupId, all, record.membership, epoch);
-    if (isLastChance(record, reports) && !hasPolicy(history, sound)) return this.#miss(record, manifestId, 'policy');
+    const { membership } = record;
+    const holders = [...new Set([...dealers, ...(await this.handover.oldGuardians(record))])];
+    const supplied = await this.payloads.payload(holders, sound.manifest, membership.current);
+    if (supplied === 'later') return this.#miss(record, manifestId, 'payload');
+    // The shares are still worth keeping: one intact payload, in any share file, makes the backup whole again.
+    const payload = supplied === 'lost' ? null : supplied;
+    const subject = { kind: 'backup', id: sound.manifest.body.header.backupId } as const;
+    const fetched = await reportsOn(subject.id);
+    const { reports } = fetched;
+    const all = [...reports, reportOf(sound.copy, holders[0] ?? record.conductor)];
+    const commit = parseEnvelopeOf(sound.copy.commit, 'commit');
+    const checked = await this.entries.check(subject, all, membership.current, [commit.id]);
+    if (isLastChance(record, reports) && !hasPolicy(checked, commit)) return this.#miss(record, manifestId, 'policy');
+    const planKeys = await this.records.openPlanKeys(checked);
     const now = this.clock.now();
-    const tried = { reporters: reports.map(({ index }) => index), at: now };
-    const { isLocked, isSettled } = await this.db.write(async (tx) => {
-      await this.copies.insert(tx, sound, supplied.payload, lookup, record.membership, { epoch, now });
-      const outcome = await this.histories.merge(tx, history, now);
-      if (!outcome.isSettled) await this.pending.save(tx, backupId, { ...outcome, cause: manifestId, tried });
+    // A guardian that stays keeps it under its present key, because the reshare may still be aborted.
+    const { epoch } = this.federation.seat(await this.federation.current());
+    const merged = await this.db.write(async (tx) => {
+      await this.copies.insert(tx, sound, payload, lookup, membership, { epoch, now });
+      const outcome = await this.records.merge(tx, { ...checked, planKeys }, true, now);
+      const tried = fetched.isStale() ? null : { reporters: reports.map(({ index }) => index), at: now };
+      if (!outcome.isSettled || tried === null)
+        await this.pending.save(tx, subject, { ...outcome, cause: manifestId, tried });
       return outcome;
     });
     this.#missing.delete(manifestId);
-    if (isLocked) this.log.warn({ backupId }, 'backup is locked until another guardian supplies its policy');
-    for (const carried of sound.copy.said) await this.intake.take(carried, supplied.index);
-    // Without q reports, the policies of a later owner key have only now come in.
-    if (!isSettled) await this.db.write((tx) => this.histories.keepPlanKeys(tx, history));
+    if (payload === null) await this.marks.mark('version', manifestId, ['payload']);
+    if (merged.isLocked)
+      this.log.warn({ subject }, 'record is incomplete and locked until other guardians supply the rest');
+    await this.records.finish(merged);
     return true;
-  }
-
-  /**
-   * Learns who is named beside claims, which nobody had sealed to this guardian. All old guardians are asked: one may keep somebody back.
-   *
-   * @param config - In which this node is to be a guardian.
-   */
-  async learnPeople({ membership }: ReshareRecord, config: SealedConfig): Promise<void> {
-    const recipient = this.federation.findSelf(config)?.sealingKey ?? '';
-    const until = this.clock.now() + PEOPLE_MS;
-    await Promise.all(
-      membership.current.guardians.map(async ({ index }) => {
-        // One that never comes to an end keeps nobody from what the others say.
-        for (let after = 0; this.clock.now() < until;) {
-          const answer = await this.sources.post(index, 'people', { after }, namedPeopleAnswer);
-          if (answer === null) return;
-          this.sources.succeed(index, 'people');
-          for (const { statementId, sealed } of answer.people)
-            await this.named.take(statementId, sealed, recipient, config.epoch);
-          const next = answer.next ?? 0;
-          if (next <= after) return;
-          after = next;
-        }
-      }),
-    );
   }
 
   #miss({ id }: ReshareRecord, manifestId: StatementId, part: 'copy' | 'payload' | 'policy'): false {
@@ -187,31 +161,26 @@ export class BackupFetcher {
     return false;
   }
 
-  async #oldGuardians({ membership }: ReshareRecord): Promise<number[]> {
-    const own = this.federation.seat(await this.federation.current()).index;
-    return membership.current.guardians.map(({ index }) => index).filter((index) => index !== own);
-  }
-
   async #kept({ membership }: ReshareRecord, manifestId: StatementId): Promise<SoundCopy | null> {
     const text = await this.contents.find(manifestId);
     return text === null ? null : this.copies.verify(JSON.parse(text) as BackupCopy, membership);
   }
 
   async #ask({ id, membership }: ReshareRecord, index: number, manifestIds: readonly string[]): Promise<SoundCopy[]> {
-    const answer = await this.sources.post(index, 'backups', { manifestIds }, backupCopiesAnswer);
+    const answer = await this.sources.post(index, 'reshare/backups', { manifestIds }, backupCopiesAnswer);
     if (answer === null) return [];
     const sound = answer.copies.flatMap((copy) => {
       try {
         const found = this.copies.verify(copy, membership);
         const isWhole = found !== null && partOf(found, membership) !== undefined;
         if (isWhole && manifestIds.includes(found.manifest.id)) return found;
-        this.sources.fail(index, 'backups', 'invalid', 'WRONG_SUBJECT', { manifestId: found?.manifest.id });
+        this.sources.fail(index, 'reshare/backups', 'invalid', 'WRONG_SUBJECT', { manifestId: found?.manifest.id });
       } catch (error) {
-        this.sources.reject(index, 'backups', error);
+        this.sources.reject(index, 'reshare/backups', error);
       }
       return [];
     });
-    if (sound.length === answer.copies.length) this.sources.succeed(index, 'backups');
+    if (sound.length === answer.copies.length) this.sources.succeed(index, 'reshare/backups');
     await this.db.write(async (tx) => {
       for (const { manifest, copy } of sound) await this.contents.save(tx, id, manifest.id, JSON.stringify(copy));
     });
@@ -229,15 +198,15 @@ function reportOf({ policy, policyParcels, planKey, said }: BackupCopy, index: n
   return { index: parseGuardianIndex(index), isWitness: false, ownerKey: null, entries };
 }
 
-/** Whether a report is missing that cannot be fetched later, because every old guardian leaves. */
+/** Whether too few have reported, and nobody can be asked later because every old guardian leaves. */
 function isLastChance({ membership, proposal }: ReshareRecord, reports: readonly HistoryReport[]): boolean {
-  const { guardians } = membership.current;
+  const { guardians, size } = membership.current;
   const stays = guardians.some(({ index }) => proposal.successor.guardians.some((next) => next.index === index));
-  return !stays && reports.length < guardians.length;
+  return !stays && !size.hasApprovalQuorum(reports.map(({ index }) => index));
 }
 
-function hasPolicy({ entries }: CheckedHistory, { copy }: SoundCopy): boolean {
-  const { policyId } = readCommit(parseEnvelopeOf(copy.commit, 'commit').body);
+function hasPolicy({ entries }: CheckedRecord, commit: ParsedStatement<'commit'>): boolean {
+  const { policyId } = readCommit(commit.body);
   return entries.some(({ statement }) => statement.id === policyId);
 }
 

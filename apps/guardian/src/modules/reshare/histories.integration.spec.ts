@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { BackupCopies } from '../enrolment/backup-copies.js';
-import { HistoryReports } from '../enrolment/history-reports.js';
+import { RecordReports } from '../records/record-reports.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { textOf } from '../recovery/claimants.fixture.js';
 import { Invitations } from './invitations.js';
@@ -12,13 +12,13 @@ import { PartsProgress } from './parts-progress.js';
 const all = <T>(value: T): T[] => [value, value, value];
 
 /** Makes a guardian page its histories as it does very long ones. */
-function cutAfterTwoEntries(reports: HistoryReports): void {
-  const page = reports.page.bind(reports);
-  reports.page = async ({ backupIds, skip }, recipient) => {
-    const { histories } = await page({ backupIds: backupIds.slice(0, 1), skip }, recipient);
+function cutAfterTwoEntries(source: RecordReports): void {
+  const page = source.page.bind(source);
+  source.page = async ({ subjects, skip }, recipient) => {
+    const { reports } = await page({ subjects: subjects.slice(0, 1), skip }, recipient);
     return {
-      histories: histories.map((history) => ({ ...history, entries: history.entries.slice(0, 2) })),
-      isCut: histories.some(({ entries }) => entries.length > 2),
+      reports: reports.map((report) => ({ ...report, entries: report.entries.slice(0, 2) })),
+      isCut: reports.some(({ entries }) => entries.length > 2),
     };
   };
 }
@@ -128,7 +128,7 @@ describe('when two of three guardians are replaced after owners changed policies
     await recoveredAndRenewed.enrol(willFor('new', 60));
     await life.pass(100);
     await recoveredAndDeleted.delete();
-    for (const node of life.guardians) cutAfterTwoEntries(node.get(HistoryReports));
+    for (const node of life.guardians) cutAfterTwoEntries(node.get(RecordReports));
     await life.replace(undefined, {
       before(newcomers) {
         // Both have stored every backup by then, and the guardians have not stopped yet.
@@ -179,7 +179,7 @@ describe('when two of three guardians are replaced after owners changed policies
   it('passes all of it on in a second reshare, in which only those newcomers supply it', async () => {
     const founder = life.first;
     founder.get(BackupCopies).copyOf = () => Promise.resolve(null);
-    founder.get(HistoryReports).page = () => Promise.reject(new Error('disk failure'));
+    founder.get(RecordReports).page = () => Promise.reject(new Error('disk failure'));
     await life.replace(life.guardians.slice(0, 2));
     await expectOwnerKeys();
     await expectCurrentPolicies();

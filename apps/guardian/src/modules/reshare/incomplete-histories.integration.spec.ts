@@ -7,13 +7,13 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { BackupCopies } from '../enrolment/backup-copies.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
-import { HistoryReports } from '../enrolment/history-reports.js';
+import { RecordReports } from '../records/record-reports.js';
 import { PendingHistories } from '../enrolment/pending-histories.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { keyOf } from '../recovery/claimants.fixture.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { carriedParcels } from '../sync/shared-statements.js';
-import { HistoryWorker } from './history.worker.js';
+import { RecordWorker } from '../records/record.worker.js';
 import { DAY, Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
 import { shownBy } from './refresh.fixture.js';
@@ -29,20 +29,20 @@ const logOf = (node: FederationNode): string => node.lines.join('');
 function actAsFormat1(node: FederationNode): () => void {
   const [copies, reports, statements] = [
     node.get(BackupCopies),
-    node.get(HistoryReports),
+    node.get(RecordReports),
     node.get(StatementRepository),
   ];
-  const [copyOf, page] = [copies.copyOf.bind(copies), reports.page.bind(reports)];
+  const [copyOf, sign] = [copies.copyOf.bind(copies), reports.sign.bind(reports)];
   copies.copyOf = async (...args) => {
     const copy = (await copyOf(...args))!;
     const { backupId } = parseEnvelopeOf(copy.commit, 'commit').body;
-    const [first] = await statements.listWhole(node.get(Database), backupId, ['policy']);
+    const [first] = await statements.listWhole(node.get(Database), { backup_id: backupId }, ['policy']);
     return { ...copy, policy: first!.text, policyParcels: carriedParcels(first!.attachments) };
   };
-  reports.page = () => Promise.reject(problem('NOT_FOUND', 'no such route'));
+  reports.sign = () => Promise.reject(problem('NOT_FOUND', 'no such route'));
   return () => {
     copies.copyOf = copyOf;
-    reports.page = page;
+    reports.sign = sign;
   };
 }
 
@@ -69,14 +69,14 @@ describe('when guardians join a federation whose nodes send copies in format 1',
   });
   afterAll(() => life.stop());
 
-  const catchUp = () => Promise.all(life.newcomers.map((node) => node.get(HistoryWorker).catchUp()));
+  const catchUp = () => Promise.all(life.newcomers.map((node) => node.get(RecordWorker).catchUp()));
 
   it('tells the operators of the newcomers which backups are locked, and which guardian has to upgrade', async () => {
     for (const node of life.newcomers) {
       const { transfer } = (await shownBy(node))!;
       expect(transfer).toMatchObject({ missing: 0, locked: 3 });
       expect(transfer?.sources).toContainEqual({ index: 1, cause: 'outdated', code: 'NOT_FOUND' });
-      expect(logOf(node)).toContain(`"backupId":"${renewedWill.backupId}","msg":"backup is locked`);
+      expect(logOf(node)).toContain(`"id":"${renewedWill.backupId}"},"msg":"record is incomplete and locked`);
     }
     expect((await shownBy(life.first))?.transfer).toBeUndefined();
   });
@@ -105,13 +105,14 @@ describe('when guardians join a federation whose nodes send copies in format 1',
         const due = { delete_at: life.clock.now() + DAY };
         return node.get(BackupRepository).amend(tx, undeleted.sealed.manifest.id, due);
       });
-    await eventually(async () => (await catchUp()).every((isPending) => !isPending));
+    await catchUp();
+    expect(await node.get(PendingHistories).page('backup', '', 1)).toEqual([]);
     await scheduleErasure();
     await node.get(Database).write((tx) => node.get(SettingsRepository).remove(tx, 'earlier-copies-listed'));
     await node.stop();
     await node.start();
     await eventually(async () => (await undeleted.rowOn(node))?.delete_at === null);
-    await eventually(async () => (await node.get(PendingHistories).page('', 1)).length === 0);
+    await eventually(async () => (await node.get(PendingHistories).page('backup', '', 1)).length === 0);
     // The erasure may be due before any history is fetched.
     await scheduleErasure();
     await life.pass(2);
@@ -142,16 +143,17 @@ describe('when guardians supply wrong or incomplete data to newcomers', () => {
     const policy = { number: 9, paths: { recovery: { delaySeconds: 0 } } };
     const about = { membership, ownerKey: keyOf('Berta'), backupId: recovered.backupId, issuedAt: life.clock.now() };
     const forged = await buildPolicy({ ...about, policy }, systemRng);
-    const reports = life.first.get(HistoryReports);
+    const reports = life.first.get(RecordReports);
     const page = reports.page.bind(reports);
     reports.page = async (...args) => {
-      const { histories, isCut } = await page(...args);
+      const { reports: honest, isCut } = await page(...args);
       const added = { text: forged.policy.text, shared: true, receivedAt: 0, planKey: null };
-      const lies = histories.map(({ entries }) => ({
+      const lies = honest.map(({ entries, closedAt }) => ({
+        ...(closedAt === undefined ? {} : { closedAt }),
         ownerKey: forged.policy.body.signer.key,
         entries: [...entries.map((entry) => ({ ...entry, receivedAt: 0 })), added],
       }));
-      return { histories: lies, isCut };
+      return { reports: lies, isCut };
     };
     let isDamaged = true;
     for (const copies of life.guardians.map((node) => node.get(BackupCopies))) {

@@ -181,6 +181,12 @@ export class Mover {
    * of, and what no freeze has named. Its owners are notified.
    */
   async setAside({ epoch }: SealedConfig): Promise<void> {
+    // Guardians erase at slightly different times, so others may have dealt a version that is erased here.
+    for (const id of await this.epochParts.listErased(this.db, epoch))
+      await this.db.write(async (tx) => {
+        await this.parts.drop(tx, id);
+        await this.epochParts.drop(tx, id);
+      });
     const lost = await this.epochParts.listWithout(this.db, epoch);
     if (lost.length === 0) return;
     await this.db.write(async (tx) => {

@@ -11,6 +11,7 @@ import {
 import {
   type BackupId,
   buildClaim,
+  type BuiltClaim,
   buildOwnerKey,
   buildPolicy,
   buildReleaseRequest,
@@ -23,6 +24,7 @@ import {
   lookupId,
   normalizeIdentity,
   normalizeMemorable,
+  overrideRequest,
   type Path,
   type PolicyToSign,
   sealBackup,
@@ -66,6 +68,9 @@ export const willFor = (executor: string, waitingDays: number): InheritancePolic
 
 /** A claim that q guardians have approved. */
 export interface Claim {
+  readonly built: BuiltClaim;
+  /** The last two guardians override the owner key for an executor, as from a time. */
+  override(since: number): Promise<void>;
   /** Each guardian's current response to a release request: `ok`, or the error code. */
   release(): Promise<string[]>;
   /** Installs another owner key, as a claimant does after a release. */
@@ -140,9 +145,9 @@ export class Owner {
   }
 
   /** Changes policy and plan without a new version. */
-  async change(will?: InheritancePolicy): Promise<this> {
+  async change(will?: InheritancePolicy, issuedAt = this.life.clock.now()): Promise<this> {
     const about = { membership: await this.#membership(), ownerKey: this.key, backupId: this.backupId };
-    const input = { ...about, policy: this.#nextPolicy(will), issuedAt: this.life.clock.now() };
+    const input = { ...about, policy: this.#nextPolicy(will), issuedAt };
     const { policy, parcels } = await buildPolicy(input, systemRng);
     await this.#submit({ text: policy.text, parcels: [...parcels] });
     return this;
@@ -211,10 +216,18 @@ export class Owner {
     const keys = { session: built.session.signing, claimKey: await this.#claimKey(path, config.epoch) };
     const wanted = { claimId, manifestId: sealed.manifest.id, path } as const;
     return {
+      built,
+      override: async (since) => {
+        const request = { backupId, identity: HEIR, method: 'in-person', documents: ['passport'], since };
+        for (const node of life.guardians.slice(1))
+          await node.get(VoteService).override(claimId, overrideRequest.parse(request), OPERATOR);
+        await this.#onEach((node) => eventually(async () => (await standingOn(node)).facts.overrides.length === 2));
+      },
       release: () =>
         this.#onEach(async (node) => {
           const fields = { ...wanted, attempt: 1, guardianIndex: await indexOf(node) };
-          const request = buildReleaseRequest(fields, config, keys, life.clock.now(), systemRng);
+          const { current } = await this.#membership();
+          const request = buildReleaseRequest(fields, current, keys, life.clock.now(), systemRng);
           return codeOf(() => node.get(ReleaseService).release(request.text, false));
         }),
       takeOver: async () => {

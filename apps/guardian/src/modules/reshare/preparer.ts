@@ -12,10 +12,9 @@ import { Database } from '../../platform/database/database.js';
 import { EpochPartRepository } from '../enrolment/epoch-part.repository.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { MembershipRepository } from '../federation-core/membership.repository.js';
-import { BackupFetcher } from './backup-fetcher.js';
 import { Carried } from './carried.js';
-import { HistoryWorker } from './history.worker.js';
 import { OwnWords } from './own-words.js';
+import { RecordHandover } from './record-handover.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
 
 /** Parts that are read and written at once. */
@@ -35,8 +34,7 @@ export class Preparer {
     private readonly epochParts: EpochPartRepository,
     private readonly batches: ReshareBatchRepository,
     private readonly carried: Carried,
-    private readonly fetcher: BackupFetcher,
-    private readonly histories: HistoryWorker,
+    private readonly handover: RecordHandover,
     private readonly words: OwnWords,
     private readonly memberships: MembershipRepository,
     private readonly federation: FederationService,
@@ -45,21 +43,15 @@ export class Preparer {
   /**
    * Proves every part of the next epoch by its place under the root, and signs that root, once this guardian has its parts of all batches.
    * It signs only one: where the others decided on another, it makes its parts of that without a word.
-   *
-   * @param index - Of this guardian.
    */
-  async prepare(record: ReshareRecord, agreed: SealedConfig, index: number): Promise<void> {
+  async prepare(record: ReshareRecord, agreed: SealedConfig): Promise<void> {
     const { course } = record;
     if (course === null) return;
     const made = await this.batches.list(this.db, record.id);
     if (!course.batches.every(({ selected }) => made.has(selected.id))) return;
     const along = await this.carried.along(record, course);
     if (along === null) return;
-    if (!record.membership.current.guardians.some((guardian) => guardian.index === index)) {
-      await this.fetcher.learnPeople(record, agreed);
-      // Plans may have changed during dealing, and those who leave destroy their keys soon after the move.
-      await this.histories.catchUp();
-    }
+    if (!(await this.handover.fetchFinal(record))) return;
     const quarantined = new Set(course.batches.flatMap(({ selected }) => made.get(selected.id) ?? []));
     const sound = along.filter((id) => !quarantined.has(id));
     const leaves = new Uint8Array(sound.length * HASH_BYTES);

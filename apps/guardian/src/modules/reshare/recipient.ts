@@ -151,7 +151,7 @@ export class Recipient {
     let hasAll = true;
     for (const { manifest } of batch.backups) {
       const lookup = first?.opened.parts.get(manifest.id);
-      if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, epoch, from))) hasAll = false;
+      if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, from))) hasAll = false;
     }
     if (!hasAll || first === undefined) return false;
     await this.damaged.repair(batch, record.membership.current.epoch, first.opened.parts);

@@ -10,6 +10,7 @@ import { Mover } from './mover.js';
 import { OwnWords } from './own-words.js';
 import { Preparer } from './preparer.js';
 import { Recipient } from './recipient.js';
+import { RecordHandover } from './record-handover.js';
 import { Reshares } from './reshares.js';
 import { Stopper } from './stopper.js';
 
@@ -28,6 +29,7 @@ export class ReshareActionsService {
     private readonly stopper: Stopper,
     private readonly decider: Decider,
     private readonly mover: Mover,
+    private readonly handover: RecordHandover,
     private readonly words: OwnWords,
   ) {}
 
@@ -51,7 +53,7 @@ export class ReshareActionsService {
       case 'receive':
         return this.recipient.work(record, action.agreed, action.index);
       case 'prepare':
-        return this.preparer.prepare(record, action.agreed, action.index);
+        return this.preparer.prepare(record, action.agreed);
       case 'freeze':
         return this.stopper.stop(record, action.index);
       case 'decide': {
@@ -66,6 +68,7 @@ export class ReshareActionsService {
       case 'move':
         return this.mover.move(record, action.agreed);
       case 'activate':
+        await this.handover.fetchRest(record);
         await this.mover.setAside(action.agreed);
         await this.words.say('reshare-active', about, action.agreed);
         return;

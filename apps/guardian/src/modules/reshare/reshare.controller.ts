@@ -17,10 +17,10 @@ import { Database } from '../../platform/database/database.js';
 import { Access, Caller, ZodBody } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { BackupCopies } from '../enrolment/backup-copies.js';
-import { HistoryReports } from '../enrolment/history-reports.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { OwnCardService } from '../federation-core/own-card.service.js';
 import type { PeerCaller } from '../peers/peer-authenticator.js';
+import { RecordReports } from '../records/record-reports.js';
 import { NamedPeople } from '../recovery/standing/named-people.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
 import { ReshareContents } from './reshare-contents.js';
@@ -41,7 +41,7 @@ export class ReshareController {
     private readonly own: OwnCardService,
     private readonly contents: ReshareContents,
     private readonly copies: BackupCopies,
-    private readonly reports: HistoryReports,
+    private readonly reports: RecordReports,
     private readonly named: NamedPeople,
     private readonly batches: ReshareBatchRepository,
   ) {}
@@ -76,10 +76,16 @@ export class ReshareController {
     return { copies };
   }
 
+  /** For newcomers of an earlier release. Current ones use `/peer/v1/records/reports`. */
   @Post('histories')
   @HttpCode(200)
-  histories(@Caller() { guardian }: PeerCaller, @ZodBody(historiesBody) body: HistoriesBody): Promise<HistoriesAnswer> {
-    return this.reports.page(body, guardian.sealingKey);
+  async histories(
+    @Caller() { guardian }: PeerCaller,
+    @ZodBody(historiesBody) { backupIds, skip }: HistoriesBody,
+  ): Promise<HistoriesAnswer> {
+    const subjects = backupIds.map((id) => ({ kind: 'backup', id }) as const);
+    const { reports, isCut } = await this.reports.page({ subjects, skip }, guardian.sealingKey);
+    return { histories: reports, isCut };
   }
 
   /** Claims go on with the guardians to come: they have to know who is meant. */

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { EnrolmentModule } from '../enrolment/enrolment.module.js';
+import { RecordsModule } from '../records/records.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
 import { SyncModule } from '../sync/sync.module.js';
 import { BackupFetcher } from './backup-fetcher.js';
@@ -15,7 +16,6 @@ import { CommittedIdsRepository } from './committed-ids.repository.js';
 import { Dealer } from './dealer.js';
 import { Decider } from './decider.js';
 import { DisputedEpochs } from './disputed-epochs.js';
-import { HistoryWorker } from './history.worker.js';
 import { InvitationController } from './invitation.controller.js';
 import { Invitations } from './invitations.js';
 import { Inviter } from './inviter.js';
@@ -27,6 +27,7 @@ import { PartsProgress } from './parts-progress.js';
 import { Preparer } from './preparer.js';
 import { Questions } from './questions.js';
 import { Recipient } from './recipient.js';
+import { RecordHandover } from './record-handover.js';
 import { ReshareActionsService } from './reshare-actions.service.js';
 import { ReshareAdminController } from './reshare-admin.controller.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
@@ -42,7 +43,7 @@ import { Stopper } from './stopper.js';
 
 /** How a federation goes over into its next epoch, with all backups and without their owners. */
 @Module({
-  imports: [EnrolmentModule, RecoveryModule, SyncModule],
+  imports: [EnrolmentModule, RecordsModule, RecoveryModule, SyncModule],
   controllers: [ConsentController, InvitationController, ReshareAdminController, ReshareController],
   providers: [
     BackupFetcher,
@@ -57,7 +58,6 @@ import { Stopper } from './stopper.js';
     Dealer,
     Decider,
     DisputedEpochs,
-    HistoryWorker,
     Invitations,
     Inviter,
     KnownBackups,
@@ -68,6 +68,7 @@ import { Stopper } from './stopper.js';
     Preparer,
     Questions,
     Recipient,
+    RecordHandover,
     ReshareActionsService,
     ReshareBatchRepository,
     ReshareContents,

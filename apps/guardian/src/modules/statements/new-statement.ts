@@ -17,6 +17,7 @@ export const INSERTED = [
   'shared',
   'origin',
   'received_at',
+  'not_before',
 ] as const;
 /** A signed fact to be stored. */
 export type NewStatement = Required<Pick<NewRow<'statements'>, (typeof INSERTED)[number]>>;

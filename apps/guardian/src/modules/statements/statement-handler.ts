@@ -60,6 +60,8 @@ export interface StatementTraits<T extends StatementType = StatementType> {
    * on that backup, or only to the one that it names.
    */
   readonly saidOfBackup?: 'to every claim' | 'to its claim';
+  /** The record that it belongs to, if decisions read it: guardians that missed it then get it by transfer (protocol.md §9). */
+  readonly record?: 'backup' | 'claim';
   /** Peers may speak of it before it is here: what they say of the same claim or backup is taken up when it has come. */
   readonly awaitedOn?: 'claim' | 'backup';
   /** Whether it comes again with the parcel of the backup that it is about, so that nobody has to keep it until then. */

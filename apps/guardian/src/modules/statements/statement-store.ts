@@ -23,6 +23,8 @@ export interface RecordEntry {
   readonly origin: StatementOrigin;
   /** JSON of what travels beside it. */
   readonly attachments?: string;
+  /** For a statement that other guardians may have had for a while: the last time at which this node knows that they did not. */
+  readonly notBefore?: number | undefined;
 }
 
 /** What recording did: which statements are new, and which earlier ones they contradict. */
@@ -62,7 +64,7 @@ export class StatementStore {
   async record(tx: Tx, entries: readonly RecordEntry[]): Promise<Recorded> {
     const now = this.clock.now();
     const keys = new Map<string, string>();
-    const rows = entries.map(({ statement, shared, origin, attachments }): NewStatement => {
+    const rows = entries.map(({ statement, shared, origin, attachments, notBefore = now }): NewStatement => {
       const { body, id, text, by } = statement;
       const { claimId, manifestId, backupId } = refsOf(statement);
       const key = conflictKey(body);
@@ -83,6 +85,7 @@ export class StatementStore {
         shared: shared ? 1 : 0,
         origin,
         received_at: now,
+        not_before: Math.min(now, Math.max(notBefore, body.issuedAt)),
       };
     });
     const newIds = await this.statements.insertNew(tx, rows);

@@ -21,6 +21,7 @@ const STATEMENT = {
   text: 'text',
   origin: 'text',
   received_at: 'integer',
+  not_before: 'integer?',
   log_index: 'integer?',
 } as const;
 const SEQUENCED = { ...STATEMENT, seq: 'integer' } as const;
@@ -28,7 +29,7 @@ const SEQUENCED = { ...STATEMENT, seq: 'integer' } as const;
 export type StatementRow = RowOf<typeof STATEMENT>;
 
 const ATTACHMENTS = { text: 'text', attachments: 'text?', origin: 'text' } as const;
-const WHOLE = { ...ATTACHMENTS, id: 'text', type: 'text', shared: 'integer', received_at: 'integer' } as const;
+const WHOLE = { ...STATEMENT, attachments: 'text?', shared: 'integer' } as const;
 const TEXT = { text: 'text' } as const;
 const LAST = { last: 'integer?' } as const;
 const NEWS = { type: 'text', last: 'integer' } as const;
@@ -103,14 +104,14 @@ export class StatementRepository {
     return reader.list('statements', where, { ...options, orderBy: 'seq', shape: STATEMENT });
   }
 
-  /** Statements on a backup with their attachments, shared or not, in the order in which they became known here. */
-  listWhole(reader: Reads, backupId: string, types: readonly StatementType[]): Promise<RowOf<typeof WHOLE>[]> {
-    return reader.list('statements', { backup_id: backupId, type: types }, { orderBy: 'seq', shape: WHOLE });
+  /** Statements with their attachments, shared or not, in the order in which they became known here. */
+  listWhole(reader: Reads, about: About, types: readonly StatementType[]): Promise<RowOf<typeof WHOLE>[]> {
+    return reader.list('statements', { ...about, type: types }, { orderBy: 'seq', shape: WHOLE });
   }
 
-  /** Moves the time of acceptance back to when other guardians accepted a statement; never forward. */
-  async backdate(tx: Tx, id: string, at: number): Promise<void> {
-    await tx.execute('UPDATE statements SET received_at = ? WHERE id = ? AND received_at > ?', [at, id, at]);
+  /** Sets the bounds of the time at which a statement was accepted. */
+  async setTimes(tx: Tx, id: string, times: Pick<StatementRow, 'received_at' | 'not_before'>): Promise<void> {
+    await tx.update('statements', times, { id });
   }
 
   /** What peers exchange on a backup or one of its versions, in the order in which it became known here. */

@@ -9,6 +9,11 @@ import { StatementRegistry } from './statement-registry.js';
 import { StatementRepository } from './statement.repository.js';
 import { StatementStore } from './statement-store.js';
 
+interface AcceptOptions {
+  readonly alongside?: ((tx: Tx) => Promise<void>) | undefined;
+  readonly notBefore?: number | undefined;
+}
+
 /** The one door through which statements from outside reach this node: parse, verify, record and act, in that order. */
 @Injectable()
 export class StatementService {
@@ -26,12 +31,13 @@ export class StatementService {
    *
    * @param carried - The statement and what travels beside it.
    * @param origin - Who brought it.
+   * @param notBefore - For a statement that may have reached this node late, see `RecordEntry`.
    * @throws ProtocolError or ProblemError when it is refused; nothing of it is kept then.
    */
-  async accept(carried: CarriedStatement, origin: StatementOrigin): Promise<Acceptance> {
+  async accept(carried: CarriedStatement, origin: StatementOrigin, notBefore?: number): Promise<Acceptance> {
     const parsed = parseEnvelope(carried.text);
     if ((await this.statements.findText(this.db, parsed.id)) !== null) return { id: parsed.id, outcome: 'known' };
-    return this.acceptParsed(parsed, carried, origin);
+    return this.acceptParsed(parsed, carried, origin, { notBefore });
   }
 
   /**
@@ -48,14 +54,14 @@ export class StatementService {
   ): Promise<Acceptance> {
     const carried: CarriedStatement =
       attachments === undefined ? { text: statement.text } : { text: statement.text, parcels: attachments };
-    return this.acceptParsed(statement, carried, 'self', alongside);
+    return this.acceptParsed(statement, carried, 'self', { alongside });
   }
 
   private async acceptParsed(
     parsed: ParsedStatement,
     carried: CarriedStatement,
     origin: StatementOrigin,
-    alongside?: (tx: Tx) => Promise<void>,
+    { alongside, notBefore }: AcceptOptions,
   ): Promise<Acceptance> {
     const registered = this.registry.find(parsed.body.type);
     if (registered === null) {
@@ -68,7 +74,7 @@ export class StatementService {
     const statement = await handler.verify(parsed, context);
     const attachments = carried.parcels === undefined ? {} : { attachments: JSON.stringify(carried.parcels) };
     const isNew = await this.db.write(async (tx) => {
-      const entry = { statement, shared, urgent, origin, ...attachments };
+      const entry = { statement, shared, urgent, origin, notBefore, ...attachments };
       const { newIds, conflicts } = await this.store.record(tx, [entry]);
       if (!newIds.has(parsed.id)) return false;
       await this.bounds.require(tx, parsed, registered, origin, 1);

@@ -165,7 +165,8 @@ export class ParkedStatements implements OnApplicationBootstrap, BeforeApplicati
   async #retry(row: ParkedRow): Promise<void> {
     const { seq, origin } = row;
     try {
-      await this.statements.accept(carriedOf(row), origin as StatementOrigin);
+      // Other guardians may have accepted it long ago.
+      await this.statements.accept(carriedOf(row), origin as StatementOrigin, 0);
     } catch (error) {
       const code = refusalCode(error);
       if (FOR_NOW.has(code) || code === 'DISK_FULL' || code === 'WRONG_EPOCH') return;

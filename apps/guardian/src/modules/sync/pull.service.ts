@@ -1,6 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { pullAnswer } from '@wardkeep/protocol';
+import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
+import { Turns } from '../../platform/tasks/turns.js';
 import { ActingGate } from '../peers/acting-gate.js';
 import { PeerClient } from '../peers/peer-client.js';
 import { PeerRepository } from '../peers/peer.repository.js';
@@ -8,6 +10,7 @@ import { Holdings } from './holdings.js';
 import { PeerNotReadyError } from './push.service.js';
 import { RefusalPolicy } from './refusals.js';
 import { StatementIntake } from './statement-intake.js';
+import { SyncHorizon } from './sync-horizon.js';
 
 const PULLED_AT_ONCE = 256;
 /** A peer whose log has no end is left for the next time. */
@@ -18,6 +21,8 @@ const PULL_TIMEOUT_MS = 60_000;
 @Injectable()
 export class PullService {
   readonly #refusals = new RefusalPolicy();
+  /** By peer. Two pulls at once would take in every statement twice. */
+  readonly #turns = new Map<number, Turns>();
 
   constructor(
     private readonly known: PeerRepository,
@@ -25,6 +30,8 @@ export class PullService {
     private readonly intake: StatementIntake,
     private readonly gate: ActingGate,
     private readonly holdings: Holdings,
+    private readonly horizon: SyncHorizon,
+    private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -34,8 +41,15 @@ export class PullService {
    * @param signal - Ends it.
    * @throws PeerNotReadyError when this node cannot take a statement at present, PeerUnreachableError, PeerRefusedError.
    */
-  async pull(peer: number, signal: AbortSignal): Promise<void> {
+  pull(peer: number, signal?: AbortSignal): Promise<void> {
+    const turns = this.#turns.get(peer) ?? new Turns();
+    this.#turns.set(peer, turns);
+    return turns.take(() => this.#pull(peer, signal));
+  }
+
+  async #pull(peer: number, signal?: AbortSignal): Promise<void> {
     const since = this.gate.mark();
+    const startedAt = this.clock.now();
     for (let page = 0; page < MOST_PAGES; page += 1) {
       const { pulled: after } = await this.known.cursors(peer);
       const request = { after, limit: PULLED_AT_ONCE };
@@ -52,6 +66,7 @@ export class PullService {
       if (answer.next < after) this.log.warn({ peer, after, next: answer.next }, 'log of a peer has become shorter');
       await this.known.moveCursor(peer, 'pulled', after, answer.next);
       if (answer.end) {
+        this.horizon.notePull(peer, startedAt);
         await this.gate.caughtUpWith(peer, since);
         if (answer.backups !== undefined) await this.holdings.heard(peer, answer.backups);
         return;

@@ -4,6 +4,7 @@ import { LOG, type Log } from '../../platform/logging/logger.js';
 import { StatementService } from '../statements/statement.service.js';
 import { ParkedStatements } from './parked-statements.js';
 import { refusalCode } from './refusals.js';
+import { SyncHorizon } from './sync-horizon.js';
 
 /** No refusal: the peer need not offer the statement again. */
 type KeptCode = 'PARKED';
@@ -22,17 +23,19 @@ export class StatementIntake {
   constructor(
     private readonly statements: StatementService,
     private readonly parked: ParkedStatements,
+    private readonly horizon: SyncHorizon,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
   /**
    * @param carried - A statement from a peer, as it came.
+   * @param notBefore - When other guardians can have accepted it at the earliest; by default when this node was last in sync.
    * @returns Whether it was accepted, and why not; `PARKED` when it is kept until it can be.
    */
-  async take(carried: CarriedStatement, peer: number): Promise<IntakeResult> {
+  async take(carried: CarriedStatement, peer: number, notBefore?: number): Promise<IntakeResult> {
     const origin = `${carried.relayed === true ? 'relay' : 'peer'}/${peer}` as const;
     try {
-      const { id } = await this.statements.accept(carried, origin);
+      const { id } = await this.statements.accept(carried, origin, notBefore ?? (await this.horizon.get()));
       return { id, accepted: true };
     } catch (error) {
       const code = refusalCode(error);

@@ -144,8 +144,12 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
     it('acts with fewer where its operator says that the former machine is destroyed, which all are told', async () => {
       await third.stop();
       await first.get(Database).write((tx) => tx.execute("UPDATE settings SET value = '0' WHERE key LIKE 'starts/%'"));
+      // Read at the moment of the rollback, because a background pull may end right after it.
+      const [gate, membership] = [first.get(ActingGate), await first.get(FederationService).current()];
+      const missing: (readonly number[])[] = [];
+      first.get(StartCount).onPutBack(() => missing.push(gate.missing(membership)));
       await first.get(StartCount).raise();
-      expect(first.get(ActingGate).missing(await first.get(FederationService).current())).toEqual([2, last]);
+      expect(missing[0]).toEqual([2, last]);
       await first.get(PullService).pull(2, new AbortController().signal);
       await eventually(async () => (await putBack()).acknowledged.length === 1);
       expect((await claim(true)).body).toEqual({ generation: 4 });

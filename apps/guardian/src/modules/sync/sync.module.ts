@@ -8,6 +8,7 @@ import { PushService } from './push.service.js';
 import { SharedStatements } from './shared-statements.js';
 import { StatementIntake } from './statement-intake.js';
 import { SyncController } from './sync.controller.js';
+import { SyncHorizon } from './sync-horizon.js';
 import { SyncLease } from './sync-lease.js';
 import { SyncService } from './sync.service.js';
 
@@ -23,9 +24,10 @@ import { SyncService } from './sync.service.js';
     PushService,
     SharedStatements,
     StatementIntake,
+    SyncHorizon,
     SyncLease,
     SyncService,
   ],
-  exports: [ClaimInquiry, Holdings, ParkedStatements, StatementIntake, SyncLease],
+  exports: [ClaimInquiry, Holdings, ParkedStatements, PullService, StatementIntake, SyncLease],
 })
 export class SyncModule {}

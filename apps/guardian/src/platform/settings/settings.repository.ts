@@ -50,12 +50,15 @@ export type SettingName =
   | 'last-write-check'
   /** Changes with every piece of evidence. */
   | 'newest-evidence'
-  /** Marks a backup, by its id, whose history is still to be fetched. */
+  /** Marks a claim, or a backup, by its id, whose record is still to be fetched. */
+  | `pending-claim/${string}`
   | `pending-history/${string}`
   /** The last policy whose plan was opened for the time after its epoch. */
   | 'plan-keys-cursor'
   /** Whether an operator has sealed or unsealed a guardian with several processes. */
   | 'seal'
+  /** How far the log of another guardian, by its index, was scanned for records that differ. */
+  | `record-cursor/${string}`
   /** Hash of the code that makes the first operator. */
   | 'setup-code'
   /** When the last share file was made, and where it went. */
@@ -88,8 +91,8 @@ export class SettingsRepository {
   }
 
   /** @returns The values of several settings from one query, in the order of the names; null for each that is not set. */
-  async findEach(names: readonly SettingName[]): Promise<(string | null)[]> {
-    const rows = await this.database.list('settings', { key: [...names] });
+  async findEach(names: readonly SettingName[], reader: Pick<Tx, 'list'> = this.database): Promise<(string | null)[]> {
+    const rows = await reader.list('settings', { key: [...names] });
     return names.map((name) => rows.find(({ key }) => key === name)?.value ?? null);
   }
 

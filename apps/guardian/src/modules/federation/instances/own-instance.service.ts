@@ -90,7 +90,8 @@ export class OwnInstance implements OnApplicationBootstrap, OnApplicationShutdow
     if (!claim.isInForce) return this.tell(claim, membership, signal);
     const waiting = claim.acknowledged.filter((index) => !this.gate.hasPulledSince(index, this.seenAt(claim, index)));
     for (const index of waiting) this.gate.wantPull(index);
-    if (claim.acknowledged.length - waiting.length >= claim.needed) await this.release();
+    const hasPulled = claim.acknowledged.length - waiting.length >= claim.needed;
+    if (hasPulled && (await this.gate.catchUpRecords(signal))) await this.release();
   }
 
   /** How far it has come; null for a node that has nothing to claim, or was too late. */

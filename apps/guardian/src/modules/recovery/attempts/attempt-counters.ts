@@ -1,10 +1,12 @@
 // How far a path's guesses are counted, and what shows it.
 import { Injectable } from '@nestjs/common';
 import {
+  findProvenTicket,
   guessLimitOf,
   isSameAttempt,
   limitInForce,
   LIMITS,
+  parseEnvelopeOf,
   ticketOf,
   unlockOf,
   type AttemptCounter,
@@ -91,6 +93,32 @@ export class AttemptCounters {
   /** Works the limit out from the header and the unlocks that are known, and raises the stored one to it. */
   async raiseLimit(tx: Tx, manifestId: string, path: Path, guessLimit: number): Promise<void> {
     await this.attempts.raiseLimit(tx, manifestId, path, await this.limitOf(tx, manifestId, path, guessLimit));
+  }
+
+  /** Derives a counter from stored tickets, unlocks and release requests, after a transfer. A counter never falls. */
+  async recount(tx: Tx, manifestId: string, path: Path): Promise<void> {
+    const membership = await this.federation.current();
+    const limit = await this.limitOf(tx, manifestId, path, await this.headerLimit(tx, manifestId, path));
+    await this.attempts.raiseLimit(tx, manifestId, path, limit);
+    const rows = await this.statements.list(tx, { manifest_id: manifestId }, 'ticket');
+    const tickets = rows.map(readTicket).filter(({ attempt }) => attempt.path === path);
+    const { index } = this.federation.seat(membership);
+    // Own tickets count whichever generation signed them, so that this guardian never signs one number for two guesses.
+    for (const { attempt, statement } of tickets.filter(({ guardian }) => guardian === index))
+      await this.attempts.spend(tx, attempt, limit, statement.id);
+    const proven = findProvenTicket(tickets, membership);
+    if (proven !== null) await this.attempts.spend(tx, proven.attempt, limit, null);
+    for (const { text } of await this.statements.list(tx, { manifest_id: manifestId }, 'release-request')) {
+      const { body } = parseEnvelopeOf(text, 'release-request');
+      if (body.path === path) await this.attempts.addSuccess(tx, manifestId, path, body.attempt);
+    }
+  }
+
+  /** As {@link recount}, for every path on which a claim has guessed. */
+  async recountClaim(tx: Tx, claimId: string): Promise<void> {
+    const tickets = (await this.statements.list(tx, { claim_id: claimId }, 'ticket')).map(readTicket);
+    const paths = new Map(tickets.map(({ attempt }) => [`${attempt.manifestId}/${attempt.path}`, attempt]));
+    for (const { manifestId, path } of paths.values()) await this.recount(tx, manifestId, path);
   }
 
   /**

@@ -26,6 +26,7 @@ import { AttemptRepository } from './attempt.repository.js';
   shared: true,
   urgent: false,
   event: 'cases',
+  record: 'claim',
   saidOfBackup: 'to every claim',
   bounds: [{ per: 'version', most: 256 }],
 })

@@ -13,6 +13,7 @@ import { AttemptCounters } from './attempt-counters.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'backup',
   saidOfBackup: 'to every claim',
   bounds: [{ per: 'version', most: 64 }],
 })

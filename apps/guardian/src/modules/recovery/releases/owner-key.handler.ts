@@ -26,6 +26,7 @@ import { StandingService, type ClaimStanding } from '../standing/standing.servic
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'backup',
   saidOfBackup: 'to every claim',
   bounds: [{ per: 'claim', most: 64 }],
 })

@@ -16,6 +16,7 @@ import { StandingService } from '../standing/standing.service.js';
   shared: true,
   urgent: false,
   event: 'log',
+  record: 'claim',
   saidOfBackup: 'to every claim',
   bounds: [{ per: 'claim', most: 256 }],
 })

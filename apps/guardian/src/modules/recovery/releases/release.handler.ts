@@ -20,6 +20,7 @@ import { StandingService } from '../standing/standing.service.js';
   shared: true,
   urgent: false,
   event: 'cases',
+  record: 'claim',
   saidOfBackup: 'to every claim',
   bounds: [
     { per: 'claim', most: 256 },

@@ -16,6 +16,7 @@ import { ClaimSettling } from './claim-settling.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'claim',
   awaitedOn: 'claim',
   bounds: [
     { per: 'claim', most: 2 },

@@ -20,6 +20,7 @@ import { StandingService } from './standing.service.js';
   shared: true,
   urgent: false,
   event: 'cases',
+  record: 'claim',
   saidOfBackup: 'to its claim',
   awaitedOn: 'claim',
   // Of whatever backups: a match ticks 32 at most, and whoever asks what bears on a claim reads them all.

@@ -15,6 +15,11 @@ import type { Reads } from '../../../platform/database/reader.js';
 import { rememberAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 
+/** An override, and when this node first knew it, in milliseconds since 1970. */
+export interface KnownOverride extends Override {
+  readonly knownAt: number;
+}
+
 /** Signed facts about one claim, each in the order in which it became known. */
 export interface KnownFacts {
   readonly votes: readonly KnownVote[];
@@ -25,7 +30,7 @@ export interface KnownFacts {
    * 1970.
    */
   readonly admittedAt: number | null;
-  readonly overrides: readonly Override[];
+  readonly overrides: readonly KnownOverride[];
   /** Of owner keys, whichever is in force now. */
   readonly vetoes: readonly StatementRow[];
   /** Whether the claimant has given the claim up. */
@@ -82,7 +87,7 @@ export class ClaimFactsReader {
       admittedAt: admittedAt === Infinity ? null : admittedAt,
       vouches: ofType('vouch').map((row) => ({ vouch: readVouch(row), knownAt: row.received_at })),
       admissions: admissions.map(({ admission }) => admission),
-      overrides: ofType('override').map(readOverride),
+      overrides: ofType('override').map((row) => ({ ...readOverride(row), knownAt: row.received_at })),
       vetoes: ofType('veto'),
       isWithdrawn: ofType('withdraw').length > 0,
       joins: ofType('join'),

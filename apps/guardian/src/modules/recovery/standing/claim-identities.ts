@@ -67,6 +67,16 @@ export class ClaimIdentities implements EpochContents {
     });
   }
 
+  /** As {@link compare}, for a name from a claimant: one that cannot be read differs from every digest. */
+  async tryCompare(identity: ClaimantDetails['identity'], digest: string, nonce: string): Promise<LookupId | null> {
+    try {
+      return await this.compare(identityInputOf(identity), digest, nonce);
+    } catch (error) {
+      if (!isProtocolError(error)) throw error;
+      return null;
+    }
+  }
+
   /** Whether papers that differ from a claim may show its name as a full machine-readable line cuts it, or the other way round. */
   mayBeCutShort(typed: IdentityInput, claim: ClaimRow, identity: ClaimantDetails['identity']): boolean {
     // Until the digest was compared, the claimant's words may be anything, even what cannot be read.

@@ -2,18 +2,12 @@
 import { Injectable } from '@nestjs/common';
 import {
   ballotsOf,
-  claimRules,
-  hasOverrideQuorum,
   isClosedStatus,
   isFinalClaimStatus,
-  overriddenSince,
   overrideEffectiveAt,
   requireClaimTransition,
-  tallyBallot,
-  type ClaimKind,
   type ClaimState,
   type Membership,
-  type Override,
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/database.js';
@@ -23,20 +17,9 @@ import { ClaimFactsReader } from './claim-facts.js';
 import { ClaimNews } from './claim-news.js';
 import { ClaimRepository, type ClaimRow } from './claim.repository.js';
 import { HeirsCertificates } from './heirs-certificates.js';
+import { type FoundOverride, overrideIn, type OverrideSubject } from './override-quorum.js';
 import { ReleaseRepository } from './release.repository.js';
-import { StandingService, type Ballots, type ClaimStanding } from './standing.service.js';
-
-interface Subject {
-  readonly claimId: string;
-  readonly kind: ClaimKind;
-  readonly backupId: string;
-  readonly ownerKey: string;
-}
-
-/** What q guardians say of an owner key: since when it is in the wrong hands; null where nothing that it did stands. */
-interface FoundOverride {
-  readonly since: number | null;
-}
+import { StandingService, type ClaimStanding } from './standing.service.js';
 
 /** Settles claims. */
 @Injectable()
@@ -63,7 +46,7 @@ export class ClaimSettling {
     if (await this.settleOverrides(tx, standing)) standing = await this.standing.get(tx, claimId);
     if (await this.certificates.note(tx, standing)) standing = await this.standing.get(tx, claimId);
     await this.admit(tx, standing);
-    await this.move(tx, standing.claim, standing.state);
+    if (!isExpiryUnknown(standing)) await this.move(tx, standing.claim, standing.state);
     await this.endEarlier(tx, standing);
     await this.news.note(tx, standing);
   }
@@ -76,6 +59,12 @@ export class ClaimSettling {
   async release(tx: Tx, { claim, state }: ClaimStanding): Promise<void> {
     await this.move(tx, claim, { ...state, status: 'released' });
     await this.news.note(tx, await this.standing.get(tx, claim.claim_id));
+  }
+
+  /** How a claim ended that other guardians report as over. */
+  async findEnding(tx: Tx, claimId: string): Promise<'rejected' | 'withdrawn' | 'expired'> {
+    const { status } = (await this.standing.get(tx, claimId)).state;
+    return status === 'rejected' || status === 'withdrawn' ? status : 'expired';
   }
 
   private async admit(tx: Tx, { claim, facts }: ClaimStanding): Promise<void> {
@@ -128,7 +117,7 @@ export class ClaimSettling {
       // Only q guardians take a key its rights. Whatever fewer of them say costs no look at other claims.
       if (here === null && (await this.overrides.find(tx, backupId, ownerKey, kind)) === null) continue;
       const found = here ?? (await this.findElsewhere(tx, about, membership));
-      const effectiveAt = overrideEffectiveAt(this.clock.now(), kind);
+      const effectiveAt = overrideEffectiveAt(found?.knownAt ?? 0, kind);
       const row = { backup_id: backupId, owner_key: ownerKey, kind, effective_at: effectiveAt };
       const did =
         found === null
@@ -140,7 +129,7 @@ export class ClaimSettling {
   }
 
   /** Whether a quorum stands under another claim: the row of a key is the same for all of one kind. */
-  private async findElsewhere(tx: Tx, about: Subject, membership: Membership): Promise<FoundOverride | null> {
+  private async findElsewhere(tx: Tx, about: OverrideSubject, membership: Membership): Promise<FoundOverride | null> {
     for (const claimId of await this.statements.listOverridden(tx, about.backupId)) {
       if (claimId === about.claimId || (await this.claims.find(tx, claimId))?.kind !== about.kind) continue;
       const { votes, vouches, overrides, isWithdrawn } = await this.facts.of(tx, claimId);
@@ -153,22 +142,8 @@ export class ClaimSettling {
   }
 }
 
-/** Whether q guardians of one config that approve in its ballot have overridden the key. */
-function overrideIn(
-  ballots: Ballots,
-  overrides: readonly Override[],
-  about: Subject,
-  membership: Membership,
-): FoundOverride | null {
-  for (const ballot of ballots) {
-    if (claimRules(about.kind).isForHeirs) {
-      const since = overriddenSince(overrides, about, ballot);
-      if (since !== null) return { since };
-      continue;
-    }
-    const { approvals } = tallyBallot(ballot, about.claimId);
-    const own = overrides.filter(({ by }) => by.configId === ballot.config.id);
-    if (hasOverrideQuorum(own, about, new Set(approvals.keys()), membership)) return { since: null };
-  }
-  return null;
-}
+/** An approved claim lives as long as its backups ask, and these are known only once this node has checked the claimed identity. */
+const isExpiryUnknown = ({ claim, ballot, tally, state }: ClaimStanding): boolean =>
+  state.status === 'expired' &&
+  claim.identity_status === 'pending' &&
+  ballot.config.size.hasApprovalQuorum(tally.approvals.keys());

@@ -11,6 +11,7 @@ import {
   type VerifiedStatement,
 } from '@wardkeep/protocol';
 import { Database, type Tx } from '../../../platform/database/database.js';
+import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import {
   HandlesStatement,
@@ -25,13 +26,22 @@ import { claimProblem } from './claim-problems.js';
 import { ClaimRepository } from './claim.repository.js';
 import { ClaimSettling } from './claim-settling.js';
 import { IdentityCheck } from './identity-check.js';
+import { newClaimRow } from './new-claim.js';
 
 /** How long a claim of heirs that a peer brings late waits for the admission that came with it at others, milliseconds. */
 const AWAITED_MS = 86_400_000;
 
 /** Claims, whether a claimant or a peer brings them: checked whole, with the parcels of every guardian, and stored. */
 @Injectable()
-@HandlesStatement({ type: 'claim', shared: true, urgent: true, event: 'cases', awaitedOn: 'claim', bounds: [] })
+@HandlesStatement({
+  type: 'claim',
+  shared: true,
+  urgent: true,
+  event: 'cases',
+  record: 'claim',
+  awaitedOn: 'claim',
+  bounds: [],
+})
 export class ClaimHandler implements StatementHandler<'claim'> {
   constructor(
     private readonly db: Database,
@@ -41,6 +51,7 @@ export class ClaimHandler implements StatementHandler<'claim'> {
     private readonly admissions: ClaimAdmission,
     private readonly identities: IdentityCheck,
     private readonly settling: ClaimSettling,
+    private readonly pending: PendingHistories,
   ) {}
 
   async verify(statement: ParsedStatement<'claim'>, context: AcceptContext): Promise<VerifiedStatement<'claim'>> {
@@ -62,15 +73,14 @@ export class ClaimHandler implements StatementHandler<'claim'> {
     return claim;
   }
 
-  async apply(tx: Tx, { body, id }: VerifiedStatement<'claim'>, { origin, receivedAt }: ApplyContext): Promise<void> {
-    const place = await this.places.take(tx, id, origin);
+  async apply(tx: Tx, claim: VerifiedStatement<'claim'>, { origin, receivedAt }: ApplyContext): Promise<void> {
+    const { body, id } = claim;
+    const row = newClaimRow(claim, await this.places.take(tx, id, origin), receivedAt);
     const membership = await this.federation.current();
-    // A claimant cannot make its claim younger than it is, nor live longer by naming a time to come.
-    const openedAt = Math.min(body.issuedAt, receivedAt);
     const state = claimState({
       claimId: id,
       kind: body.kind,
-      openedAt,
+      openedAt: row.opened_at,
       admittedAt: null,
       ballots: ballotsOf([], [], membership),
       isWithdrawn: false,
@@ -80,21 +90,12 @@ export class ClaimHandler implements StatementHandler<'claim'> {
     });
     const isLate = claimRules(body.kind).isForHeirs && isOfPeer(origin) && state.status === 'expired';
     await this.claims.insert(tx, {
-      claim_id: id,
-      kind: body.kind,
-      path: body.path,
+      ...row,
       status: isLate ? 'open' : state.status,
-      origin: place,
-      session_key: body.signer.key,
-      sealing_key: body.sealingKey,
-      identity_digest: body.identityDigest,
-      identity_status: 'pending',
-      practice: body.practice === true ? 1 : 0,
-      continues_id: body.continues ?? null,
-      opened_at: openedAt,
       expires_at: isLate ? receivedAt + AWAITED_MS : state.expiresAt,
       closed_at: isFinalClaimStatus(state.status) && !isLate ? receivedAt : null,
     });
+    await this.pending.addIfUnreadable(tx, { kind: 'claim', id }, claim);
     // Whoever gave the code has talked to the claimant: every guardian may take documents.
     if (origin === 'admitted') await this.admissions.sign(tx, id, 'self');
     // An admission or a vote of a peer may be here before the claim.

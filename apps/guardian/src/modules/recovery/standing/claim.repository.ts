@@ -219,6 +219,30 @@ export class ClaimRepository {
     await tx.update('claims', { admitted_at: admittedAt }, { claim_id: claimId });
   }
 
+  /** Moves the time of opening back, never forward. */
+  async backdate(tx: Tx, claimId: string, openedAt: number): Promise<void> {
+    await tx.execute('UPDATE claims SET opened_at = ? WHERE claim_id = ? AND opened_at > ?', [
+      openedAt,
+      claimId,
+      openedAt,
+    ]);
+  }
+
+  /** Has an expired claim judged again, unless its personal data was erased. */
+  async reopen(tx: Tx, claimId: string): Promise<void> {
+    await tx.update(
+      'claims',
+      { status: 'open', closed_at: null },
+      { claim_id: claimId, status: 'expired', erased_at: null },
+    );
+  }
+
+  /** Has the identity checked again if this node could not read it before. */
+  async recheckIdentity(tx: Tx, claimId: string): Promise<void> {
+    const where = { claim_id: claimId, identity_status: 'differs', identity_epoch: null, erased_at: null };
+    await tx.update('claims', { identity_status: 'pending' }, where);
+  }
+
   /** Claims that guardians have approved and that may still be given something: what they wait for ends by itself. */
   async listAwaiting(reader: Reads, now: number): Promise<string[]> {
     const sql = `SELECT claim_id FROM claims WHERE status IN ('approved', 'released') AND expires_at >= ? LIMIT 500`;

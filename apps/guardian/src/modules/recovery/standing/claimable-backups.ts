@@ -1,10 +1,12 @@
 // The one place that says which versions of a backup claims may ask for; the rule is the protocol's.
 import { Injectable } from '@nestjs/common';
-import { claimableVersions } from '@wardkeep/protocol';
+import { claimableVersions, type HeldVersion } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Reads } from '../../../platform/database/reader.js';
 import { BackupRepository } from '../../enrolment/backup.repository.js';
 import type { OverrideRow } from '../../enrolment/owner-key-override.repository.js';
+import { listCommits } from '../../enrolment/staged-policy.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 import { ownerKeyOf } from './backup-contents.js';
 import { byBackup } from './by-backup.js';
 import { keysIn } from './owner-acts.js';
@@ -15,6 +17,7 @@ export class ClaimableBackups {
   constructor(
     private readonly clock: Clock,
     private readonly backups: BackupRepository,
+    private readonly statements: StatementRepository,
   ) {}
 
   /**
@@ -27,18 +30,31 @@ export class ClaimableBackups {
     overrides: readonly OverrideRow[],
   ): Promise<ReadonlyMap<string, readonly string[]>> {
     const rows = byBackup(await this.backups.listCommitted(reader, backupIds));
+    const commits = byBackup(await this.statements.list(reader, { backup_id: backupIds }, 'commit'));
     const overriding = byBackup(overrides);
     const now = this.clock.now();
     return new Map(
       backupIds.map((backupId) => {
-        const versions = (rows.get(backupId) ?? []).map((row) => ({
+        const known = listCommits(commits.get(backupId) ?? []);
+        const held = (rows.get(backupId) ?? []).map((row) => ({
           manifestId: row.manifest_id,
           backupVersion: row.backup_version,
           madeBy: ownerKeyOf(row.manifest),
-          committedAt: row.committed_at ?? 0,
+          // The receipts date a commit that reached this node late.
+          committedAt: Math.min(
+            row.committed_at ?? 0,
+            known.find(({ manifestId }) => manifestId === row.manifest_id)?.committedAt ?? Infinity,
+          ),
         }));
-        const overridden = keysIn(overriding.get(backupId) ?? []);
-        return [backupId, claimableVersions(versions, overridden, now).map(({ manifestId }) => manifestId)];
+        const isHeld = ({ manifestId }: HeldVersion): boolean => held.some((each) => each.manifestId === manifestId);
+        // A version that was lost, left behind or erased still supersedes those before it.
+        const absent = known
+          .map((commit) => ({ ...commit, madeBy: commit.ownerKey }))
+          .filter(
+            (commit) => !isHeld(commit) && held.some(({ backupVersion }) => backupVersion < commit.backupVersion),
+          );
+        const claimable = claimableVersions([...held, ...absent], keysIn(overriding.get(backupId) ?? []), now);
+        return [backupId, claimable.filter(isHeld).map(({ manifestId }) => manifestId)];
       }),
     );
   }

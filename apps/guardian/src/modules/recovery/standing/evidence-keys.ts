@@ -1,7 +1,14 @@
 // Keys of evidence: opened from what the claimant sealed to this guardian, and how they lie at rest.
 import { Injectable } from '@nestjs/common';
-import { utf8 } from '@wardkeep/crypto';
-import { isProtocolError, openEvidenceKeys, parseEnvelopeOf } from '@wardkeep/protocol';
+import { encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto';
+import {
+  isProtocolError,
+  openEvidence,
+  openEvidenceKeys,
+  openSealed,
+  parseEnvelopeOf,
+  sealTo,
+} from '@wardkeep/protocol';
 import { Database, type Tx } from '../../../platform/database/database.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { HoldsEpochContents, type EpochContents, reseal } from '../../federation-core/epoch-contents.js';
@@ -54,9 +61,29 @@ export class EvidenceKeys implements EpochContents {
     return null;
   }
 
-  /** Encrypts a key under the storage key of the epoch in force. */
+  /** The key of a file that is here, sealed to another guardian. */
+  async sealFor(row: EvidenceKeyRow, recipient: string): Promise<string> {
+    const { federationId } = await this.federation.current();
+    return sealTo(copyContextOf(federationId, row, recipient), utf8(this.decrypt(row)));
+  }
+
+  /**
+   * Opens what another guardian gave by {@link sealFor}, and encrypts it for storage.
+   *
+   * @throws CryptoError unless it is the key of `content`.
+   */
+  async take(file: Pick<EvidenceKeyRow, 'claim_id' | 'digest'>, sealed: string, content: Uint8Array) {
+    const membership = await this.federation.current();
+    const keyPair = this.keystore.sealingKeyPair(this.federation.seat(membership).epoch);
+    const context = copyContextOf(membership.federationId, file, encodeBase64url(keyPair.publicKey));
+    const key = fromUtf8(await openSealed(context, keyPair, sealed));
+    openEvidence(content, key).fill(0);
+    return this.encrypt(file.claim_id, file.digest, key);
+  }
+
+  /** Encrypts a key under the storage key of this guardian's epoch. */
   async encrypt(claimId: string, digest: string, key: string) {
-    const { epoch } = (await this.federation.current()).current;
+    const { epoch } = this.federation.seat(await this.federation.current());
     const sealed = this.keystore.encryptAtRest(epoch, contextOf({ claim_id: claimId, digest }), utf8(key));
     return { key_sealed: sealed, key_epoch: epoch };
   }
@@ -84,6 +111,15 @@ export class EvidenceKeys implements EpochContents {
     await this.evidence.dropOfEpoch(tx, epoch);
   }
 }
+
+const copyContextOf = (federationId: string, file: Pick<EvidenceKeyRow, 'claim_id' | 'digest'>, recipient: string) => ({
+  type: 'evidence-key-copy',
+  federationId,
+  epoch: 0,
+  sender: '',
+  recipient,
+  subject: `${file.claim_id}/${file.digest}`,
+});
 
 const contextOf = ({ claim_id: claimId, digest }: Pick<EvidenceKeyRow, 'claim_id' | 'digest'>): string =>
   `evidence/key_sealed/${claimId}/${digest}`;

@@ -4,6 +4,7 @@ import type { ParsedStatement, VerifiedStatement } from '@wardkeep/protocol';
 import { Database, type Tx } from '../../../platform/database/database.js';
 import type { Reads } from '../../../platform/database/reader.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
+import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import { HandlesStatement, type AcceptContext, type StatementHandler } from '../../statements/statement-handler.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
@@ -19,6 +20,7 @@ import { StandingService } from './standing.service.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'claim',
   bounds: [{ per: 'claim', most: 16 }],
 })
 export class EvidenceHandler implements StatementHandler<'evidence'> {
@@ -29,6 +31,7 @@ export class EvidenceHandler implements StatementHandler<'evidence'> {
     private readonly facts: ClaimFactsReader,
     private readonly evidence: EvidenceRepository,
     private readonly statements: StatementRepository,
+    private readonly pending: PendingHistories,
   ) {}
 
   async verify(
@@ -47,6 +50,7 @@ export class EvidenceHandler implements StatementHandler<'evidence'> {
   async apply(tx: Tx, statement: VerifiedStatement<'evidence'>): Promise<void> {
     await this.require(tx, statement, 1);
     await this.evidence.insert(tx, statement.body.claimId, statement.body.items);
+    await this.pending.addIfUnreadable(tx, { kind: 'claim', id: statement.body.claimId }, statement);
   }
 
   /** @param stored - 1 when the statement itself is among what is counted, else 0. */

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import { identityInputOf, isProtocolError, type ClaimantDetails, type LookupId } from '@wardkeep/protocol';
+import type { ClaimantDetails } from '@wardkeep/protocol';
 import { Database } from '../../../platform/database/database.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
@@ -60,6 +60,8 @@ export class IdentityCheck implements OnApplicationBootstrap, OnApplicationShutd
     const membership = await this.federation.find();
     // Who is no guardian, or not yet, looks at nobody's papers.
     if (membership === null || this.federation.findSelf(membership.current) === null) return;
+    // A claim that is matched before its backups have arrived would expire without their waiting periods.
+    if (this.federation.lacksParts) return;
     for (let last = ''; !signal.aborted;) {
       const claim = await this.claims.findPending(this.db, last);
       if (claim === null) return;
@@ -96,28 +98,14 @@ export class IdentityCheck implements OnApplicationBootstrap, OnApplicationShutd
     const found = [];
     for (const [at, digest] of [identityDigest, ...otherDigests].entries()) {
       const name = names[at];
-      const lookupId = name === undefined ? null : await this.tryCompare(name, digest, details.nonce);
+      const lookupId = name === undefined ? null : await this.identities.tryCompare(name, digest, details.nonce);
       if (lookupId === null) return null;
       found.push({ digest, lookup_tag: this.keystore.lookupHmac(lookupId) });
       lookupId.fill(0);
     }
     if (claimant === undefined || claimantDigest === null) return found;
-    const heir = await this.tryCompare(claimant, claimantDigest, details.nonce);
+    const heir = await this.identities.tryCompare(claimant, claimantDigest, details.nonce);
     heir?.fill(0);
     return heir === null ? null : found;
-  }
-
-  /** A name that cannot be read differs from every digest; that is the claimant's fault and no failure of this node. */
-  private async tryCompare(
-    identity: ClaimantDetails['identity'],
-    digest: string,
-    nonce: string,
-  ): Promise<LookupId | null> {
-    try {
-      return await this.identities.compare(identityInputOf(identity), digest, nonce);
-    } catch (error) {
-      if (!isProtocolError(error)) throw error;
-      return null;
-    }
   }
 }

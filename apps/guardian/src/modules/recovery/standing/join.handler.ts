@@ -9,6 +9,7 @@ import {
 } from '@wardkeep/protocol';
 import { Database, type Tx } from '../../../platform/database/database.js';
 import type { Reads } from '../../../platform/database/reader.js';
+import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import {
   HandlesStatement,
@@ -25,13 +26,22 @@ import { StandingService } from './standing.service.js';
  * it makes up takes no heir's place.
  */
 @Injectable()
-@HandlesStatement({ type: 'join', shared: true, urgent: true, event: 'cases', awaitedOn: 'claim', bounds: [] })
+@HandlesStatement({
+  type: 'join',
+  shared: true,
+  urgent: true,
+  event: 'cases',
+  record: 'claim',
+  awaitedOn: 'claim',
+  bounds: [],
+})
 export class JoinHandler implements StatementHandler<'join'> {
   constructor(
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly standing: StandingService,
     private readonly statements: StatementRepository,
+    private readonly pending: PendingHistories,
   ) {}
 
   async verify(
@@ -49,8 +59,9 @@ export class JoinHandler implements StatementHandler<'join'> {
     return verifyJoin(statement, carried.parcels ?? [], membership);
   }
 
-  async apply(tx: Tx, { body }: VerifiedStatement<'join'>, { origin }: AcceptContext): Promise<void> {
-    await this.requireRoom(tx, body.claimId, origin, 1);
+  async apply(tx: Tx, join: VerifiedStatement<'join'>, { origin }: AcceptContext): Promise<void> {
+    await this.requireRoom(tx, join.body.claimId, origin, 1);
+    await this.pending.addIfUnreadable(tx, { kind: 'claim', id: join.body.claimId }, join);
   }
 
   /** @param stored - 1 when the join itself is among what is counted, else 0. */

@@ -30,8 +30,11 @@ export class KeptDetails implements EpochContents {
   }
 
   async keep(statementId: string, details: ClaimantDetails, epoch: number): Promise<void> {
-    const row = this.encrypt(statementId, epoch, SecretBytes.from(utf8(JSON.stringify(details))));
-    await this.db.write((tx) => this.rows.insert(tx, row));
+    await this.db.write((tx) => this.keepWithin(tx, statementId, details, epoch));
+  }
+
+  keepWithin(tx: Tx, statementId: string, details: ClaimantDetails, epoch: number): Promise<void> {
+    return this.rows.insert(tx, this.encrypt(statementId, epoch, SecretBytes.from(utf8(JSON.stringify(details)))));
   }
 
   async reencrypt(tx: Tx, toEpoch: number, limit: number): Promise<number> {

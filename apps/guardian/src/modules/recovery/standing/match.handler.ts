@@ -13,6 +13,7 @@ import { StandingService } from './standing.service.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'claim',
   awaitedOn: 'claim',
   bounds: [{ per: 'claim', most: 32 }],
 })

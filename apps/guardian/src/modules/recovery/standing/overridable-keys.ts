@@ -2,8 +2,8 @@ import { Injectable } from '@nestjs/common';
 import { overrideDecision, type OwnerActs } from '@wardkeep/protocol';
 import type { Reads } from '../../../platform/database/reader.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
-import { type BackupRow, BackupRepository } from '../../enrolment/backup.repository.js';
-import { stagedPolicyOf } from '../../enrolment/staged-policy.js';
+import type { BackupRow } from '../../enrolment/backup.repository.js';
+import { listCommits } from '../../enrolment/staged-policy.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { claimProblem } from './claim-problems.js';
 import type { ClaimStanding } from './standing.service.js';
@@ -11,10 +11,7 @@ import type { ClaimStanding } from './standing.service.js';
 /** What an owner key has done to a backup; which of it guardians may override is the protocol's to say (§6.7). */
 @Injectable()
 export class OverridableKeys {
-  constructor(
-    private readonly backups: BackupRepository,
-    private readonly statements: StatementRepository,
-  ) {}
+  constructor(private readonly statements: StatementRepository) {}
 
   /**
    * @param reader - The database, or the write unit that acts on the outcome.
@@ -34,13 +31,13 @@ export class OverridableKeys {
     { backup_id: backupId, owner_key: ownerKey, backup_version: version }: BackupRow,
   ): Promise<OwnerActs> {
     const about = { backup_id: backupId, signer_key: ownerKey };
-    const receipts = await this.backups.listReceipts(reader, backupId);
+    const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
     return {
       ownerKey,
       vetoedBy: facts.vetoes.filter((veto) => veto.backup_id === backupId).map((veto) => veto.signer_key),
       acts: await this.statements.list(reader, about, ['policy', 'check-in', 'deletion']),
-      enrolledPolicies: new Set<string>(receipts.map(stagedPolicyOf)),
-      isReplaced: await this.backups.isReplaced(reader, backupId, version),
+      enrolledPolicies: new Set<string>(commits.map(({ policyId }) => policyId)),
+      isReplaced: commits.some(({ backupVersion }) => backupVersion > version),
     };
   }
 }

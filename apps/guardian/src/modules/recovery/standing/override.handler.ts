@@ -16,6 +16,7 @@ import { StandingService } from './standing.service.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'claim',
   saidOfBackup: 'to every claim',
   bounds: [
     { per: 'claim', most: 64 },

@@ -11,6 +11,7 @@ import {
 import type { BackupRow } from '../../enrolment/backup.repository.js';
 import type { OverrideRow } from '../../enrolment/owner-key-override.repository.js';
 import { findCommitFacts, stagedPolicyOf } from '../../enrolment/staged-policy.js';
+import { notBeforeOf } from '../../statements/acceptance-time.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
 
 /** More than the bounds let the backups of one identity have. */
@@ -60,8 +61,11 @@ export function ownerActs(
 ): OwnerActs {
   const { owner_key: ownerKey, receipt, committed_at: committedAt } = row;
   const overridden = keysIn(overrides);
-  const stands = ({ signer_key: key, received_at: takenAt }: StatementRow): boolean =>
-    !isVoid(overridden.get(key) ?? null, takenAt, now);
+  // A statement stands unless it was certainly accepted after the override's `since`.
+  const stands = (statement: StatementRow): boolean =>
+    !isVoid(overridden.get(statement.signer_key) ?? null, notBeforeOf(statement), now);
+  const mayBeVoid = ({ signer_key: key, received_at: latest }: StatementRow): boolean =>
+    isVoid(overridden.get(key) ?? null, latest, now);
   // Not the policy with the smallest number, which a thief of the key may have signed later.
   const commit = findCommitFacts(said, row.manifest_id);
   const staged = receipt === null ? commit?.policyId : readReceipt(receipt).policyId;
@@ -77,7 +81,7 @@ export function ownerActs(
   const override = overridden.get(ownerKey) ?? null;
   const isVetoed = (vetoes: readonly StatementRow[]): boolean =>
     vetoHolds({
-      vetoes: vetoes.map((veto) => ({ by: veto.signer_key, takenAt: veto.received_at })),
+      vetoes: vetoes.map((veto) => ({ by: veto.signer_key, takenAt: notBeforeOf(veto) })),
       ownerKey,
       override,
       now,
@@ -87,7 +91,12 @@ export function ownerActs(
     isVetoed,
     policies: ofType('policy')
       .filter((policy) => policy.id === staged || stands(policy))
-      .map((policy) => ({ id: policy.id, body: readPolicy(policy.text), receivedAt: policy.received_at })),
+      .map((policy) => ({
+        id: policy.id,
+        body: readPolicy(policy.text),
+        // A policy that may be a thief's adds its conditions, and never ends those of the policies before it.
+        receivedAt: policy.id !== staged && mayBeVoid(policy) ? Infinity : policy.received_at,
+      })),
     lacksPolicy: !ofType('policy').some(({ id }) => id === staged),
     deletedAt: deletions.length === 0 ? null : Math.min(...deletions),
     overriddenAt: override?.effectiveAt ?? null,

@@ -15,7 +15,7 @@ export interface Releasable extends BackupStanding {
  * @param standing - How the claim stands, as of now.
  * @param manifestId - The backup asked for.
  * @param now - The present time, ms.
- * @throws ProblemError with a code of `releaseDecision`, or NOT_ACTING while this node lacks the backup's policy.
+ * @throws ProblemError with a code of `releaseDecision`, or NOT_ACTING while this node has an incomplete record.
  */
 export function requireReleasable(standing: ClaimStanding, manifestId: string, now: number): Releasable {
   const { claim, state, ballots } = standing;
@@ -33,7 +33,7 @@ export function requireReleasable(standing: ClaimStanding, manifestId: string, n
   };
   const { certificate } = requireAllowed(releaseDecision(facts, now), claimProblem);
   if (backup === null) throw new Error('a backup that is not here cannot be released');
-  if (backup.lacksPolicy)
-    throw claimProblem('NOT_ACTING', "this guardian has not received the owner's conditions for this backup yet");
+  if (backup.isIncomplete)
+    throw claimProblem('NOT_ACTING', 'this guardian has not received the whole record of this backup or claim yet');
   return { ...backup, certificate };
 }

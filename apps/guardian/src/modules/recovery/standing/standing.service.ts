@@ -23,6 +23,7 @@ import { Database } from '../../../platform/database/database.js';
 import type { Reads } from '../../../platform/database/reader.js';
 import { BackupRepository, type BackupRow } from '../../enrolment/backup.repository.js';
 import { OwnerKeyOverrideRepository } from '../../enrolment/owner-key-override.repository.js';
+import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { findClaimedPath, pathsOf } from './backup-contents.js';
@@ -46,8 +47,8 @@ export interface BackupStanding {
   readonly overriddenAt: number | null;
   /** By owner keys that have rights over it. */
   readonly policies: readonly StoredPolicy[];
-  /** Whether this node lacks the policy that came with the version: it releases nothing then. */
-  readonly lacksPolicy: boolean;
+  /** Whether this node lacks the version's policy, or the record of the backup or the claim is locked: it releases nothing then. */
+  readonly isIncomplete: boolean;
   /** Whether this version may be claimed: the newest one, or one that an override has brought back. */
   readonly isClaimable: boolean;
   /** Manifests of the other claimable versions of the backup: guesses at them count together. */
@@ -85,6 +86,7 @@ export class StandingService {
     private readonly releases: ReleaseRepository,
     private readonly claimable: ClaimableBackups,
     private readonly heirs: HeirsStanding,
+    private readonly pending: PendingHistories,
   ) {}
 
   /**
@@ -159,6 +161,11 @@ export class StandingService {
     const overrides = byBackup(overriding);
     const claimable = await this.claimable.of(reader, ids, overriding);
     const released = await this.releases.listReleased(reader, claim.claim_id);
+    const records = [
+      { kind: 'claim', id: claim.claim_id } as const,
+      ...ids.map((id) => ({ kind: 'backup', id }) as const),
+    ];
+    const locked = await this.pending.findLocked(reader, records);
     const now = this.clock.now();
     const approvedSince = ofHeirs === null ? claim.opened_at : firstApprovalAt(ballots, claim.claim_id);
     const judgeHeirs = ofHeirs === null ? null : await this.heirs.judge(reader, ofHeirs, ids);
@@ -179,7 +186,8 @@ export class StandingService {
       const claimedSince = ofHeirs !== null && vetoed ? null : approvedSince;
       const isGone = isGivenUp({ deletedAt, claimedSince, now }, pathsOf(row.manifest));
       const isClaimable = versions.includes(row.manifest_id) && !isGone;
-      return [{ row, ...opened, state, overriddenAt, policies, lacksPolicy, isClaimable, alongside }];
+      const isIncomplete = lacksPolicy || locked.has(row.backup_id) || locked.has(claim.claim_id);
+      return [{ row, ...opened, state, overriddenAt, policies, isIncomplete, isClaimable, alongside }];
     });
   }
 }

@@ -17,6 +17,7 @@ import { StandingService } from './standing.service.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'claim',
   saidOfBackup: 'to its claim',
   bounds: [{ per: 'claimed backup', most: 4 }],
 })

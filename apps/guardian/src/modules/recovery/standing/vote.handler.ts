@@ -1,8 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { requireDeathProof, verifyVote, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
+import {
+  isRestriction,
+  requireDeathProof,
+  verifyVote,
+  type GuardianStatement,
+  type ParsedStatement,
+} from '@wardkeep/protocol';
 import type { Tx } from '../../../platform/database/database.js';
 import { FederationService } from '../../federation-core/federation.service.js';
-import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
+import {
+  type AcceptContext,
+  HandlesStatement,
+  isOfPeer,
+  type StatementHandler,
+} from '../../statements/statement-handler.js';
 import { ClaimIdentities } from './claim-identities.js';
 import { ClaimSettling } from './claim-settling.js';
 import { StandingService } from './standing.service.js';
@@ -14,6 +25,7 @@ import { StandingService } from './standing.service.js';
   shared: true,
   urgent: true,
   event: 'cases',
+  record: 'claim',
   awaitedOn: 'claim',
   bounds: [{ per: 'claim', most: 4 }],
 })
@@ -25,15 +37,16 @@ export class VoteHandler implements StatementHandler<'vote'> {
     private readonly identities: ClaimIdentities,
   ) {}
 
-  async verify({ text, body }: ParsedStatement<'vote'>): Promise<GuardianStatement<'vote'>> {
+  async verify({ text, body }: ParsedStatement<'vote'>, { origin }: AcceptContext): Promise<GuardianStatement<'vote'>> {
     const { claimId } = body;
     const claim = await this.standing.getClaim(claimId);
     const membership = await this.federation.current();
     const vote = verifyVote(text, { membership, claimId });
-    requireDeathProof(vote, await this.identities.bodyOf(claim));
+    const opening = await this.identities.bodyOf(claim);
+    requireDeathProof(vote, opening);
     const { by, statement } = vote;
-    // A past epoch's key signs nothing new that counts: it may be in anybody's hands by now.
-    membership.requireCurrent(by.configId);
+    // A past epoch's key may be in anybody's hands by now, so it can no longer approve.
+    if (!isOfPeer(origin) || !isRestriction(statement, opening.epoch)) membership.requireCurrent(by.configId);
     return statement;
   }
 

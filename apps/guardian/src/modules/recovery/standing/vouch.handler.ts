@@ -10,7 +10,14 @@ import { StandingService } from './standing.service.js';
 
 /** Guardians' word that they stand by a vote of their own from an earlier epoch; it counts then among votes of this one (protocol.md §M). */
 @Injectable()
-@HandlesStatement({ type: 'vouch', shared: true, urgent: true, event: 'cases', bounds: [{ per: 'claim', most: 8 }] })
+@HandlesStatement({
+  type: 'vouch',
+  shared: true,
+  urgent: true,
+  event: 'cases',
+  record: 'claim',
+  bounds: [{ per: 'claim', most: 8 }],
+})
 export class VouchHandler implements StatementHandler<'vouch'> {
   constructor(
     private readonly db: Database,

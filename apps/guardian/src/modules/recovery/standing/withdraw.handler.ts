@@ -8,7 +8,14 @@ import { StandingService } from './standing.service.js';
 
 /** Claims that their claimants give up, of any epoch. One that has ended before stays as it ended. */
 @Injectable()
-@HandlesStatement({ type: 'withdraw', shared: true, urgent: true, event: 'cases', bounds: [{ per: 'claim', most: 2 }] })
+@HandlesStatement({
+  type: 'withdraw',
+  shared: true,
+  urgent: true,
+  event: 'cases',
+  record: 'claim',
+  bounds: [{ per: 'claim', most: 2 }],
+})
 export class WithdrawHandler implements StatementHandler<'withdraw'> {
   constructor(
     private readonly federation: FederationService,

@@ -1,0 +1,23 @@
+import type { ParsedStatement } from '@wardkeep/protocol';
+
+/**
+ * The columns of a new claim, except for its status and expiry.
+ *
+ * @param origin - Whose share of the capacity it takes.
+ */
+export function newClaimRow({ id, body }: ParsedStatement<'claim'>, origin: string, receivedAt: number) {
+  return {
+    claim_id: id,
+    kind: body.kind,
+    path: body.path,
+    origin,
+    session_key: body.signer.key,
+    sealing_key: body.sealingKey,
+    identity_digest: body.identityDigest,
+    identity_status: 'pending',
+    practice: body.practice === true ? 1 : 0,
+    continues_id: body.continues ?? null,
+    // A claimant cannot make a claim live longer by signing a future time.
+    opened_at: Math.min(body.issuedAt, receivedAt),
+  };
+}

@@ -1,0 +1,92 @@
+/** Routes by which guardians transfer the records of backups and claims (protocol.md §9, "Records"). */
+import { canonicalize } from '@wardkeep/crypto';
+import * as z from 'zod';
+import {
+  backupIdField,
+  digestField,
+  epochField,
+  nonceField,
+  signatureField,
+  signingKeyField,
+  statementIdField,
+  timestampField,
+} from '../statements/fields.js';
+import { historiesAnswer } from './peer.js';
+import { sealedField } from './public.js';
+
+const recordSubject = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('backup'), id: backupIdField }),
+  z.strictObject({ kind: z.literal('claim'), id: statementIdField }),
+]);
+/** The backup or the claim that a record is about. */
+export type RecordSubject = z.infer<typeof recordSubject>;
+
+/** POST /peer/v1/records/changes: the statements of records in a guardian's log, from an index on. */
+export const recordChangesBody = z.strictObject({ nonce: nonceField, after: z.int().min(0) });
+export const recordChanges = z.object({
+  entries: z.array(z.object({ id: statementIdField, subject: recordSubject, receivedAt: timestampField })).max(1000),
+  /** Index to continue from. */
+  next: z.int().min(0),
+  /** Whether `next` is the end of the log. */
+  end: z.boolean(),
+});
+export type RecordChanges = z.infer<typeof recordChanges>;
+
+/** POST /peer/v1/records/reports: whole records, with the times at which the guardian accepted each statement. */
+export const recordReportsBody = z.strictObject({
+  nonce: nonceField,
+  subjects: z.array(recordSubject).max(64),
+  /** Entries of the first record that the asking node has from earlier responses. */
+  skip: z.int().min(0),
+});
+
+const recordEntry = historiesAnswer.shape.histories.element.shape.entries.element.extend({
+  /** Lower bound of the time at which a quorum accepted the statement; `receivedAt` is the upper bound. */
+  notBefore: timestampField.optional(),
+  /** The people that a claim or a join names, sealed to the guardian that asks. */
+  details: sealedField.optional(),
+});
+export type RecordEntry = z.infer<typeof recordEntry>;
+
+const recordReport = z.object({
+  /** The owner key in force of a backup; null if the guardian does not know the backup, and for a claim. */
+  ownerKey: signingKeyField.nullable(),
+  /** When a claim ended for good, or null while it is live. Absent if the guardian cannot tell, and for a backup. */
+  closedAt: timestampField.nullable().optional(),
+  /** The versions of a backup that the guardian has erased. */
+  erased: z.array(statementIdField).optional(),
+  entries: z.array(recordEntry),
+});
+export type RecordReport = z.infer<typeof recordReport>;
+
+export const recordReports = z.object({
+  /** One for each requested subject, in order, as far as they fit in the response. */
+  reports: z.array(recordReport).max(64),
+  /** Whether the last one has more entries. */
+  isCut: z.boolean(),
+});
+export type RecordReports = z.infer<typeof recordReports>;
+
+/** The response of both routes above. `content` is signed by the guardian's node key of `epoch`. */
+export const signedReport = z.object({ content: z.unknown(), epoch: epochField, signature: signatureField });
+
+/**
+ * The text that a guardian signs in a {@link signedReport}. It includes the request, whose nonce prevents a replay.
+ *
+ * @throws CryptoError if `content` is not JSON that can be canonicalized
+ */
+export function reportSigningText(request: { readonly nonce: string }, content: unknown): string {
+  return `wardkeep/1/record-report\n${canonicalize({ request, content })}`;
+}
+
+/** POST /peer/v1/records/evidence: a piece of an encrypted evidence file, from a byte on. */
+export const evidenceCopyBody = z.strictObject({
+  claimId: statementIdField,
+  digest: digestField,
+  from: z.int().min(0),
+});
+export const evidenceCopy = z.object({
+  /** Null if the guardian does not have the file. */
+  piece: z.object({ bytes: z.string().max(4_000_000), key: sealedField }).nullable(),
+});
+export type EvidenceCopy = z.infer<typeof evidenceCopy>;

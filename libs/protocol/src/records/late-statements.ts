@@ -1,0 +1,53 @@
+/** When a guardian's statement counts although its key is no longer in office (protocol.md §9, "Records"). */
+import type { GuardianStatement } from '../membership/guardian-statement.js';
+import type { Membership } from '../membership/membership.js';
+import { parseEnvelopeOf } from '../statements/envelope.js';
+import type { MergedEntry } from './merge-reports.js';
+
+/**
+ * Whether a statement can only delay or stop a claim that existed in the statement's epoch. Such a statement counts from any
+ * guardian, so that none can hide a withdrawn approval. Later claims are exempt, or old keys could reject every claim for ever.
+ *
+ * @param claimEpoch - the epoch in which the claim was opened
+ */
+export function isRestriction({ body, by }: GuardianStatement, claimEpoch: number): boolean {
+  const isRestrictive = body.type === 'hold' || (body.type === 'vote' && body.decision === 'reject');
+  return isRestrictive && claimEpoch <= by.epoch;
+}
+
+/** What a node knows when it receives a report. */
+interface ReportContext {
+  readonly membership: Membership;
+  /** The epoch of the guardians who report. */
+  readonly witnessEpoch: number;
+  /** Null for a statement that is not about a claim. */
+  readonly claimEpoch: number | null;
+}
+
+/**
+ * Whether a reported statement counts. Guardians keep their signing keys when they leave, and a replaced machine keeps its key, so a
+ * signature alone does not show that a statement was made in office. With t reports, an honest guardian accepted it then.
+ *
+ * @param statement - verified, with superseded generations allowed
+ */
+export function countsWhenReported(
+  statement: GuardianStatement,
+  { isCorroborated, firstReportedAt }: Pick<MergedEntry, 'isCorroborated' | 'firstReportedAt'>,
+  { membership, witnessEpoch, claimEpoch }: ReportContext,
+): boolean {
+  if (isCorroborated) return true;
+  const { by, body } = statement;
+  if (membership.isSuperseded(by) && firstReportedAt > supersededAt(statement, membership)) return false;
+  // A ticket spends a guess only together with q − 1 others.
+  if (by.epoch >= witnessEpoch || body.type === 'ticket') return true;
+  return claimEpoch !== null && isRestriction(statement, claimEpoch);
+}
+
+/** When the last guardian acknowledged the signer's next generation; -Infinity while too few have. */
+function supersededAt({ by }: GuardianStatement, { instances }: Membership): number {
+  const [next] = instances
+    .filter(({ epoch, index, generation }) => epoch === by.epoch && index === by.index && generation > by.generation)
+    .toSorted((a, b) => a.generation - b.generation);
+  const acknowledgements = next?.proof.slice(1) ?? [];
+  return Math.max(...acknowledgements.map((text) => parseEnvelopeOf(text, 'instance-acknowledgement').body.issuedAt));
+}
