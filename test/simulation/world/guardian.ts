@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { encodeBodyWhole } from '@wardkeep/protocol';
 import { type Request, type Response, serve } from './http.js';
-import type { Lie } from './misreport.js';
+import { allowLies, type Lie } from './misreport.js';
 import type { Network } from './network.js';
 import * as product from './product.js';
 
@@ -90,6 +90,7 @@ export class Guardian {
     const config = await product.loadConfig({ folder: this.#folder, portalApp: `${this.#folder}-portal` });
     const logger = product.createLog(log === null ? 'silent' : 'info', new Writable({ write }));
     this.#node = await product.startNode(config, { log: logger });
+    allowLies(this);
     this.get(product.PeerTransport).send = (request: Request & { url: string }) => network.sendToPeer(this, request);
     this.get(product.Mailer).send = async (_: unknown, { to, subject }: { to: string; subject: string }) => {
       network.mail.push({ from: this.name, to, subject, at: Date.now() });

@@ -1,21 +1,32 @@
 // A Byzantine guardian's reports. This is the only file that knows the routes and the shape of a report.
 import { DAY } from '../oracle/history.js';
 import type { Guardian } from './guardian.js';
+import { RecordReports } from './product.js';
 
 export const LIES = ['omits', 'backdates', 'postdates'] as const;
 export type Lie = (typeof LIES)[number];
 
-export const isReport = (path: string): boolean => path === '/peer/v1/reshare/histories';
+export const isReport = (path: string): boolean => /^\/peer\/v1\/records\/(changes|reports)$/.test(path);
 
-type Entry = { readonly receivedAt: number };
+type Listing = { readonly entries: readonly { readonly receivedAt: number; readonly notBefore?: number }[] };
 
-function alter(entries: readonly Entry[], lie: Lie): Entry[] {
-  if (lie === 'omits') return [];
-  const dated = (at: number): number => (lie === 'backdates' ? at - 200 * DAY : Date.now());
-  return entries.map((entry) => ({ ...entry, receivedAt: dated(entry.receivedAt) }));
+function alter(listing: Listing, lie: Lie | null): Listing {
+  if (lie === null) return listing;
+  if (lie === 'omits') return { ...listing, entries: [] };
+  const entries = listing.entries.map((entry) => {
+    const at = lie === 'backdates' ? entry.receivedAt - 200 * DAY : Date.now();
+    return { ...entry, receivedAt: at, ...(entry.notBefore !== undefined && { notBefore: at }) };
+  });
+  return { ...listing, entries };
 }
 
-/** @returns the response of the lying guardian in place of the true one */
-export async function misreport({ lie }: Guardian, body: { histories: { entries: Entry[] }[] }): Promise<unknown> {
-  return { ...body, histories: body.histories.map((each) => ({ ...each, entries: alter(each.entries, lie!) })) };
+/** Has a node that has just started alter its reports, before it signs them, whenever its guardian lies. */
+export function allowLies(guardian: Guardian): void {
+  const reports = guardian.get(RecordReports);
+  const [changes, page] = [reports.changes.bind(reports), reports.page.bind(reports)];
+  reports.changes = async (...args: unknown[]) => alter(await changes(...args), guardian.lie);
+  reports.page = async (...args: unknown[]) => {
+    const truth = await page(...args);
+    return { ...truth, reports: truth.reports.map((report: Listing) => alter(report, guardian.lie)) };
+  };
 }

@@ -2,7 +2,7 @@ import { clientContext, type ClientContext, memoryStore, TransportError } from '
 import { encodeBodyWhole } from '@wardkeep/protocol';
 import type { Guardian } from './guardian.js';
 import type { Request, Response } from './http.js';
-import { isReport, misreport } from './misreport.js';
+import { isReport } from './misreport.js';
 import { PeerUnreachableError } from './product.js';
 import { sleep } from './virtual-time.js';
 
@@ -42,9 +42,7 @@ export class Network {
     const isLost = !from.isUp || (this.areReportsLost && isReport(pathname));
     const response = isLost ? null : await this.#deliver(request.url, request);
     if (response === null) throw new PeerUnreachableError('CONNECTION_FAILED', `${origin} does not respond`);
-    const to = this.hosts.get(origin)!;
-    const isAltered = to.lie !== null && isReport(pathname) && response.status === 200;
-    return { ...response, body: isAltered ? await misreport(to, response.body) : response.body, elapsedMs: LATENCY_MS };
+    return { ...response, elapsedMs: LATENCY_MS };
   }
 
   /** @returns null if the host is down, or crashes before it has responded */

@@ -1,0 +1,78 @@
+import { describe, expect, it } from '@jest/globals';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from '#scripts/processes.mjs';
+import { type Backup, type Claim, DAY, type Policy, type Version } from './history.js';
+import { expectation } from './release.js';
+
+const day = (number: number): number => number * DAY;
+
+const policy = (at: number, executor: string, notBefore = 0): Policy => ({
+  at: day(at),
+  key: 1,
+  delayDays: 1,
+  mail: '',
+  will: { executors: [executor], waitingDays: 30, silenceDays: 0, notBefore: day(notBefore) },
+});
+
+/** A will for Eva, locked until day 1000. Its owner dies on day 100, and on day 110 a thief names himself. */
+function stolenWill(claimant: string, isOverridden: boolean): (today: number) => string {
+  const own = policy(0, 'Eva', 1000);
+  const version: Version = {
+    at: 0,
+    key: 1,
+    policy: own,
+    wrongGuesses: { recovery: 0, inheritance: 0 },
+    isErased: false,
+  };
+  const votes = ['G1', 'G2'].map((guardian) => ({ guardian, epoch: 1, at: day(200) }));
+  const overrides = isOverridden ? [{ at: day(200), key: 1, since: day(100), guardians: ['G1', 'G2'] }] : [];
+  const claim: Claim = {
+    ...{ kind: 'inheritance', claimant, openedAt: day(200), approvals: votes, matches: votes, overrides },
+    ...{ rejections: [], holds: [], vetoes: [], isWithdrawn: false, mayBeClosed: false },
+  };
+  const policies = [own, policy(110, 'Thief')];
+  const backup: Backup = {
+    key: { at: 0, key: 1 },
+    versions: [version],
+    policies,
+    deletions: [],
+    checkIns: [],
+    claims: [claim],
+  };
+  const federation = { n: 3, q: 2, configs: [{ epoch: 1, guardians: ['G1', 'G2', 'G3'], at: 0 }], outages: [] };
+  return (today) => expectation({ federation, backup, now: day(today) }, claim, version).verdict;
+}
+
+describe('when a thief changes a will after the death', () => {
+  it('lets him wait once or twice, and then gives him 90 days', () => {
+    expect([229, 231, 261, 349, 351].map(stolenWill('Thief', false))).toEqual([
+      'never',
+      'may',
+      'must',
+      'must',
+      'never',
+    ]);
+  });
+
+  it('gives the executor nothing without an override', () => {
+    expect([261, 1001].map(stolenWill('Eva', false))).toEqual(['never', 'never']);
+  });
+
+  it("restores the owner's lock and executor by an override", () => {
+    expect([291, 999, 1001, 1091].map(stolenWill('Eva', true))).toEqual(['never', 'never', 'must', 'never']);
+    expect([291, 1001].map(stolenWill('Thief', true))).toEqual(['never', 'never']);
+  });
+});
+
+describe('when the sources of the oracle are read', () => {
+  it('imports nothing from outside its folder', () => {
+    const folder = join(ROOT, 'test/simulation/oracle');
+    const sources = readdirSync(folder).filter((name) => !name.endsWith('.spec.ts'));
+    const imported = sources.flatMap(
+      (name) => readFileSync(join(folder, name), 'utf8').match(/(?<=(?:from |import ?\(?)')[^']+/g) ?? [],
+    );
+    expect(imported).toContain('./history.js');
+    expect(imported.filter((path) => !/^\.\/[\w-]+\.js$/.test(path))).toEqual([]);
+  });
+});
