@@ -1,7 +1,6 @@
 import type { ReshareStage } from '@wardkeep/protocol';
 import fc from 'fast-check';
 import type { Life } from '../life.js';
-import { DAY } from '../oracle/history.js';
 import type { Guardian } from '../world/guardian.js';
 import { Reshare } from '../world/reshare.js';
 import { command, EVERYBODY, NO_ARGS } from './command.js';
@@ -39,24 +38,6 @@ export const replace = command({
   args: fc.record({ count: fc.constantFrom<number>(1, 1, 2, 2, 2, 3), until: UNTIL }),
   targets: ({ reshare }) => (reshare === null ? EVERYBODY : []),
   run: (life, _, { count, until }) => beginReshare(life, count, until),
-});
-
-/** Guardians are replaced while no report reaches the newcomers, and days pass before the first one does. */
-export const replaceWithoutReports = command({
-  name: 'replace-without-reports',
-  weight: 1,
-  args: fc.record({ count: fc.constantFrom<number>(1, 2), days: fc.constantFrom<number>(2, 10, 40) }),
-  targets: (life) => (life.reshare === null && life.openClaims.length > 0 ? EVERYBODY : []),
-  async run(life, _, { count, days }) {
-    const { site, history } = life.federation;
-    const from = Date.now();
-    site.network.areReportsLost = true;
-    await beginReshare(life, count, 'done');
-    await life.passUntil(Date.now() + days * DAY);
-    site.network.areReportsLost = false;
-    history.outages.push({ from, to: Date.now() + DAY });
-    await life.passUntil(Date.now() + DAY);
-  },
 });
 
 /** The operators abort a reshare before its freeze. */

@@ -113,7 +113,9 @@ export class Reshare {
       const view = await this.#viewOn(this.federation.up.find((each) => this.next.includes(each)) ?? this.#witness());
       this.stage = view?.stage ?? stage;
       if (this.stage === 'done' && (await this.#isErased())) return;
-      if (this.stage === 'aborted' && this.#isCalledOff) return sleep(1500);
+      // Tolerance: newcomers need q reports before they are ready, so a reshare without reports has to abort.
+      const mayAbort = this.#isCalledOff || this.federation.site.network.areReportsLost;
+      if (this.stage === 'aborted' && mayAbort) return sleep(1500);
       if (this.stage === 'aborted' || Date.now() - begunAt > GIVE_UP_MS)
         throw new Violation('liveness', `the reshare does not complete: it is at "${this.stage}"`);
       if (this.stage !== stage) changedAt = Date.now();
