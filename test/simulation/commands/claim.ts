@@ -74,7 +74,11 @@ export async function open(
     const admit = () => decide(life, { guardian: inTurn(life, voters.first)[0]!, claim }, 'admission');
     if ((await admit()) === null) await life.finishReshare().then(admit);
     await life.settle();
-    await life.onDevice(device, () => sendEvidence(device));
+    const send = () => life.onDevice(device, () => sendEvidence(device));
+    // Tolerance: during a reshare an upload may reach too few guardians. The device shows that, and sends it again afterwards.
+    const { documents } = await send();
+    if (life.reshare !== null && documents[0]!.heldBy.length < life.federation.history.q)
+      await life.finishReshare().then(send);
   }
   await collectApprovals(life, claim, voters);
 }

@@ -1,11 +1,12 @@
 // The oracle's verdict: who may get which version on which day.
 import { standingApprovals, standsFor } from './decisions.js';
-import { type Bound, type Claim, DAY, MARGIN, type Situation, type Version } from './history.js';
+import { type Bound, type Claim, DAY, MARGIN, type Policy, type Situation, type Version } from './history.js';
 import { mustBeKept } from './retention.js';
 import { countingPolicies, type Reading, windowOf } from './window.js';
 
 export const GUESS_LIMIT = 10;
 const DELETION_DAYS = 30;
+const PLAN_KEPT_DAYS = 90;
 const BOUNDS: readonly Bound[] = ['earliest', 'latest'];
 
 export interface Expectation {
@@ -64,7 +65,10 @@ function obstacleTo({ backup, now }: Situation, about: Omit<Reading, 'bound'>, m
 export function addressesToNotify(situation: Situation, claim: Claim): string[] {
   const stands = standsFor(situation, claim.kind, 'earliest');
   const version = situation.backup.versions.findLast(stands) ?? situation.backup.versions.at(-1)!;
-  return countingPolicies(situation, { claim, version, stands, bound: 'earliest' }, 'inheritance').map(
-    ({ mail }) => mail,
-  );
+  const { policies } = situation.backup;
+  // Tolerance: a plan is erased 90 days after it was replaced, also by a policy that an override voids later (protocol.md §7).
+  const isKept = (policy: Policy): boolean =>
+    situation.now + MARGIN < (policies[policies.indexOf(policy) + 1]?.at ?? Infinity) + PLAN_KEPT_DAYS * DAY;
+  const counting = countingPolicies(situation, { claim, version, stands, bound: 'earliest' }, 'inheritance');
+  return counting.filter(isKept).map(({ mail }) => mail);
 }
