@@ -8,6 +8,8 @@ import { type Guardian, OperatorError } from '../world/guardian.js';
 /** The death certificate that every heir uploads. */
 export const EVIDENCE = Buffer.from('%PDF-1.7 death certificate');
 
+const CLAIM_SUBJECT = /Somebody (asks|says)|Guardians (agree|believe)/;
+
 /** Those who have no excuse: they hold the backup, and have had time to fetch what belongs to it. */
 function informedGuardians(life: Life, { owner }: RealClaim): Guardian[] {
   const isQuiet = life.reshare === null && !life.federation.site.network.areReportsLost;
@@ -18,7 +20,9 @@ function informedGuardians(life: Life, { owner }: RealClaim): Guardian[] {
 
 /** Call it after the first approval of a claim. */
 export function checkNotices(life: Life, claim: RealClaim): void {
-  const sent = life.federation.site.network.mail.filter(({ at }) => at >= claim.openedAt);
+  const sent = life.federation.site.network.mail.filter(
+    ({ at, subject }) => at >= claim.openedAt && CLAIM_SUBJECT.test(subject),
+  );
   for (const { name } of informedGuardians(life, claim))
     for (const address of addressesToNotify(life.situationOf(claim.owner), claim))
       if (!sent.some(({ from, to }) => from === name && to === address))
