@@ -28,7 +28,12 @@ import { CaseRecords, entryOf } from './case-records.js';
 import { HeirsCase } from './heirs-case.js';
 import { contactOf, shownIdentity } from './shown-people.js';
 import { Plans } from '../standing/plans.js';
-import { StandingService, type BackupStanding, type ClaimStanding } from '../standing/standing.service.js';
+import {
+  findApproval,
+  StandingService,
+  type BackupStanding,
+  type ClaimStanding,
+} from '../standing/standing.service.js';
 
 type ShownBackup = CaseView['backups'][number];
 type ShownIdentity = NonNullable<CaseView['identity']>;
@@ -118,7 +123,8 @@ export class CasesService {
     const self = this.federation.findSelf(membership.current);
     const status = isSettled(claim.status) ? claim.status : state.status;
     const has = (decided: Iterable<number>): boolean => [...decided].some((index) => index === self?.index);
-    const ownDecision = has(rejecters) ? 'reject' : has(approvals.keys()) ? 'approve' : null;
+    const approves = self !== null && findApproval(standing, self.index) !== undefined;
+    const ownDecision = has(rejecters) ? 'reject' : approves ? 'approve' : null;
     const isUnadmitted = status === 'open' && claimRules(claim.kind).isForHeirs && claim.admitted_at === null;
     return {
       claimId: claim.claim_id,

@@ -9,7 +9,7 @@ import { ActingGate } from '../../peers/acting-gate.js';
 import { StatementStore } from '../../statements/statement-store.js';
 import { claimProblem } from '../standing/claim-problems.js';
 import { ClaimSettling } from '../standing/claim-settling.js';
-import { StandingService, type ClaimStanding } from '../standing/standing.service.js';
+import { findApproval, StandingService, type ClaimStanding } from '../standing/standing.service.js';
 
 /** Ticks backups and persons, and asks for more time. */
 @Injectable()
@@ -72,9 +72,10 @@ export class MatchService {
   }
 
   /** Who has not met the heirs cannot say who they are; and before a quorum has, nobody learns what the owner wrote. */
-  private async requireApproval({ membership, tally, state, ballot }: ClaimStanding) {
+  private async requireApproval(standing: ClaimStanding) {
+    const { membership, tally, state, ballot } = standing;
     const { index } = this.federation.self(membership);
-    if (![...tally.approvals.keys()].some((guardian) => guardian === index))
+    if (findApproval(standing, index) === undefined)
       throw claimProblem('NOT_APPROVED_HERE', 'only a guardian that approves the claim can say who the heirs are');
     if (state.approvedAt === null) {
       const counts = { approvals: tally.approvals.size, approvalsNeeded: ballot.config.size.approvalThreshold };

@@ -28,7 +28,7 @@ import { claimProblem } from '../standing/claim-problems.js';
 import type { ClaimRow } from '../standing/claim.repository.js';
 import { ClaimSettling } from '../standing/claim-settling.js';
 import { OverridableKeys } from '../standing/overridable-keys.js';
-import { StandingService } from '../standing/standing.service.js';
+import { findApproval, StandingService } from '../standing/standing.service.js';
 
 const OWN = { shared: true, urgent: true, origin: 'console' } as const;
 
@@ -101,10 +101,10 @@ export class VoteService {
     const issuedAt = this.clock.now();
     return this.db.write(async (tx) => {
       const standing = await this.standing.get(tx, claimId);
-      const { membership, tally, facts } = standing;
+      const { membership, facts } = standing;
       requireLive(standing.claim);
       const { index } = this.federation.self(membership);
-      const approval = [...tally.approvals.values()].find(({ guardian }) => guardian === index);
+      const approval = findApproval(standing, index);
       if (approval === undefined)
         throw claimProblem('NOT_APPROVED_HERE', 'only a guardian that approves the claim can override an owner key');
       const dated = sinceIn(request, approval, issuedAt);

@@ -1,6 +1,7 @@
 // How claims stand: facts are gathered here, and the protocol's pure functions judge them.
 import { Injectable } from '@nestjs/common';
 import {
+  type Approval,
   backupState,
   ballotsOf,
   claimRules,
@@ -210,4 +211,10 @@ function decisiveOf(ballots: Ballots, claimId: string): { readonly ballot: Ballo
   const found = decided ?? counted.at(-1);
   if (found === undefined) throw new Error('a membership has a config in force');
   return found;
+}
+
+/** A guardian's standing approval in the decisive ballot, or in that of the config in force: it may have joined after the decision. */
+export function findApproval({ tally, ballots, ballot, claim }: ClaimStanding, index: number): Approval | undefined {
+  const current = tallyBallot(ballots.at(-1) ?? ballot, claim.claim_id);
+  return [...current.approvals.values(), ...tally.approvals.values()].find(({ guardian }) => guardian === index);
 }
