@@ -89,6 +89,17 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     inherit('Ada', 'Thief'),
     wait(130),
   ),
+  'override-by-newcomers': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.die),
+    on('Ada', the.stealDevice),
+    inherit('Ada'),
+    on('Ada', the.veto),
+    replace(2),
+    on('Ada', the.override),
+    concludeClaims,
+  ),
   'certified-two-epochs-ago': script(
     '2-of-3',
     enrolWill('Ada', { lockYears: 1 }),
@@ -129,6 +140,15 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.claimAsImpostor, QUORUM),
   ),
   evidence: script('2-of-3', enrolWill('Ada'), on('Ada', the.die), inherit('Ada'), replace(2), wait(1), concludeClaims),
+  'evidence-missed': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.die),
+    on('G3', the.goOffline),
+    inherit('Ada'),
+    on('G3', the.comeBack),
+    concludeClaims,
+  ),
   'version-left-behind': script(
     '2-of-3',
     enrol('Ada'),
