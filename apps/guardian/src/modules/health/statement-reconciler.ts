@@ -121,7 +121,7 @@ export class StatementReconciler {
     const { answer } = await this.client.ask(peer, 'pull', { after: logIndex, limit: 1 }, pullAnswer, signal);
     const [carried] = answer?.statements ?? [];
     if (carried !== undefined) {
-      const { accepted, id } = await this.intake.take(carried, peer);
+      const { accepted, id } = await this.intake.take(carried, peer, 0);
       if (accepted) this.log.info({ peer, id }, 'missing statement was fetched from a peer');
     }
     return answer !== null;

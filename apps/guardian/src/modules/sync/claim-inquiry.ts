@@ -151,7 +151,8 @@ export class ClaimInquiry {
   async #take(carried: CarriedStatement, peer: number, taking: Question['taking']): Promise<void> {
     const earlier = taking.get(carried.text);
     if (earlier !== undefined && (await earlier).accepted) return;
-    const result = this.intake.take(carried, peer);
+    // This node may have refused it long ago, so its last sync is no lower bound.
+    const result = this.intake.take(carried, peer, 0);
     taking.set(carried.text, result);
     await result;
   }
