@@ -87,6 +87,6 @@ export const evidenceCopyBody = z.strictObject({
 });
 export const evidenceCopy = z.object({
   /** Null if the guardian does not have the file. */
-  piece: z.object({ bytes: z.string().max(4_000_000), key: sealedField }).nullable(),
+  piece: z.object({ bytes: z.string().max(4_000_000), key: sealedField.nullable() }).nullable(),
 });
 export type EvidenceCopy = z.infer<typeof evidenceCopy>;

@@ -53,9 +53,11 @@ export class ReplicaFetcher {
   async repairEvidence(id: string): Promise<void> {
     const [claimId, digest] = evidenceKeyOf(id);
     const file = (await this.evidence.list(this.db, claimId)).find((each) => each.digest === digest);
-    const copy = file === undefined ? null : await this.files.download(claimId, file, await this.client.listPeers());
-    if (copy === null) return;
-    await this.db.write((tx) => this.evidence.replace(tx, claimId, digest, copy.content));
+    if (file === undefined) return;
+    const peers = await this.client.listPeers();
+    const content = await this.files.download({ claimId, file, peers }, (copy) => copy.content);
+    if (content === null) return;
+    await this.db.write((tx) => this.evidence.replace(tx, claimId, digest, content));
     this.log.info({ claimId, digest }, 'evidence was restored from a peer');
   }
 

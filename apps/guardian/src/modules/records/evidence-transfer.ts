@@ -13,7 +13,18 @@ import { EvidenceRepository, type NamedPiece, type StoredEvidence } from '../rec
 import { StandingService } from '../recovery/standing/standing.service.js';
 import { SourceClient } from './source-client.js';
 
-type EvidenceFile = StoredEvidence & { readonly content: Uint8Array };
+interface Download {
+  readonly claimId: string;
+  readonly file: NamedPiece;
+  readonly peers: readonly number[];
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A file that matches its digest, with its key as the source sealed it to this guardian. */
+interface EvidenceFile {
+  readonly content: Uint8Array;
+  readonly sealedKey: string | null;
+}
 
 /** Copies evidence files between guardians. A file stays encrypted, and its key is sealed to the guardian that asks. */
 @Injectable()
@@ -38,7 +49,7 @@ export class EvidenceTransfer {
     const row = await this.evidence.find(this.db, claimId, digest);
     if (!row?.content) return { piece: null };
     const bytes = encodeBase64url(row.content.subarray(from, from + PAYLOAD_PIECE));
-    return { piece: { bytes, key: await this.keys.sealFor(row, recipient) } };
+    return { piece: { bytes, key: row.key_sealed === null ? null : await this.keys.sealFor(row, recipient) } };
   }
 
   /**
@@ -62,26 +73,35 @@ export class EvidenceTransfer {
         this.log.info({ err: error, claimId }, 'evidence of another guardian cannot be stored yet');
         return false;
       }
-      const copy = await this.download(claimId, file, peers, signal);
+      const copy = await this.download({ claimId, file, peers, signal }, async ({ content, sealedKey }) => {
+        return {
+          content,
+          ...(await this.keys.take({ claim_id: claimId, digest: file.digest }, sealedKey ?? '', content)),
+        };
+      });
       if (copy === null) hasAll = false;
       else await this.#store(claimId, file.digest, copy);
     }
     return hasAll;
   }
 
-  /** @returns A file from the first guardian that has it intact, with its key encrypted for storage; null if none does. */
-  async download(
-    claimId: string,
-    file: NamedPiece,
-    peers: readonly number[],
-    signal?: AbortSignal,
-  ): Promise<EvidenceFile | null> {
+  /**
+   * Downloads a file from the first guardian that has it intact.
+   *
+   * @param take - Makes the result from the file. It may throw a CryptoError to have the next guardian asked.
+   * @returns Null if no guardian supplies it.
+   */
+  async download<T>(
+    { claimId, file, peers, signal }: Download,
+    take: (copy: EvidenceFile) => Promise<T> | T,
+  ): Promise<T | null> {
     for (const peer of peers) {
       try {
         const copy = await this.#downloadFrom(peer, claimId, file, signal);
         if (copy === null) continue;
+        const taken = await take(copy);
         this.sources.succeed(peer, 'records/evidence');
-        return copy;
+        return taken;
       } catch (error) {
         this.sources.reject(peer, 'records/evidence', error);
       }
@@ -99,7 +119,7 @@ export class EvidenceTransfer {
 
   /**
    * @returns Null if the peer does not have the file.
-   * @throws ProtocolError or CryptoError if it sends another file, or a key that does not open it.
+   * @throws ProtocolError or CryptoError if it sends another file.
    */
   async #downloadFrom(
     peer: number,
@@ -108,7 +128,7 @@ export class EvidenceTransfer {
     signal?: AbortSignal,
   ): Promise<EvidenceFile | null> {
     const pieces: Uint8Array[] = [];
-    let sealedKey = '';
+    let sealedKey: string | null = null;
     for (let from = 0; from < size; from += PAYLOAD_PIECE) {
       const answer = await this.sources.post(peer, 'records/evidence', { claimId, digest, from }, evidenceCopy, signal);
       if (!answer?.piece) return null;
@@ -118,6 +138,6 @@ export class EvidenceTransfer {
     const content = concatBytes(...pieces);
     if (content.length !== size || evidenceDigest(content) !== digest)
       throw new ProtocolError('WRONG_SUBJECT', 'evidence does not have the size and digest that the claim names');
-    return { content, ...(await this.keys.take({ claim_id: claimId, digest }, sealedKey, content)) };
+    return { content, sealedKey };
   }
 }

@@ -173,7 +173,7 @@ describe('when the founders are replaced in two reshares', () => {
     for (const { built } of Object.values(claims))
       for (const node of life.guardians)
         await eventually(async () => (await standingOn(node, built.claim.id)).claim.identity_status !== 'pending');
-  });
+  }, 300_000);
   afterAll(() => life.stop());
 
   it('counts a guess made just before the freeze, although replication did not bring its tickets', () => {

@@ -50,7 +50,8 @@ export class EvidenceHandler implements StatementHandler<'evidence'> {
   async apply(tx: Tx, statement: VerifiedStatement<'evidence'>): Promise<void> {
     await this.require(tx, statement, 1);
     await this.evidence.insert(tx, statement.body.claimId, statement.body.items);
-    await this.pending.addIfUnreadable(tx, { kind: 'claim', id: statement.body.claimId }, statement);
+    // No statement announces the files, and the claimant's upload may not reach this node.
+    await this.pending.add(tx, { kind: 'claim', id: statement.body.claimId }, statement.id);
   }
 
   /** @param stored - 1 when the statement itself is among what is counted, else 0. */
