@@ -1,5 +1,4 @@
 import { setImmediate } from 'node:timers/promises';
-import { BackupPartRepository } from '../modules/enrolment/backup-part.repository.js';
 import { BackupRepository } from '../modules/enrolment/backup.repository.js';
 import { EpochPartRepository } from '../modules/enrolment/epoch-part.repository.js';
 import { PayloadRepository } from '../modules/enrolment/payload.repository.js';
@@ -30,8 +29,7 @@ export async function checkParts(
   const self = membership === null ? null : federation.findSelf(membership.current);
   if (membership === null || self === null) return { versions: 0, damaged: 0 };
   const stored = new StoredVersionRepository();
-  const tables = [stored, new EpochPartRepository(), new BackupPartRepository(), new PayloadRepository()] as const;
-  const checks = new VersionChecks(database, keystore, ...tables);
+  const checks = new VersionChecks(database, keystore, stored, new EpochPartRepository(), new PayloadRepository());
   const all = await new BackupRepository().countHeld(database);
   let [versions, damaged, last] = [0, 0, ''];
   for (;;) {

@@ -6,8 +6,12 @@ import type { RowOf, Shape } from '../../platform/database/shape.js';
 import { SEALED } from './backup-rows.js';
 
 const STORED = { ...SEALED, status: BACKUP_STATUSES, lookup_tag: 'blob' } as const satisfies Shape;
-/** The columns of a version that can be verified. */
-export type StoredRow = RowOf<typeof STORED>;
+const STORED_COLUMNS = Object.keys(STORED)
+  .map((column) => `b.${column}`)
+  .join(', ');
+const WHOLE = { ...STORED, text: 'text?', recovery: 'blob?', inheritance: 'blob?' } as const satisfies Shape;
+/** The columns of a version that can be verified, with the text of its epoch part and its sealed shares by path. */
+export type StoredRow = RowOf<typeof WHOLE>;
 
 const ID = { manifest_id: 'text' } as const satisfies Shape;
 const HOLDING = { ...ID, holding: ['intact', 'lacking', 'retired', 'staged'] } as const satisfies Shape;
@@ -17,8 +21,19 @@ export type HoldingRow = RowOf<typeof HOLDING>;
 /** Pages are in the database's own order of manifest ids, which differs between engines. */
 @Injectable()
 export class StoredVersionRepository {
-  find(reader: Reads, manifestId: string): Promise<StoredRow | null> {
+  find(reader: Reads, manifestId: string): Promise<RowOf<typeof STORED> | null> {
     return reader.find('backups', { manifest_id: manifestId }, STORED);
+  }
+
+  /** One query, because a scrub runs it for every version. */
+  async findInEpoch(reader: Reads, manifestId: string, epoch: number): Promise<StoredRow | null> {
+    const sql = `SELECT ${STORED_COLUMNS}, e.text, r.sealed AS recovery, i.sealed AS inheritance FROM backups AS b
+      LEFT JOIN epoch_parts AS e ON e.manifest_id = b.manifest_id AND e.epoch = ?
+      LEFT JOIN backup_parts AS r ON r.manifest_id = b.manifest_id AND r.path = 'recovery' AND r.epoch = ?
+      LEFT JOIN backup_parts AS i ON i.manifest_id = b.manifest_id AND i.path = 'inheritance' AND i.epoch = ?
+      WHERE b.manifest_id = ? LIMIT 1`;
+    const [row] = await reader.query(sql, [epoch, epoch, epoch, manifestId], WHOLE);
+    return row ?? null;
   }
 
   /** Ids only, so that an unreadable row cannot fail a whole page. */

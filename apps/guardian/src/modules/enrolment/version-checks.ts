@@ -1,9 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import { CryptoError } from '@wardkeep/crypto';
-import { type Inspection, inspectVersion, type Membership, type Parcel } from '@wardkeep/protocol';
+import {
+  type HeldParts,
+  type Inspection,
+  inspectVersion,
+  type Membership,
+  type Parcel,
+  type Path,
+  PATHS,
+} from '@wardkeep/protocol';
 import { Database } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
-import { BackupPartRepository } from './backup-part.repository.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
 import { decryptLookup, decryptParts, wipeParts } from './parts-at-rest.js';
 import { PayloadRepository } from './payload.repository.js';
@@ -24,7 +31,6 @@ export class VersionChecks {
     private readonly keystore: Keystore,
     private readonly versions: StoredVersionRepository,
     private readonly epochParts: EpochPartRepository,
-    private readonly parts: BackupPartRepository,
     private readonly payloads: PayloadRepository,
   ) {}
 
@@ -38,15 +44,14 @@ export class VersionChecks {
     index: number | null,
     { skipPayload = false } = {},
   ): Promise<CheckedVersion | null> {
-    const row = await this.versions.find(this.db, manifestId);
-    if (row === null) return null;
     const { epoch } = membership.current;
-    const parts = await (index === null
-      ? this.epochParts.list(this.db, [manifestId], epoch)
-      : this.epochParts.listAll(this.db, manifestId));
-    const epochParts = new Map(parts.map((part) => [part.epoch, part.text]));
+    const row = await this.versions.findInEpoch(this.db, manifestId, epoch);
+    if (row === null) return null;
+    const others =
+      index === null || membership.chain.length === 1 ? [] : await this.epochParts.listAll(this.db, manifestId);
+    const epochParts = new Map(others.map((part) => [part.epoch, part.text])).set(epoch, row.text ?? '');
     const content = skipPayload ? {} : { payload: await this.payloads.find(this.db, manifestId) };
-    const parcel = await this.#openParcel(row, epoch);
+    const parcel = this.#openParcel(row, epoch);
     try {
       const stored = { manifestId, manifest: row.manifest, epochParts, parcel, ...content };
       return { ...inspectVersion(stored, membership, index), status: row.status, bytes: content.payload?.length ?? 0 };
@@ -56,12 +61,12 @@ export class VersionChecks {
   }
 
   /** @returns Null when the shares or the lookup id do not decrypt, or the row could not be found by its identity. */
-  async #openParcel(row: StoredRow, epoch: number): Promise<Parcel | null> {
+  #openParcel(row: StoredRow, epoch: number): Parcel | null {
     const { keystore } = this;
     const { manifest_id: id } = row;
-    const sealed = await this.parts.list(this.db, id, epoch);
+    const sealed = PATHS.flatMap((path) => (row[path] === null ? [] : { path, sealed: row[path] }));
     if (sealed.length === 0 || !keystore.opensEpoch(row.lookup_epoch)) return null;
-    const paths = new Map<(typeof sealed)[number]['path'], ReturnType<typeof decryptParts>>();
+    const paths = new Map<Path, HeldParts>();
     try {
       const lookup = decryptLookup(keystore, row.lookup_epoch, id, row.lookup_sealed);
       if (Buffer.compare(keystore.lookupHmac(lookup.lookupId), row.lookup_tag) !== 0) return null;

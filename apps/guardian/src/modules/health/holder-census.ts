@@ -75,15 +75,11 @@ export class HolderCensus {
     const { membership, differing } = census;
     for (const group of groupsOf(census)) {
       const listed: Listed = new Map();
-      for (const [peer, ranges] of differing) {
-        const cause = await this.#list(
-          census,
-          peer,
-          [...ranges].filter((range) => group.has(range)),
-          listed,
-        );
-        if (cause !== null) return [peer, cause];
-      }
+      const outcomes = [...differing].map(async ([peer, ranges]) => {
+        const wanted = [...ranges].filter((range) => group.has(range));
+        return [peer, await this.#list(census, peer, wanted, listed)] as const;
+      });
+      for (const [peer, cause] of await Promise.all(outcomes)) if (cause !== null) return [peer, cause];
       await this.inventory.forEachVersion(membership.current.epoch, ({ manifest_id: manifestId, holding }) => {
         const range = rangeOf(manifestId);
         if (!group.has(range)) return;

@@ -16,10 +16,13 @@ type Scrub = Stored<'scrub'>;
 export const TICK_MS = 60_000;
 const INTERVAL_MS = 30 * 86_400_000;
 /** A slice ends after this many items or bytes. The position is saved after each. */
-const SLICE_ITEMS = 200;
+const SLICE_ITEMS = 500;
 const SLICE_BYTES = 32 * 1024 * 1024;
-/** The pause after a slice, as a multiple of its duration: a monthly scrub takes a fifth of one core, a requested one nine tenths. */
-const PAUSE = { monthly: 4, requested: 0.1 } as const;
+/** Requests are served after this many items, and after each large one. */
+const YIELD_ITEMS = 8;
+const YIELD_BYTES = 256 * 1024;
+/** The pause after a slice, as a multiple of its duration: a monthly scrub takes a fifth of one core, a requested one 95%. */
+const PAUSE = { monthly: 4, requested: 0.05 } as const;
 
 /** Verifies everything that this node stores, monthly and on request, one item at a time. It resumes after a restart. */
 @Injectable()
@@ -120,7 +123,7 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
       }
       [checked, after, bytes] = [checked + 1, id, bytes + finding.bytes];
       if (bytes >= SLICE_BYTES || signal?.aborted === true) break;
-      await setImmediate();
+      if (checked % YIELD_ITEMS === 0 || finding.bytes > YIELD_BYTES) await setImmediate();
     }
     return { ...scrub, checked, total: Math.max(scrub.total, checked), found, after };
   }
