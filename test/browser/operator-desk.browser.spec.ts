@@ -2,12 +2,22 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { join } from '@wardkeep/client';
 import { readFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
+import Sqlite from 'libsql';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { SMTPServer } from 'smtp-server';
 import { enrolPerson, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
-import { addOperator, approveCase, hold, launchChromium, Person, Reviewer, signIn } from './harness/index.js';
+import {
+  addOperator,
+  approveCase,
+  hold,
+  launchChromium,
+  Person,
+  Reviewer,
+  signIn,
+  stepUpIfAsked,
+} from './harness/index.js';
 
 const NAME = 'Valley mint';
 
@@ -114,6 +124,28 @@ describe('when owners are invited', () => {
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });
     expect(await backups.locator('dd').innerText()).toBe('1');
     await reviewer.look(page, 'members');
+  });
+
+  it('finds damaged shares by a scrub, and takes the agreement to repair them', async () => {
+    await goTo('Backup health');
+    await page.getByRole('button', { name: 'Scrub now' }).click();
+    await says('Every guardian holds every backup intact.');
+    await reviewer.look(page, 'health');
+    const node = federation.at(2);
+    await node.stop();
+    const db = new Sqlite(`${node.folder}/guardian.db`);
+    db.exec('UPDATE backup_parts SET sealed = zeroblob(length(sealed))');
+    db.close();
+    await node.start();
+    await node.untilReady();
+    await node.post('/admin/v1/backup-health/scrub', {});
+    await waitFor('its scrub to end', async () => !(await node.get('/admin/v1/backup-health')).isChecking);
+    await page.getByRole('button', { name: 'Scrub now' }).click();
+    await says('1 backup is under-replicated');
+    await reviewer.look(page, 'health-proposed');
+    await page.getByRole('button', { name: 'Agree to repair' }).click();
+    await stepUpIfAsked(page, page.getByText('You have agreed to the refresh.'));
+    await reviewer.look(page, 'health-agreed');
   });
 });
 
@@ -305,7 +337,9 @@ describe('when an operator speaks Spanish', () => {
     await page.waitForFunction(() => document.documentElement.lang === 'es');
     await page.reload();
     const left: string[] = [];
-    const paths = 'cases practice members invites federation founding log operators account mail'.split(' ');
+    const paths = 'cases practice members backup-health invites federation founding log operators account mail'.split(
+      ' ',
+    );
     await page.getByRole('navigation').getByRole('link', { name: 'Casos' }).click();
     const found = await page.locator('.admin-cases a').first().getAttribute('href');
     for (const path of [(found ?? '').slice(2), ...paths]) {

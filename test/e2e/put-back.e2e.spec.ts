@@ -97,6 +97,16 @@ describe('when a guardian comes back from an earlier day', () => {
     expect(await failureOf(claimant.ticket(1, attempt()))).toBe('ok');
   });
 
+  it('counts the backup that it lacks as under-replicated, and takes the agreement to repair it', async () => {
+    const { stdout } = await wardkeepForPeople(['guardian', 'scrub', ...dir()]);
+    expect(stdout).toContain('Guardian 1 lacks 1 backup.');
+    expect(stdout).toContain('To agree: wardkeep guardian repair');
+    expect((await statusOf(1)).backupHealth.replication).toMatchObject({ underReplicated: 1, repairable: 1 });
+    const { repair } = await mustDo('guardian', 'repair', ...dir(), '--automatic', 'on');
+    expect(repair).toMatchObject({ stage: 'proposed', isAutomatic: true });
+    expect((await mustDo('guardian', 'repair', ...dir())).repair).toMatchObject({ stage: 'agreed' });
+  });
+
   it('writes a share file that the standard tool opens, and says what is in it', async () => {
     const out = federation.world.path('shares');
     await mkdir(out);

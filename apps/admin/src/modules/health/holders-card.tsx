@@ -1,4 +1,4 @@
-import { Alert, Table, Text } from '@mantine/core';
+import { Alert, Stack, Table, Text } from '@mantine/core';
 import type { ReplicationView } from '@wardkeep/protocol';
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -19,17 +19,21 @@ function Findings({ view }: { readonly view: ReplicationView }): React.JSX.Eleme
     underReplicated === 0 ? t('health.holders.partial') : t('health.holders.short', { count: underReplicated });
   return (
     <Alert color={unrepairable > 0 ? 'red' : 'yellow'} icon={<Icon name="warning" />} title={title}>
-      <ul>
+      <Stack gap="xs">
         {unrepairable === 0 ? null : (
-          <li>{t('health.holders.unrepairable', { count: unrepairable, needed: recoverThreshold })}</li>
+          <Text size="sm">{t('health.holders.unrepairable', { count: unrepairable, needed: recoverThreshold })}</Text>
         )}
         {lacking.map(({ index, backups }) => (
-          <li key={index}>{t('health.holders.lacking', { name: nameOf(index), count: backups })}</li>
+          <Text key={index} size="sm">
+            {t('health.holders.lacking', { name: nameOf(index), count: backups })}
+          </Text>
         ))}
         {unknown.map(({ index, cause }) => (
-          <li key={index}>{t(`health.holders.unknown.${cause}`, { name: nameOf(index) })}</li>
+          <Text key={index} size="sm">
+            {t(`health.holders.unknown.${cause}`, { name: nameOf(index) })}
+          </Text>
         ))}
-      </ul>
+      </Stack>
     </Alert>
   );
 }
