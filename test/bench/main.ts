@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 import { enrolment, largeFederation } from './enrolment/section.js';
 import { runSections } from './frame/run-sections.js';
 import { formatTable } from './frame/table.js';
+import { antiEntropy, scrub } from './health/section.js';
 import { hostile } from './hostile/section.js';
 import { inheritance } from './inheritance/section.js';
 import { memory } from './memory/section.js';
@@ -26,6 +27,8 @@ const SECTIONS = [...QUICK_SECTIONS, largeFederation(15), largeFederation(50)];
 /** Run only when they are named. */
 const ALL_SECTIONS = [
   ...SECTIONS,
+  scrub,
+  antiEntropy,
   reshareOfNodes,
   mediumReshare,
   largeReshare,

@@ -32,10 +32,19 @@ export function bulkLoad(path: string, count: number): void {
   db.exec('PRAGMA cache_size = -400000');
   try {
     load(db, count);
+    postponeScrub(db);
     db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
   } finally {
     db.close();
   }
+}
+
+/** Records a finished scrub, because synthetic rows do not verify and the node would mark them all as damaged while it is measured. */
+export function postponeScrub(db: Sqlite.Database): void {
+  const now = Date.now();
+  const progress = { phase: 'repair', after: '', checked: 0, total: 0, found: 0 };
+  const scrub = JSON.stringify({ run: 1, requestedRun: 0, startedAt: now, finishedAt: now, ...progress });
+  db.prepare("INSERT OR REPLACE INTO settings (key, value) VALUES ('health/scrub', ?)").run([scrub]);
 }
 
 function load(db: Sqlite.Database, count: number): void {
