@@ -122,8 +122,11 @@ export function missingAt(stored: StoredClaim, configId: string, answer: ClaimAn
   if (answer.status !== 'open' && answer.status !== 'approved') return { lists: [], files: [] };
   const known = new Map(answer.evidence.map(({ digest, isHere }) => [digest, isHere]));
   const isAdmitted = admittersIn([answer]).size > 0;
+  // After a reshare a guardian may know a file's name only from an earlier list, whose keys it can no longer open.
+  const hasMoved = parseEnvelopeOf(stored.claim, 'claim').body.configId !== configId;
+  const needsKey = (digest: string): boolean => !known.has(digest) || (hasMoved && known.get(digest) === false);
   return {
-    lists: listsFor(stored, configId).filter((list) => digestsOf(list).some((digest) => !known.has(digest))),
+    lists: listsFor(stored, configId).filter((list) => digestsOf(list).some(needsKey)),
     files: isAdmitted
       ? stored.documents.filter(({ item, content }) => content !== null && known.get(item.digest) !== true)
       : [],
