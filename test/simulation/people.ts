@@ -24,6 +24,8 @@ export interface RealVersion extends Version {
   readonly isByThief: boolean;
   /** Guardians that do not hold it intact, and since when. */
   readonly damagedOn: Map<Guardian, number>;
+  /** Guardians that were seen to hold it after they should have erased it, and when. */
+  readonly overdueOn: Map<Guardian, number>;
   /** Whether it was damaged on more guardians than the federation tolerates. */
   isLost: boolean;
 }

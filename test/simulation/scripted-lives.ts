@@ -1,4 +1,5 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
+import type { ReshareStage } from '@wardkeep/protocol';
 import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';
 import type { Terms } from './commands/owner-key.js';
@@ -33,7 +34,7 @@ const enrolWill = (name: string, changes?: Partial<Terms>) =>
 const inherit = (name: string, claimant = 'Eva') =>
   on(name, the.claimAsHeir, { claimant, isFraud: false, voters: QUORUM });
 const wait = (days: number) => on('everybody', the.wait, { days });
-const replace = (count: number, until: 'done' | 'dealing' = 'done') => on('everybody', the.replace, { count, until });
+const replace = (count: number, until: ReshareStage = 'done') => on('everybody', the.replace, { count, until });
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
 const overriddenWill = [
@@ -149,6 +150,15 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('G3', the.comeBack),
     concludeClaims,
   ),
+  'claim-during-freeze': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.die),
+    replace(1, 'stopping'),
+    inherit('Ada'),
+    wait(1),
+    concludeClaims,
+  ),
   'version-left-behind': script(
     '2-of-3',
     enrol('Ada'),
@@ -197,6 +207,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.claimAsOwner, QUORUM),
     wait(2),
     wait(130),
+    wait(2),
   ),
   'payload-corrupt-everywhere': script(
     '2-of-3',

@@ -71,14 +71,20 @@ export async function open(
   owner.claims.push(claim);
   await life.settle();
   if (isHeir) {
-    const admit = () => decide(life, { guardian: inTurn(life, voters.first)[0]!, claim }, 'admission');
-    if ((await admit()) === null) await life.finishReshare().then(admit);
-    await life.settle();
-    const send = () => life.onDevice(device, () => sendEvidence(device));
-    // Tolerance: during a reshare an upload may reach too few guardians. The device shows that, and sends it again afterwards.
-    const { documents } = await send();
-    if (life.reshare !== null && documents[0]!.heldBy.length < life.federation.history.q)
-      await life.finishReshare().then(send);
+    const wasResharing = life.reshare !== null;
+    // Tolerance: during a reshare the admission or the upload may not get through. The device shows that, and both are repeated.
+    if (!(await admitAndUpload(life, claim, voters)) && wasResharing) {
+      await life.finishReshare();
+      await admitAndUpload(life, claim, voters);
+    }
   }
   await collectApprovals(life, claim, voters);
+}
+
+/** @returns whether q guardians have the evidence */
+async function admitAndUpload(life: Life, claim: RealClaim, { first }: Voters): Promise<boolean> {
+  await decide(life, { guardian: inTurn(life, first)[0]!, claim }, 'admission');
+  await life.settle();
+  const { documents } = await life.onDevice(claim.device, (device) => sendEvidence(device));
+  return documents[0]!.heldBy.length >= life.federation.history.q;
 }

@@ -100,6 +100,7 @@ export async function enrolVersion(life: Life, owner: Owner, terms: Terms, withW
   owner.versions.push({
     ...{ at: policy.at, key: policy.key, policy, wrongGuesses: { recovery: 0, inheritance: 0 }, isErased: false },
     ...{ name, manifestId, secret, phrases, isByThief: owner.holder === 'thief', isLost: false },
+    overdueOn: new Map(),
     damagedOn: new Map(absent.map((guardian) => [guardian, Date.now()])),
   });
   await life.settle();

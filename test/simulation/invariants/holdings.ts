@@ -1,5 +1,6 @@
 // Retention and erasure: what is in each guardian's database.
 import type { Life } from '../life.js';
+import { DAY } from '../oracle/history.js';
 import { mustBeErased, mustBeKept } from '../oracle/retention.js';
 import type { Owner, RealVersion } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
@@ -43,7 +44,11 @@ function check(life: Life, about: { owner: Owner; version: RealVersion; guardian
   if (holding === 'absent') return;
   // Tolerance: an old share file brings erased data back. The restored node has to erase it again, and must not release it.
   if (version.isErased && !guardian.wasRestored) life.fail('erasure', `${found}, after all guardians had erased it`);
-  if (mustBeErased(situation, version, guardian.heldSince)) life.fail('erasure', `${found}, but its time is over`);
+  if (!mustBeErased(situation, version, guardian.heldSince)) return;
+  // Tolerance: a node erases only after a fresh sync, and when days are skipped it has run for just a second so far.
+  const since = version.overdueOn.get(guardian) ?? Date.now();
+  version.overdueOn.set(guardian, since);
+  if (Date.now() > since + DAY) life.fail('erasure', `${found}, but its time is over`);
 }
 
 /** A guardian that has left keeps neither shares nor payloads. */

@@ -19,11 +19,15 @@ export interface ResharePlan {
 const viewsOn = async (guardian: Guardian): Promise<ReshareView[]> =>
   (await guardian.operate('GET', '/reshares')).reshares;
 
+const conductorOf = ({ up }: Federation, leaving: readonly Guardian[]): Guardian =>
+  up.find((each) => !leaving.includes(each)) ?? up[0]!;
+
 /** One reshare, and the operators who attend to it in the background while other commands run. */
 export class Reshare {
   stage: ReshareStage = 'proposed';
   /** The guardians of the next config. */
   readonly next: Guardian[];
+  private readonly conductor: Guardian;
   #successor = { epoch: 0, configId: '' };
   #isAwaited = false;
   #attending: Promise<void> = Promise.resolve();
@@ -35,12 +39,13 @@ export class Reshare {
     readonly id: string,
     readonly plan: ResharePlan,
   ) {
+    this.conductor = conductorOf(federation, plan.leaving);
     this.next = [...federation.guardians.filter((each) => !plan.leaving.includes(each)), ...plan.joining];
   }
 
   /** @returns the id of the new proposal */
   static async propose(federation: Federation, { leaving, joining }: ResharePlan): Promise<string> {
-    const conductor = federation.up.find((each) => !leaving.includes(each)) ?? federation.up[0]!;
+    const conductor = conductorOf(federation, leaving);
     const cards: string[] = [];
     for (const guardian of joining) cards.push((await guardian.operate('GET', '/card')).card);
     const reason = leaving.length === 0 ? 'routine' : leaving.every(({ isUp }) => isUp) ? 'retirement' : 'loss';
@@ -157,7 +162,8 @@ export class Reshare {
   async #intervene(): Promise<void> {
     const { federation } = this;
     for (const guardian of federation.guardians) {
-      if (guardian.downSince !== null && this.next.includes(guardian)) await federation.bringBack(guardian);
+      const isNeeded = this.next.includes(guardian) || guardian === this.conductor;
+      if (guardian.downSince !== null && isNeeded) await federation.bringBack(guardian);
       const question = (await this.#viewOn(guardian))?.question ?? null;
       // Nobody goes on without a guardian: all of the next config are up, or are being restarted.
       if (question === null || question.missing.length > 0) continue;
