@@ -32,6 +32,9 @@ const MOST_CLAIMS = 1000;
 /** Statements that are looked at at once. */
 const PAGE = 100;
 const NAMING: readonly NamingType[] = ['claim', 'join', 'death-notice'];
+/** A guardian that has left opens details only to reseal them for its successors, until it erases its keys. */
+type Use = 'own' | 'transfer';
+
 const readClaim = remember((text) => parseEnvelopeOf(text, 'claim').body, MOST_CLAIMS);
 
 /** Opens, keeps and compares identities. Each comparison costs 64 MiB and a tenth of a second, so they run one at a time. */
@@ -93,10 +96,10 @@ export class ClaimIdentities implements EpochContents {
    *
    * @returns The details, or null when the parcel does not open.
    */
-  async findDetails(claim: ClaimRow): Promise<ClaimantDetails | null> {
+  async findDetails(claim: ClaimRow, use: Use = 'own'): Promise<ClaimantDetails | null> {
     const { identity_sealed: sealed, identity_epoch: epoch } = claim;
     if (sealed !== null && epoch !== null) return this.decrypt(claim, sealed, epoch);
-    return claim.identity_status === 'pending' ? this.open(claim) : null;
+    return claim.identity_status === 'pending' ? this.open(claim, use) : null;
   }
 
   /**
@@ -104,16 +107,16 @@ export class ClaimIdentities implements EpochContents {
    *
    * @returns Null when there is none for this guardian, its key is gone, it has left, or the parcel holds something else.
    */
-  async open(claim: ClaimRow): Promise<ClaimantDetails | null> {
+  async open(claim: ClaimRow, use: Use = 'own'): Promise<ClaimantDetails | null> {
     const { configId } = await this.bodyOf(claim);
     const about = { sessionKey: claim.session_key, identityDigest: claim.identity_digest };
-    return this.openBeside(claim.claim_id, configId, about);
+    return this.openBeside(claim.claim_id, configId, about, use);
   }
 
   /** What somebody who joined a claim sealed to this guardian; null as for {@link open}. */
-  async openJoin({ id, text }: Pick<StatementRow, 'id' | 'text'>): Promise<ClaimantDetails | null> {
+  async openJoin({ id, text }: Pick<StatementRow, 'id' | 'text'>, use: Use = 'own'): Promise<ClaimantDetails | null> {
     const { configId, signer, claimantDigest } = parseEnvelopeOf(text, 'join').body;
-    return this.openBeside(id, configId, { sessionKey: signer.key, identityDigest: claimantDigest });
+    return this.openBeside(id, configId, { sessionKey: signer.key, identityDigest: claimantDigest }, use);
   }
 
   /** Who is said to have died; null as for {@link open}. */
@@ -160,9 +163,10 @@ export class ClaimIdentities implements EpochContents {
     id: string,
     configId: string,
     about: { readonly sessionKey: string; readonly identityDigest: string },
+    use: Use = 'own',
   ): Promise<ClaimantDetails | null> {
     const membership = await this.federation.current();
-    if (this.federation.findSelf(membership.current) === null) return null;
+    if (use === 'own' && this.federation.findSelf(membership.current) === null) return null;
     const kept = await this.kept.find(id);
     if (kept !== null) return kept;
     const config = membership.findConfig(configId)?.config;

@@ -136,10 +136,10 @@ export class NamedPeople {
   }
 
   async #detailsOf(type: string, id: string, text: string): Promise<ClaimantDetails | null> {
-    if (type === 'join') return this.identities.openJoin({ id, text });
+    if (type === 'join') return this.identities.openJoin({ id, text }, 'transfer');
     if (type === 'death-notice') return this.identities.openDeathNotice(id, parseEnvelopeOf(text, 'death-notice').body);
     const claim = await this.claims.find(this.db, id);
-    return claim === null ? null : this.identities.findDetails(claim);
+    return claim === null ? null : this.identities.findDetails(claim, 'transfer');
   }
 }
 
