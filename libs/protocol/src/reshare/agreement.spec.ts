@@ -34,15 +34,24 @@ describe('when guardians agree to a reshare', () => {
     expect(whole.joining).toEqual([...seats.keys()]);
   });
 
-  it('is not with q − 1 of those before, though all of the next have signed', () => {
-    const q = membership.size.approvalThreshold;
-    const next = agreement(
-      first,
-      [...seats.values()].map(({ key }) => key),
-    );
-    const some = others.slice(0, q - 1).map((index) => agreement(index, [keyOf(index)]));
-    expect(standing(next, ...some.slice(1)).agreed).toBeNull();
-    expect(standing(next, ...some).agreed).not.toBeNull();
+  it('is not agreed with q − 1 of those before, though all of the next have signed', () => {
+    const strangers = new Map([...seats.values()].map((member, at) => [100 + at, member]));
+    const replacing = proposalTo(FIRST, strangers);
+    const keys = [...strangers.values()].map(({ key }) => key);
+    const next = agreementTo(replacing, FIRST, first, keys);
+    const some = others
+      .slice(0, membership.size.approvalThreshold - 1)
+      .map((index) => agreementTo(replacing, FIRST, index, [keyOf(index)]));
+    expect(agreementStanding(replacing, [next, ...some.slice(1)], membership).agreed).toBeNull();
+    expect(agreementStanding(replacing, [next, ...some], membership).agreed).not.toBeNull();
+  });
+
+  it('is not agreed if the proposer holds the new key of a guardian that stays', () => {
+    const [victim, ...honest] = staying as [number, ...number[]];
+    const takeOver = agreement(first, [seats.get(victim)!.key, ...newcomers]);
+    const { agreed, agreeing, joining } = standing(...[first, ...honest].map(own), takeOver);
+    expect(agreeing.length).toBeGreaterThanOrEqual(membership.size.approvalThreshold);
+    expect([agreed, joining.includes(victim as never)]).toEqual([null, false]);
   });
 
   it('counts neither strangers nor what was signed under another reshare', () => {

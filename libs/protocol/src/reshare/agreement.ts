@@ -4,7 +4,7 @@ import type { SealedConfig } from '../federation/config.js';
 import { verifyProposedSuccessor, verifySuccessorConfig } from '../federation/successor-config.js';
 import { parseGuardianIndex, type GuardianIndex } from '../federation-size.js';
 import type { GuardianStatement } from '../membership/guardian-statement.js';
-import type { Membership } from '../membership/membership.js';
+import { hasGuardian, type Membership } from '../membership/membership.js';
 import type { ReshareProposal } from './proposal.js';
 
 /** A guardian's agreement to a reshare. */
@@ -14,7 +14,7 @@ export type ReshareAgreement = GuardianStatement<'reshare-agreement'>;
 export interface AgreementStanding {
   /** Guardians of the config in force that have signed its successor, rising. */
   readonly agreeing: readonly GuardianIndex[];
-  /** Guardians of the successor that have, rising. */
+  /** Guardians of the successor that have, rising. One that stays counts only once it has signed with both its keys. */
   readonly joining: readonly GuardianIndex[];
   /** The successor, once q of the former and all of the latter have. */
   readonly agreed: SealedConfig | null;
@@ -34,7 +34,10 @@ export function agreementStanding(
   const signatures = agreements.flatMap(({ body }) => (body.reshareId === id ? body.signatures : []));
   const { text } = addSignatures(successor, signatures).statement;
   const signed = verifyProposedSuccessor(text, membership);
-  const joining = signersOfConfig(signed).map(parseGuardianIndex);
+  // The proposer supplies the new keys of those who stay. Without each one's old key, it could put its own keys in their places.
+  const joining = signersOfConfig(signed)
+    .map(parseGuardianIndex)
+    .filter((index) => !hasGuardian(membership.current, index) || signed.agreeing.includes(index));
   const isAgreed = membership.size.hasApprovalQuorum(signed.agreeing) && joining.length === signed.guardians.length;
   return { agreeing: signed.agreeing, joining, agreed: isAgreed ? verifySuccessorConfig(text, membership) : null };
 }

@@ -21,12 +21,15 @@ import {
 } from '../../testing/test-federation.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { Freeze } from '../federation-core/freeze.js';
+import { OwnCardService } from '../federation-core/own-card.service.js';
 import { PeerClient } from '../peers/peer-client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { OPERATOR } from '../recovery/claimants.fixture.js';
 import { enrolOn } from './enrolled.fixture.js';
 import { Invitations } from './invitations.js';
+import { shownBy } from './refresh.fixture.js';
 import { ReshareProposals } from './reshare-proposals.js';
+import { Seats } from './seats.js';
 
 const UNKNOWN = 'A'.repeat(43);
 
@@ -50,6 +53,25 @@ describe('when operators or peers ask for what a reshare does not allow', () => 
     const { reshareId } = await first.admin<ReshareView>('POST', '/reshares', { reason: 'routine' });
     expect(await codeAt(first, '/reshares/consent', { reshareId })).toBe('RESHARE_ASKS_NOTHING');
     expect(await codeAt(first, '/reshares', { reason: 'routine' })).toBe('RESHARE_PENDING');
+  });
+
+  it('throws CARD_NOT_INCLUDED where the proposer has put other keys in a guardian’s place', async () => {
+    const other = await startTestFederation(3);
+    try {
+      const [proposer, victim] = other.nodes as [FederationNode, FederationNode];
+      const seats = proposer.get(Seats);
+      const seatOf = seats.of.bind(seats);
+      const stranger = await startTestNodes(2);
+      const keys = await stranger.nodes[1]!.get(OwnCardService)
+        .seatFor(2)
+        .finally(() => stranger.stop());
+      seats.of = async (index, epoch) => (index === 2 ? keys : seatOf(index, epoch));
+      const { reshareId } = await proposer.admin<ReshareView>('POST', '/reshares', { reason: 'routine' });
+      await eventually(async () => (await shownBy(victim))?.reshareId === reshareId);
+      expect(await codeAt(victim, '/reshares/agree', { reshareId })).toBe('CARD_NOT_INCLUDED');
+    } finally {
+      await other.stop();
+    }
   });
 
   it('throws ALREADY_SEALED where a node that is to join is a guardian', async () => {

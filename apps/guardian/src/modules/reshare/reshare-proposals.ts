@@ -33,7 +33,10 @@ import { Questions } from './questions.js';
 import { Reshares } from './reshares.js';
 import { Seats } from './seats.js';
 
-const refuse = defineProblems<'GUARDIAN_UNKNOWN' | 'QUORUM_ABSENT' | 'RESHARE_ASKS_NOTHING' | 'RESHARE_NOT_FOUND'>({
+const refuse = defineProblems<
+  'CARD_NOT_INCLUDED' | 'GUARDIAN_UNKNOWN' | 'QUORUM_ABSENT' | 'RESHARE_ASKS_NOTHING' | 'RESHARE_NOT_FOUND'
+>({
+  CARD_NOT_INCLUDED: 422,
   GUARDIAN_UNKNOWN: 404,
   QUORUM_ABSENT: 409,
   RESHARE_ASKS_NOTHING: 409,
@@ -137,7 +140,7 @@ export class ReshareProposals {
   /**
    * Agrees to a proposal as this guardian; doing it again changes nothing.
    *
-   * @throws ProblemError RESHARE_NOT_FOUND, RESHARE_OVER, RESHARE_PENDING, RESHARES_TOO_MANY, and as `ActingGate`.
+   * @throws ProblemError CARD_NOT_INCLUDED, RESHARE_NOT_FOUND, RESHARE_OVER, RESHARE_PENDING, RESHARES_TOO_MANY, and as `ActingGate`.
    */
   async agree(operator: OperatorCaller, reshareId: string): Promise<void> {
     await this.gate.ensureInformed();
@@ -154,8 +157,15 @@ export class ReshareProposals {
 
   /** Signs the config that is to follow, as whom this guardian is and as whom it is to be. */
   async #sign(tx: Tx, reshareId: StatementId, successor: ProposedSuccessor): Promise<void> {
-    const { epoch } = (await this.federation.current()).current;
-    const isNext = this.federation.findSelf(successor as never) !== null;
+    const membership = await this.federation.current();
+    const { epoch } = membership.current;
+    const { index } = this.federation.self(membership);
+    const isNext = this.federation.findSelf(successor as never)?.index === index;
+    if (!isNext && successor.guardians.some((guardian) => guardian.index === index))
+      throw refuse(
+        'CARD_NOT_INCLUDED',
+        "the proposal keeps this guardian's place, but with keys that this node does not have",
+      );
     const keys = [epoch, ...(isNext ? [successor.epoch] : [])].map((each) => this.keystore.signingKey(each));
     const own = new Set(keys.map(({ publicKey }) => encodeBase64url(publicKey)));
     const { signatures } = keys.reduce(cosignConfig, successor).statement;
