@@ -45,15 +45,22 @@ function judge(situation: Situation, about: Omit<Reading, 'bound'>): Expectation
   return { verdict: 'must', reason: 'the wait ended on', date: last.from };
 }
 
-/** What the owner key has put in the way, whatever the guardians decided. */
-function obstacleTo({ backup, now }: Situation, about: Omit<Reading, 'bound'>, margin: number): string | null {
+/**
+ * What the owner key has put in the way, whatever the guardians decided.
+ * @param margin - positive for what surely stands in the way, negative for what may
+ */
+function obstacleTo(situation: Situation, about: Omit<Reading, 'bound'>, margin: number): string | null {
+  const { backup, now } = situation;
   const { claim, version, stands } = about;
   const counts = (act: { at: number; key: number }): boolean => act.key === backup.key.key && stands(act);
   if (version.isErased) return 'the version was erased';
   if (backup.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
   if (claim.vetoes.some(counts)) return 'the owner has vetoed the claim';
   if (claim.kind === 'inheritance' && version.policy.will === null) return 'the version has no path for heirs';
-  if (claim.kind === 'inheritance' && !stands(version)) return 'the version was made after the death';
+  // Tolerance: where the thief's versions are the only ones left, the newest is still claimable (protocol.md §6.3).
+  const hasTrueVersion = backup.versions.some((each) => stands(each) && mustBeKept(situation, each));
+  if (claim.kind === 'inheritance' && !stands(version) && (hasTrueVersion || margin < 0))
+    return 'the version was made after the death';
   // A deleted version without a will is served until it is erased: see retention.ts.
   if (version.policy.will === null) return null;
   const deletedAt = backup.deletions.find((each) => each.at > version.at && counts(each))?.at ?? Infinity;
