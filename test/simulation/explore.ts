@@ -17,9 +17,12 @@ export async function explore(seed: number, shrinkSeconds: number, options: RunO
     // fast-check's own time limits need a real timer.
     if (realNow() > deadline) return true;
     const [first] = outcomes;
-    const quiet = { ...options, coverage: new Coverage([]), verbose: false, logs: false };
+    // An attempt that grows longer than the best one is of no use, and fast-check cannot shrink periods that it has not seen run.
+    const maxEvents = outcomes.at(-1)?.story.length ?? Infinity;
+    const quiet = { ...options, maxEvents, coverage: new Coverage([]), verbose: false, logs: false };
     const outcome = await runLife(toScript(generated), seed, first === undefined ? options : quiet);
-    if (first !== undefined && invariantOf(outcome) !== invariantOf(first)) return true;
+    const isSameFault = first === undefined || invariantOf(outcome) === invariantOf(first);
+    if (!isSameFault || outcome.story.length > maxEvents) return true;
     deadline = Math.min(deadline, realNow() + shrinkSeconds * 1000);
     outcomes.push(outcome);
     return outcome.failure === null;

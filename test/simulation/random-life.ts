@@ -27,7 +27,8 @@ const period = () =>
 export const RANDOM_LIFE = fc.tuple(
   // Larger federations cost more: every statement is relayed between all pairs of nodes.
   fc.constantFrom<Size>('2-of-3', '2-of-3', '2-of-3', '3-of-4', '3-of-4', '3-of-5'),
-  fc.array(commands.enrol.args, { minLength: FIRST_OWNERS, maxLength: FIRST_OWNERS }),
+  // Every attempt at shrinking replays a life, so all attempts go to making it shorter.
+  fc.noShrink(fc.array(commands.enrol.args, { minLength: FIRST_OWNERS, maxLength: FIRST_OWNERS })),
   fc.tuple(...Array.from({ length: PERIODS }, period)),
 );
 

@@ -22,6 +22,8 @@ export interface RunOptions {
   /** Whether to print each command as it runs, and the nodes' logs between them. */
   readonly verbose: boolean;
   readonly logs: boolean;
+  /** Ends a life with an error once its story is longer. */
+  readonly maxEvents?: number;
 }
 
 export interface Outcome {
@@ -46,7 +48,7 @@ export async function runLife(script: Script, seed: number, options: RunOptions)
   });
   const story: string[] = [];
   const onStep = (line: string): void => {
-    story.push(line);
+    if (story.push(line) > (options.maxEvents ?? Infinity)) throw new Error('the life is too long');
     if (options.verbose || options.logs) console.log(line);
   };
   const life = new Life(federation, { ...options, onStep });
