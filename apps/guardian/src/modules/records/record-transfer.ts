@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { Inject, Injectable } from '@nestjs/common';
 import { type GuardianIndex, type HistoryReport, parseGuardianIndex } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
@@ -18,6 +19,8 @@ import { RECORDS_AT_ONCE, ReportClient, type Witnesses } from './report-client.j
 /** How soon the same guardians are asked again for a locked record, and for any other, in milliseconds. */
 const LOCKED_RETRY_MS = 10 * 60_000;
 const RETRY_MS = 86_400_000;
+/** How much longer than a quorum a guardian may take, so that one that hangs cannot prolong a freeze. */
+const GRACE_MS = 5000;
 
 /** Which guardians a pass asks. */
 interface Pass extends Witnesses {
@@ -66,20 +69,45 @@ export class RecordTransfer {
     const heard = new Set(witnesses.filter((index) => index === own));
     const reporting = new Set<GuardianIndex>();
     const others = witnesses.filter((index) => index !== own);
-    const scan = async (index: GuardianIndex): Promise<void> => {
-      const result = await this.scanner.scan(index, pass);
-      if (result !== 'failed') heard.add(index);
-      if (result === 'reports') reporting.add(index);
-    };
     // A guardian that was unreachable a moment ago could cost a timeout, so it is asked only if it is needed.
     const away = others.filter((index) => this.status.isAway(index));
-    await Promise.all(others.filter((index) => !away.includes(index)).map(scan));
-    if (!config.size.hasApprovalQuorum(heard)) await Promise.all(away.map(scan));
+    const present = others.filter((index) => !away.includes(index));
+    await this.#scanAll(present, { heard, reporting }, pass);
+    if (!config.size.hasApprovalQuorum(heard)) await this.#scanAll(away, { heard, reporting }, pass);
     await this.pending.addEarlierCopies();
     // Claims go first, because their overrides decide which owner keys have rights over backups.
     for (const kind of ['claim', 'backup'] as const)
       for (const silent of await this.#completeAll(kind, reporting, pass)) heard.delete(silent);
     return config.size.hasApprovalQuorum(heard);
+  }
+
+  /** Scans peers concurrently, and gives up on the last ones soon after a quorum is heard. Their cursors keep what was scanned. */
+  async #scanAll(
+    peers: readonly GuardianIndex[],
+    { heard, reporting }: Readonly<Record<'heard' | 'reporting', Set<GuardianIndex>>>,
+    { config, signal }: Pass,
+  ): Promise<void> {
+    const late = new AbortController();
+    const giveUp = (): void => late.abort();
+    const givenUp = once(late.signal, 'abort');
+    let timer: NodeJS.Timeout | undefined;
+    signal?.throwIfAborted();
+    signal?.addEventListener('abort', giveUp);
+    const scans = peers.map(async (index) => {
+      const result = await this.scanner.scan(index, { config, signal: late.signal });
+      late.signal.throwIfAborted();
+      if (result !== 'failed') heard.add(index);
+      if (result === 'reports') reporting.add(index);
+      if (config.size.hasApprovalQuorum(heard)) timer ??= setTimeout(giveUp, GRACE_MS);
+    });
+    try {
+      await Promise.race([givenUp, Promise.all(scans)]);
+    } finally {
+      clearTimeout(timer);
+      giveUp();
+      signal?.removeEventListener('abort', giveUp);
+    }
+    signal?.throwIfAborted();
   }
 
   /** @returns The guardians that failed to report a record. They are removed from `reporting`. */
