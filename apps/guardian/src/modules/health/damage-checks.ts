@@ -40,6 +40,10 @@ export class DamageChecks {
     return membership !== null && this.federation.findSelf(membership.current) !== null && !this.federation.lacksParts;
   }
 
+  async isResharing(): Promise<boolean> {
+    return (await this.federation.current()).agreed !== null;
+  }
+
   async count(): Promise<number> {
     return (await this.backups.countCommitted(this.db)) + (await this.evidence.countStored(this.db));
   }

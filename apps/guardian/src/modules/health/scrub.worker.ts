@@ -86,6 +86,9 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
     const last = await this.state.find('scrub');
     const isRunning = last?.finishedAt === null;
     if (!isRunning && last !== null && Math.abs(this.clock.now() - last.startedAt) < INTERVAL_MS) return null;
+    const isRequested = isRunning && last.requestedRun === last.run;
+    // A reshare verifies every share itself, and should have the processor.
+    if (!isRequested && (await this.checks.isResharing())) return null;
     const begun = performance.now();
     const next = isRunning ? await this.#advance(last, signal) : this.#begin(last, await this.checks.count());
     await this.db.write(async (tx) => {
