@@ -41,6 +41,8 @@ export const PAYLOAD_PIECE = 2_000_000;
 export interface SoundCopy {
   readonly manifest: SoundManifest;
   readonly copy: BackupCopy;
+  /** The epoch parts of the copy. */
+  readonly parts: readonly SoundEpochPart[];
 }
 
 /** Gives copies away and takes them in. Owners and guardians have signed all of it, so whoever gives one needs no trust. */
@@ -130,7 +132,7 @@ export class BackupCopies {
       ownerKey,
     });
     verifyStoredPolicy(parseEnvelopeOf(copy.policy, 'policy'), [], membership, header);
-    return { manifest, copy: { ...copy, epochParts: parts.map(({ text }) => text) } };
+    return { manifest, parts, copy: { ...copy, epochParts: parts.map(({ text }) => text) } };
   }
 
   /**
@@ -138,17 +140,15 @@ export class BackupCopies {
    *
    * @param payload - C; null if no guardian has it intact.
    * @param lookup - As dealers gave it.
-   * @param membership - The one it was verified with.
    * @param epoch - Under whose key the lookup id is kept.
    * @param now - Milliseconds since 1970.
    * @throws ProtocolError PAYLOAD_DIGEST_MISMATCH.
    */
   async insert(
     tx: Tx,
-    { manifest, copy }: SoundCopy,
+    { manifest, copy, parts }: SoundCopy,
     payload: Uint8Array | null,
     lookup: Pick<Parcel, 'lookupId' | 'nonce'>,
-    membership: Membership,
     { epoch, now }: { readonly epoch: number; readonly now: number },
   ): Promise<void> {
     const { header } = manifest.body;
@@ -173,8 +173,7 @@ export class BackupCopies {
       stored_bytes: length,
       staged_at: now,
     });
-    for (const text of copy.epochParts)
-      await this.epochParts.insert(tx, manifest.id, verifyEpochPart(text, manifest, membership));
+    for (const part of parts) await this.epochParts.insert(tx, manifest.id, part);
     if (payload !== null) await this.payloads.insert(tx, manifest.id, payload);
     await this.#admit(tx, header.ownerKey, length, copy.quotaBytes, now);
     const origin = 'self' as const;

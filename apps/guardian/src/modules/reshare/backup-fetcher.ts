@@ -6,7 +6,6 @@ import {
   type BackupId,
   type HistoryReport,
   type KnownBackup,
-  type Membership,
   type Parcel,
   type ParsedStatement,
   parseEnvelopeOf,
@@ -14,9 +13,7 @@ import {
   readCommit,
   type ReshareRecord,
   type ReshareView,
-  type SoundEpochPart,
   type StatementId,
-  verifyEpochPart,
 } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
@@ -34,6 +31,13 @@ import { type CopyReports, RecordHandover } from './record-handover.js';
 import { ReshareContents } from './reshare-contents.js';
 
 const ASKED_AT_ONCE = 64;
+/** More than the batches in flight hold. */
+const MAX_VERIFIED = 1500;
+/** A copy with a longer history is verified again, so that memory stays bounded. */
+const MAX_MEMOIZED_STATEMENTS = 16;
+
+/** A verified copy, with its part of the epoch that is left. */
+type VerifiedCopy = SoundCopy & KnownBackup;
 
 /** The sources of a backup's payload and history. */
 interface Suppliers {
@@ -48,6 +52,8 @@ interface Suppliers {
 export class BackupFetcher {
   /** Versions that no guardian supplied when they were last asked for, each with the id of its reshare. */
   readonly #missing = new Map<StatementId, string>();
+  /** Copies that are not stored yet, by reshare and manifest. Each is needed several times, and has about seven signatures. */
+  readonly #verified = new Map<string, VerifiedCopy>();
 
   constructor(
     private readonly db: Database,
@@ -83,7 +89,7 @@ export class BackupFetcher {
     const found = new Map<StatementId, KnownBackup>();
     for (const id of manifestIds) {
       const copy = await this.#kept(record, id);
-      if (copy !== null) found.set(id, knownOf(copy, record));
+      if (copy !== null) found.set(id, copy);
     }
     for (const index of await this.handover.oldGuardians(record)) {
       for (;;) {
@@ -91,7 +97,7 @@ export class BackupFetcher {
         const copies = missing.length === 0 ? [] : await this.#ask(record, index, missing);
         if (copies.length === 0) break;
         for (const copy of copies) {
-          found.set(copy.manifest.id, knownOf(copy, record));
+          found.set(copy.manifest.id, copy);
           this.#missing.delete(copy.manifest.id);
         }
       }
@@ -139,7 +145,7 @@ export class BackupFetcher {
     // A guardian that stays keeps it under its present key, because the reshare may still be aborted.
     const { epoch } = this.federation.seat(await this.federation.current());
     const merged = await this.db.write(async (tx) => {
-      await this.copies.insert(tx, sound, payload, lookup, membership, { epoch, now });
+      await this.copies.insert(tx, sound, payload, lookup, { epoch, now });
       const outcome = await this.records.merge(tx, { ...checked, planKeys }, true, now);
       const tried = fetched.isStale() ? null : { reporters: reports.map(({ index }) => index), at: now };
       if (!outcome.isSettled || tried === null)
@@ -147,6 +153,7 @@ export class BackupFetcher {
       return outcome;
     });
     this.#missing.delete(manifestId);
+    this.#verified.delete(`${record.id}/${manifestId}`);
     if (payload === null) await this.marks.mark('version', manifestId, ['payload']);
     if (merged.isLocked)
       this.log.warn({ subject }, 'record is incomplete and locked until other guardians supply the rest');
@@ -161,19 +168,37 @@ export class BackupFetcher {
     return false;
   }
 
-  async #kept({ membership }: ReshareRecord, manifestId: StatementId): Promise<SoundCopy | null> {
+  async #kept(record: ReshareRecord, manifestId: StatementId): Promise<VerifiedCopy | null> {
+    const verified = this.#verified.get(`${record.id}/${manifestId}`);
+    if (verified !== undefined) return verified;
     const text = await this.contents.find(manifestId);
-    return text === null ? null : this.copies.verify(JSON.parse(text) as BackupCopy, membership);
+    return text === null ? null : this.#verify(record, JSON.parse(text) as BackupCopy);
   }
 
-  async #ask({ id, membership }: ReshareRecord, index: number, manifestIds: readonly string[]): Promise<SoundCopy[]> {
+  /**
+   * @returns Null if the copy lacks the part of its first epoch or of the epoch that is left.
+   * @throws ProtocolError as {@link BackupCopies.verify}.
+   */
+  #verify({ membership }: ReshareRecord, copy: BackupCopy): VerifiedCopy | null {
+    const sound = this.copies.verify(copy, membership);
+    const epochPart = sound?.parts.find(({ epoch }) => epoch === membership.current.epoch);
+    return sound === null || epochPart === undefined ? null : { ...sound, epochPart };
+  }
+
+  #memoize({ id }: ReshareRecord, copy: VerifiedCopy): void {
+    if (copy.copy.said.length > MAX_MEMOIZED_STATEMENTS) return;
+    const [oldest] = this.#verified.keys();
+    if (this.#verified.size >= MAX_VERIFIED && oldest !== undefined) this.#verified.delete(oldest);
+    this.#verified.set(`${id}/${copy.manifest.id}`, copy);
+  }
+
+  async #ask(record: ReshareRecord, index: number, manifestIds: readonly string[]): Promise<VerifiedCopy[]> {
     const answer = await this.sources.post(index, 'reshare/backups', { manifestIds }, backupCopiesAnswer);
     if (answer === null) return [];
     const sound = answer.copies.flatMap((copy) => {
       try {
-        const found = this.copies.verify(copy, membership);
-        const isWhole = found !== null && partOf(found, membership) !== undefined;
-        if (isWhole && manifestIds.includes(found.manifest.id)) return found;
+        const found = this.#verify(record, copy);
+        if (found !== null && manifestIds.includes(found.manifest.id)) return found;
         this.sources.fail(index, 'reshare/backups', 'invalid', 'WRONG_SUBJECT', { manifestId: found?.manifest.id });
       } catch (error) {
         this.sources.reject(index, 'reshare/backups', error);
@@ -182,8 +207,10 @@ export class BackupFetcher {
     });
     if (sound.length === answer.copies.length) this.sources.succeed(index, 'reshare/backups');
     await this.db.write(async (tx) => {
-      for (const { manifest, copy } of sound) await this.contents.save(tx, id, manifest.id, JSON.stringify(copy));
+      for (const { manifest, copy } of sound)
+        await this.contents.save(tx, record.id, manifest.id, JSON.stringify(copy));
     });
+    for (const copy of sound) this.#memoize(record, copy);
     return sound;
   }
 }
@@ -209,16 +236,3 @@ function hasPolicy({ entries }: CheckedRecord, commit: ParsedStatement<'commit'>
   const { policyId } = readCommit(commit.body);
   return entries.some(({ statement }) => statement.id === policyId);
 }
-
-function knownOf(sound: SoundCopy, { membership }: ReshareRecord): KnownBackup {
-  const epochPart = partOf(sound, membership);
-  if (epochPart === undefined)
-    throw new Error('copy of a backup was kept that lacks the part of the epoch that is left');
-  return { manifest: sound.manifest, epochPart };
-}
-
-/** Of the epoch that is left. */
-const partOf = ({ manifest, copy }: SoundCopy, membership: Membership): SoundEpochPart | undefined =>
-  copy.epochParts
-    .map((text) => verifyEpochPart(text, manifest, membership))
-    .find(({ epoch }) => epoch === membership.current.epoch);
