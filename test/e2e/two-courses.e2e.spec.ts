@@ -54,13 +54,17 @@ describe('when a conductor sets one course for some guardians and another for th
     for (const index of misled) await liar.tell(config, [index, federation.at(index)], [otherSelection, otherCourse]);
     for (const index of told) await liar.tell(config, [index, federation.at(index)], [course]);
     await federation.at(LIAR).start();
-    for (const index of ALL)
-      await waitFor(`guardian ${String(index)} to be ready`, async () => {
-        const ready = await statementsOn(federation.at(index), reshareId, 'reshare-prepared');
-        const own = ready.find((text) => isBy(index, text));
-        return own?.includes(parseEnvelope(misled.includes(index) ? otherCourse : course).id);
-      });
+    const isPrepared = async (index: number, forCourse: string) => {
+      const prepared = await statementsOn(federation.at(index), reshareId, 'reshare-prepared');
+      return prepared.some((text) => isBy(index, text) && text.includes(parseEnvelope(forCourse).id));
+    };
+    for (const index of [LIAR, ...told])
+      await waitFor(`guardian ${String(index)} to be prepared`, () => isPrepared(index, course));
+    // A minority cannot prepare while it is cut off, because it needs the records of a quorum.
+    for (const index of misled) expect(await isPrepared(index, otherCourse)).toBe(false);
     federation.at(LIAR).cutOff(null);
+    for (const index of misled)
+      await waitFor(`guardian ${String(index)} to be prepared`, () => isPrepared(index, otherCourse));
     return reshareId;
   }
 
