@@ -24,6 +24,7 @@ import { ClaimsService } from '../recovery/claims/claims.service.js';
 import { EvidenceIntake } from '../recovery/claims/evidence-intake.js';
 import { ExpirySweeper } from '../recovery/standing/expiry.sweeper.js';
 import { StandingService } from '../recovery/standing/standing.service.js';
+import { onceDealt } from '../reshare/dealing-hook.fixture.js';
 import { DAY, indexOf, Lifetime } from '../reshare/lifetime.fixture.js';
 import { OwnWords } from '../reshare/own-words.js';
 import { type Claim, Owner, willFor } from '../reshare/owners.fixture.js';
@@ -147,14 +148,10 @@ describe('when the founders are replaced in two reshares', () => {
     for (const node of life.guardians) holdBackTickets(node);
     await life.replace(leaving, {
       before(newcomers) {
-        const progress = life.first.get(PartsProgress);
-        const isComplete = progress.isComplete.bind(progress);
-        progress.isComplete = async (record) => {
-          if (!(await isComplete(record))) return false;
-          progress.isComplete = isComplete;
+        onceDealt(life.first.get(PartsProgress), async () => {
           await guess(guessing, leaving);
           return true;
-        };
+        });
         for (const node of newcomers) {
           const words = node.get(OwnWords);
           const say = words.say.bind(words);

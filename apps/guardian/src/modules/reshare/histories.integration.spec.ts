@@ -4,6 +4,7 @@ import { RecordReports } from '../records/record-reports.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { textOf } from '../recovery/claimants.fixture.js';
 import { Invitations } from './invitations.js';
+import { onceDealt } from './dealing-hook.fixture.js';
 import { Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
 import { PartsProgress } from './parts-progress.js';
@@ -132,16 +133,12 @@ describe('when two of three guardians are replaced after owners changed policies
     await life.replace(undefined, {
       before(newcomers) {
         // Both have stored every backup by then, and the guardians have not stopped yet.
-        const progress = life.first.get(PartsProgress);
-        const isComplete = progress.isComplete.bind(progress);
-        progress.isComplete = async (record) => {
-          if (!(await isComplete(record))) return false;
-          progress.isComplete = isComplete;
+        onceDealt(life.first.get(PartsProgress), async () => {
           for (const node of newcomers) expect(await duringDealing.rowOn(node)).not.toBeNull();
           await duringDealing.change(willFor('removed', 90));
           await (await renewedDuringDealing.delete()).enrol(willFor('new', 60));
           return false;
-        };
+        });
       },
     });
   });
