@@ -1,4 +1,4 @@
-/** What `guardian status` says about nodes whose data predates a reshare. */
+/** Prints the warnings of `guardian status` about nodes whose data predates a reshare. */
 import type { FederationStatus, PeerView } from '@wardkeep/protocol';
 
 type Status = Pick<FederationStatus, 'self' | 'outdatedKeysEpoch'> & {

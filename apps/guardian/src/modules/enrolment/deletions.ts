@@ -21,7 +21,7 @@ interface History {
   /** The newest first. */
   readonly versions: readonly Committed[];
   readonly commits: readonly KnownCommit[];
-  /** Of the owner key in force. */
+  /** The deletions signed by the current owner key. */
   readonly deletions: readonly DeletionTimes[];
 }
 

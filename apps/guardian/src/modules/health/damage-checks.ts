@@ -9,7 +9,7 @@ import { VersionChecks } from '../enrolment/version-checks.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { EvidenceRepository } from '../recovery/standing/evidence.repository.js';
 
-/** What is wrong with one item, and the bytes that were read to find out. An item that was erased has no damage. */
+/** The damage found in one item, and the number of bytes read. An item that was erased has no damage. */
 interface Finding {
   readonly damage: readonly Damage[];
   readonly bytes: number;

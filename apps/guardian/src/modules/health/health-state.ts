@@ -1,4 +1,4 @@
-// What scrub, anti-entropy and repair remember, as JSON among the settings, so that they resume and all processes of a guardian see it.
+// The state of scrub, anti-entropy and repair, as JSON among the settings, so that they resume and all processes of a guardian see it.
 import { Injectable } from '@nestjs/common';
 import { repairSignalBody, replicationView, scrubView } from '@wardkeep/protocol';
 import { z } from 'zod';

@@ -50,7 +50,7 @@ export async function compareAfter(life: Lifetime, hours: number): Promise<void>
   for (const node of life.guardians) await node.get(AntiEntropyWorker).step();
 }
 
-/** What a node says of an owner's newest version in a check-up. */
+/** A node's check-up result for an owner's newest version. */
 export async function checkUp(
   life: Lifetime,
   owner: Owner,

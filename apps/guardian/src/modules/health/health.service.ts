@@ -11,7 +11,7 @@ import { HealthState } from './health-state.js';
 import { RepairProposal } from './repair-proposal.js';
 import { ScrubWorker } from './scrub.worker.js';
 
-/** What operators see of the health of backups, and what they can do about it. */
+/** Backup health reports and repair actions for operators. */
 @Injectable()
 export class HealthService {
   constructor(

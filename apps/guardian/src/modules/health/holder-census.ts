@@ -21,7 +21,7 @@ const GROUP_IDS = 50_000;
 const TOLERANCE = 4;
 const MARGIN_PAGES = 20;
 
-/** What peers have listed of one version. */
+/** The peers' inventory entries for one version. */
 type Listed = Map<string, { holders: GuardianIndex[]; retiredBy: GuardianIndex[] }>;
 type Summaries = ReadonlyMap<GuardianIndex, SummaryAnswer>;
 

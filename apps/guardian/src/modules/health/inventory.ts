@@ -36,7 +36,7 @@ export interface OwnVersions {
   readonly rows: number;
 }
 
-/** What this node has, read page by page. */
+/** This node's inventory, read page by page. */
 @Injectable()
 export class Inventory {
   constructor(
