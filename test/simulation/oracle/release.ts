@@ -57,7 +57,7 @@ function obstacleTo(situation: Situation, about: Omit<Reading, 'bound'>, margin:
   if (backup.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
   if (claim.vetoes.some(counts)) return 'the owner has vetoed the claim';
   if (claim.kind === 'inheritance' && version.policy.will === null) return 'the version has no path for heirs';
-  // Tolerance: where the thief's versions are the only ones left, the newest is still claimable (protocol.md §6.3).
+  // If only the thief's versions are left, the newest is still claimable (protocol.md §7).
   const hasTrueVersion = backup.versions.some((each) => stands(each) && mustBeKept(situation, each));
   if (claim.kind === 'inheritance' && !stands(version) && (hasTrueVersion || margin < 0))
     return 'the version was made after the death';
