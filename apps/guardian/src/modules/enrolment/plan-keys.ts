@@ -45,8 +45,9 @@ export class PlanKeys implements EpochContents {
   async find(policyId: string): Promise<Opened | null> {
     const carried = await this.statements.findCarried(this.db, policyId, 'policy');
     if (carried === null) return null;
-    const policy = parseEnvelopeOf(carried.text, 'policy');
     const row = await this.rows.find(this.db, policyId);
+    if (row === null && carried.attachments === null) return null;
+    const policy = parseEnvelopeOf(carried.text, 'policy');
     const key = row === null ? await this.open(policy.body, carried.attachments) : this.decrypt(row);
     return key && { policy, key };
   }

@@ -8,6 +8,9 @@ const factsOf = remember((text) => {
   return { ...readCommit(body), backupVersion: body.backupVersion, manifestId: body.manifestId };
 }, MAX_COMMITS);
 
+/** Reads a commit's text. Memoized, because each of its receipts has to be parsed. */
+export const commitFactsOf: (text: string) => CommitFacts = factsOf;
+
 /** A stored commit. This node need not hold its version. */
 export interface KnownCommit extends CommitFacts {
   readonly manifestId: string;

@@ -1,6 +1,6 @@
 // Merges a backup's record and derives the columns that cache it.
 import { Injectable } from '@nestjs/common';
-import { LIMITS, parseEnvelopeOf, readCommit, statementOf } from '@wardkeep/protocol';
+import { LIMITS, parseEnvelopeOf, statementOf } from '@wardkeep/protocol';
 import { Database, type Tx } from '../../platform/database/database.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { BackupRetirement } from '../enrolment/backup-retirement.js';
@@ -11,7 +11,7 @@ import { OwnerKeyOverrideRepository } from '../enrolment/owner-key-override.repo
 import { OwnerRepository } from '../enrolment/owner.repository.js';
 import type { PlanKeyRow } from '../enrolment/plan-key.repository.js';
 import { PlanKeys } from '../enrolment/plan-keys.js';
-import { findCommitFacts, listCommits } from '../enrolment/staged-policy.js';
+import { commitFactsOf, findCommitFacts, listCommits } from '../enrolment/staged-policy.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { AttemptCounters } from '../recovery/attempts/attempt-counters.js';
 import { StatementRepository } from '../statements/statement.repository.js';
@@ -168,7 +168,7 @@ export class BackupRecords {
       const isNew = await this.entries.save(tx, entry, stagedBy.get(id));
       latest = Math.max(latest, policyNumberOf(entry));
       if (body.type === 'commit') {
-        const commit = readCommit(body);
+        const commit = commitFactsOf(text);
         stagedBy.set(commit.policyId, commit.stagedBy);
       } else if (isNew && body.type === 'unlock') await this.counters.recount(tx, body.manifestId, body.path);
       else if (isNew && entry.shared) await this.owners.charge(tx, body.signer.key, text.length);
