@@ -4,6 +4,7 @@ import { type GuardianIndex, type HistoryReport, parseGuardianIndex } from '@war
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
+import { TaskGroup } from '../../platform/tasks/task-group.js';
 import { Turns } from '../../platform/tasks/turns.js';
 import { PendingHistories, type PendingHistory } from '../enrolment/pending-histories.js';
 import { FederationService } from '../federation-core/federation.service.js';
@@ -120,7 +121,14 @@ export class RecordTransfer {
       const due = page.filter((each) => isForced || isDue(each, [...reporting], this.clock.now()));
       const subjects = due.map(({ subject }) => subject);
       const reports = await this.client.reports([...reporting], subjects, pass);
-      for (const each of due) await this.#complete(each, reports.get(each.subject.id) ?? [], pass);
+      const group = new TaskGroup();
+      for (const each of due) {
+        const own = reports.get(each.subject.id) ?? [];
+        const size = { statements: own.reduce((sum, { entries }) => sum + entries.length, 0), bytes: 0 };
+        // Claims can affect each other, so they share a key and are merged in turn.
+        await group.add(kind === 'claim' ? kind : each.subject.id, size, () => this.#complete(each, own, pass));
+      }
+      await group.flush();
       const missing = [...reporting].filter((index) =>
         [...reports.values()].some((some) => some.every((report) => report.index !== index)),
       );

@@ -18,6 +18,7 @@ import {
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/database.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
+import { TaskGroup } from '../../platform/tasks/task-group.js';
 import { BackupCopies, type SoundCopy } from '../enrolment/backup-copies.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
 import { DamageMarks } from '../enrolment/damage-marks.js';
@@ -45,6 +46,18 @@ interface Suppliers {
   readonly dealers: readonly number[];
   /** From {@link BackupFetcher.reportsFor}. */
   readonly reportsOn: (backupId: BackupId) => Promise<CopyReports>;
+}
+
+type Lookup = Pick<Parcel, 'lookupId' | 'nonce'>;
+
+/** All that is needed to store a backup. */
+interface Download {
+  readonly sound: VerifiedCopy;
+  /** Null if no guardian has it intact. */
+  readonly payload: Uint8Array | null;
+  readonly fetched: CopyReports;
+  /** Index of the guardian to which the copy's statements are attributed. */
+  readonly source: number;
 }
 
 /** Fetches copies of backups, and stores them once dealers have said whose they are. */
@@ -112,31 +125,50 @@ export class BackupFetcher {
   }
 
   /**
-   * Stores a backup that this node does not have, with C and its history. If no guardian supplies the policy that its receipts name,
-   * it is still stored, but locked until one does.
+   * Stores the backups that this node does not have, with C and their histories. If no guardian supplies the policy that a backup's
+   * receipts name, it is still stored, but locked until one does.
    *
-   * @param lookup - As dealers gave it.
-   * @returns Whether it is here now.
+   * @param lookups - By manifest, as dealers gave them.
+   * @returns Whether all are here now.
    */
-  async bring(
-    record: ReshareRecord,
-    manifestId: StatementId,
-    lookup: Pick<Parcel, 'lookupId' | 'nonce'>,
-    { dealers, reportsOn }: Suppliers,
-  ): Promise<boolean> {
-    if ((await this.backups.findCommitted(this.db, manifestId)) !== null) return true;
+  async bring(record: ReshareRecord, lookups: ReadonlyMap<StatementId, Lookup>, from: Suppliers): Promise<boolean> {
+    const group = new TaskGroup();
+    let hasAll = true;
+    for (const [manifestId, lookup] of lookups) {
+      if ((await this.backups.findCommitted(this.db, manifestId)) !== null) continue;
+      const download = await this.#download(record, manifestId, from);
+      if (download === false) {
+        hasAll = false;
+        continue;
+      }
+      const { sound, payload, fetched } = download;
+      const statements = fetched.reports.reduce((sum, { entries }) => sum + entries.length, sound.copy.said.length);
+      await group.add(sound.manifest.body.header.backupId, { statements, bytes: payload?.length ?? 0 }, async () => {
+        if (!(await this.#store(record, download, lookup))) hasAll = false;
+      });
+    }
+    await group.flush();
+    return hasAll;
+  }
+
+  async #download(record: ReshareRecord, manifestId: StatementId, from: Suppliers): Promise<Download | false> {
     const sound = await this.#kept(record, manifestId);
     if (sound === null) return this.#miss(record, manifestId, 'copy');
-    const { membership } = record;
-    const holders = [...new Set([...dealers, ...(await this.handover.oldGuardians(record))])];
-    const supplied = await this.payloads.payload(holders, sound.manifest, membership.current);
+    const holders = [...new Set([...from.dealers, ...(await this.handover.oldGuardians(record))])];
+    const supplied = await this.payloads.payload(holders, sound.manifest, record.membership.current);
     if (supplied === 'later') return this.#miss(record, manifestId, 'payload');
     // The shares are still worth keeping: one intact payload, in any share file, makes the backup whole again.
     const payload = supplied === 'lost' ? null : supplied;
+    const fetched = await from.reportsOn(sound.manifest.body.header.backupId);
+    return { sound, payload, fetched, source: holders[0] ?? record.conductor };
+  }
+
+  async #store(record: ReshareRecord, { sound, payload, fetched, source }: Download, lookup: Lookup): Promise<boolean> {
+    const { membership } = record;
+    const { id: manifestId } = sound.manifest;
     const subject = { kind: 'backup', id: sound.manifest.body.header.backupId } as const;
-    const fetched = await reportsOn(subject.id);
     const { reports } = fetched;
-    const all = [...reports, reportOf(sound.copy, holders[0] ?? record.conductor)];
+    const all = [...reports, reportOf(sound.copy, source)];
     const commit = parseEnvelopeOf(sound.copy.commit, 'commit');
     const checked = await this.entries.check(subject, all, membership.current, [commit.id]);
     if (isLastChance(record, reports) && !hasPolicy(checked, commit)) return this.#miss(record, manifestId, 'policy');

@@ -148,12 +148,12 @@ export class Recipient {
       .filter((each) => each !== index);
     const dealers = [...new Set([...dealings.map(({ dealing }) => dealing.dealer), ...others])];
     const from = { dealers, reportsOn: this.fetcher.reportsFor(record, batch.backups) };
-    let hasAll = true;
-    for (const { manifest } of batch.backups) {
-      const lookup = first?.opened.parts.get(manifest.id);
-      if (lookup === undefined || !(await this.fetcher.bring(record, manifest.id, lookup, from))) hasAll = false;
-    }
-    if (!hasAll || first === undefined) return false;
+    const lookups = batch.backups.flatMap(({ manifest: { id } }) => {
+      const lookup = first?.opened.parts.get(id);
+      return lookup === undefined ? [] : [[id, lookup] as const];
+    });
+    const isStored = await this.fetcher.bring(record, new Map(lookups), from);
+    if (!isStored || lookups.length < batch.backups.length || first === undefined) return false;
     await this.damaged.repair(batch, record.membership.current.epoch, first.opened.parts);
     const quarantined: StatementId[] = [];
     const made: {
