@@ -1,20 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import {
-  isRestriction,
-  verifyGuardianStatement,
-  type GuardianStatement,
-  type ParsedStatement,
-} from '@wardkeep/protocol';
+import { verifyGuardianStatement, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
 import type { Tx } from '../../../platform/database/database.js';
 import { FederationService } from '../../federation-core/federation.service.js';
-import {
-  type AcceptContext,
-  HandlesStatement,
-  isOfPeer,
-  type StatementHandler,
-} from '../../statements/statement-handler.js';
+import { type AcceptContext, HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
 import { ClaimIdentities } from './claim-identities.js';
 import { ClaimSettling } from './claim-settling.js';
+import { requireCurrentOrRestriction } from './past-epoch.js';
 import { StandingService } from './standing.service.js';
 
 /** Guardians' wishes for two more weeks. */
@@ -40,7 +31,7 @@ export class HoldHandler implements StatementHandler<'hold'> {
     const { epoch } = await this.identities.bodyOf(await this.standing.getClaim(statement.body.claimId));
     const membership = await this.federation.current();
     const hold = verifyGuardianStatement(statement, 'hold', membership);
-    if (!isOfPeer(origin) || !isRestriction(hold, epoch)) membership.requireCurrent(hold.by.configId);
+    requireCurrentOrRestriction(hold, { membership, claimEpoch: epoch, origin });
     return hold;
   }
 

@@ -1,21 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import {
-  isRestriction,
-  requireDeathProof,
-  verifyVote,
-  type GuardianStatement,
-  type ParsedStatement,
-} from '@wardkeep/protocol';
+import { requireDeathProof, verifyVote, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
 import type { Tx } from '../../../platform/database/database.js';
 import { FederationService } from '../../federation-core/federation.service.js';
-import {
-  type AcceptContext,
-  HandlesStatement,
-  isOfPeer,
-  type StatementHandler,
-} from '../../statements/statement-handler.js';
+import { type AcceptContext, HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
 import { ClaimIdentities } from './claim-identities.js';
 import { ClaimSettling } from './claim-settling.js';
+import { requireCurrentOrRestriction } from './past-epoch.js';
 import { StandingService } from './standing.service.js';
 
 /** Votes of guardians on claims. Contradictory ones are all kept: the protocol says which of them count. */
@@ -44,10 +34,8 @@ export class VoteHandler implements StatementHandler<'vote'> {
     const vote = verifyVote(text, { membership, claimId });
     const opening = await this.identities.bodyOf(claim);
     requireDeathProof(vote, opening);
-    const { by, statement } = vote;
-    // A past epoch's key may be in anybody's hands by now, so it can no longer approve.
-    if (!isOfPeer(origin) || !isRestriction(statement, opening.epoch)) membership.requireCurrent(by.configId);
-    return statement;
+    requireCurrentOrRestriction(vote.statement, { membership, claimEpoch: opening.epoch, origin });
+    return vote.statement;
   }
 
   async apply(tx: Tx, { body }: GuardianStatement<'vote'>): Promise<void> {
