@@ -43,6 +43,7 @@ export class CarryController {
     let id = '';
     try {
       ({ id } = await fromInput(() => parseEnvelope(text)));
+      await this.federation.requireNotDeparted();
       await fromInput(() => this.statements.accept(carried, 'client'));
       return { id, accepted: true };
     } catch (error) {

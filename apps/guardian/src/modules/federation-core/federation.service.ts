@@ -197,6 +197,17 @@ export class FederationService implements OnModuleInit {
   }
 
   /**
+   * Call it before accepting data from a client or an operator: a departed guardian cannot push, and is about to erase what it has.
+   *
+   * @throws ProblemError FEDERATION_MOVED when this node is a guardian of neither the config in force nor the agreed one.
+   */
+  async requireNotDeparted(): Promise<void> {
+    const membership = await this.find();
+    if (membership === null || (membership.agreed !== null && this.findSelf(membership.agreed) !== null)) return;
+    this.self(membership);
+  }
+
+  /**
    * Where this node sits towards its peers: in the config in force, else in the agreed one, else where it last was.
    *
    * @param membership - From {@link current}.

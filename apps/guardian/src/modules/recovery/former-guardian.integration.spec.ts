@@ -4,6 +4,7 @@ import { nextEpoch, type TestFederation } from '@wardkeep/testing';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { OWN } from '../../testing/node-under-test.js';
 import { eventually } from '../../testing/test-federation.js';
+import { CarryController } from '../carry/carry.controller.js';
 import { claimOf, codeOf, IDENTITY, OPERATOR } from './claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from './recovery-node.fixture.js';
 
@@ -39,7 +40,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
 
   it('compares nobody’s papers with a claim any more', async () => {
     const { claim, parcels } = await claimOf(await leave(), IDENTITY, node.clock.now());
-    await node.claims.open({ claim: claim.text, parcels: [...parcels] });
+    await node.statements.accept({ text: claim.text, parcels: [...parcels] }, 'peer/2');
     const begun = jest.spyOn(node.federationService, 'find');
     node.identityCheck.wake();
     await eventually(() => begun.mock.calls.length > 0);
@@ -53,15 +54,28 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     expect(await codeOf(() => node.claims.query(query))).toBe('FEDERATION_MOVED');
   });
 
-  it('throws FEDERATION_MOVED for notes, and signs no admission for a code that it gave before', async () => {
+  it('throws FEDERATION_MOVED for notes, admissions, admission codes, claims and evidence', async () => {
     const { code } = await node.admission.createCode(OPERATOR);
     const next = await leave();
     expect(await codeOf(() => node.vouching.vouch())).toBe('ok');
     expect(await codeOf(() => node.notes.add(built.claim.id, 'has called', OPERATOR))).toBe('FEDERATION_MOVED');
     const { claim, parcels } = await claimOf(next, IDENTITY, node.clock.now());
     const open = () => node.claims.open({ claim: claim.text, parcels: [...parcels], admissionCode: code });
-    expect(await codeOf(open)).toBe('ok');
+    expect(await codeOf(open)).toBe('FEDERATION_MOVED');
+    expect(await codeOf(() => node.admissions.admit(built.claim.id, OPERATOR))).toBe('FEDERATION_MOVED');
+    expect(await codeOf(() => node.admission.createCode(OPERATOR))).toBe('FEDERATION_MOVED');
+    expect(await codeOf(() => node.intakeOfEvidence.name({ evidence: '', parcels: [] }))).toBe('FEDERATION_MOVED');
     expect(await node.count('statements', "type = 'admission'")).toBe(0);
+  });
+
+  it('rejects a veto with FEDERATION_MOVED, and names the epoch that clients follow', async () => {
+    const { backupId } = sealed.manifest.body.header;
+    const veto = node.signAsOwner('ada', 'veto', { claimId: built.claim.id, backupId });
+    await leave();
+    expect(await node.get(CarryController).carry({ statements: [veto] })).toMatchObject({
+      results: [{ accepted: false, code: 'FEDERATION_MOVED' }],
+      epoch: 2,
+    });
   });
 
   it('shows a claimant nothing of a backup whose part of this epoch has not come', async () => {

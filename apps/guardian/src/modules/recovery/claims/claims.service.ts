@@ -54,9 +54,10 @@ export class ClaimsService {
    *
    * @param request - The claim and its parcels.
    * @param address - Where it comes from.
-   * @throws ProblemError CLAIMS_FULL, RATE_LIMITED, CLOCK_SKEW, CLAIM_INVALID, EPOCH_OVER, …
+   * @throws ProblemError CLAIMS_FULL, RATE_LIMITED, CLOCK_SKEW, CLAIM_INVALID, EPOCH_OVER, FEDERATION_MOVED, …
    */
   async open(request: OpenClaimRequest, address?: string): Promise<StatementId> {
+    await this.federation.requireNotDeparted();
     const membership = await this.federation.current();
     const claim = await fromInput(() => {
       const parsed = parseEnvelopeOf(request.claim, 'claim');

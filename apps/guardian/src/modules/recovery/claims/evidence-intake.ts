@@ -31,9 +31,10 @@ export class EvidenceIntake {
   /**
    * Takes in documents by name, with their keys.
    *
-   * @throws ProblemError ADMISSION_NEEDED, EVIDENCE_TOO_MUCH, CLAIM_NOT_FOUND, DISK_FULL, EPOCH_OVER, CLAIM_INVALID, …
+   * @throws ProblemError ADMISSION_NEEDED, EVIDENCE_TOO_MUCH, CLAIM_NOT_FOUND, DISK_FULL, EPOCH_OVER, FEDERATION_MOVED, CLAIM_INVALID, …
    */
   async name({ evidence, parcels }: NameEvidenceRequest): Promise<void> {
+    await this.federation.requireNotDeparted();
     await this.disk.assertRoom();
     await fromInput(() => this.statements.accept({ text: evidence, parcels }, 'client'));
   }
@@ -46,6 +47,7 @@ export class EvidenceIntake {
    *   EPOCH_OVER, FEDERATION_MOVED, and as `EvidenceRoom`
    */
   async add(claimId: string, digest: string, payload: Payload): Promise<void> {
+    await this.federation.requireNotDeparted();
     const standing = requireGoing(await this.standing.getForClaimant(claimId));
     const named = (await this.evidence.list(this.db, claimId)).find((each) => each.digest === digest);
     if (named === undefined) throw claimProblem('EVIDENCE_NOT_FOUND', 'claim names no evidence with this digest');

@@ -6,6 +6,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/database.js';
 import { networkOf, type OperatorCaller, RateLimits } from '../../../platform/http/index.js';
+import { FederationService } from '../../federation-core/federation.service.js';
 import { AdmissionCodeRepository } from './admission-code.repository.js';
 import { ClaimAdmission } from './claim-admission.js';
 import { ClaimPlaces, claimsFull } from './claim-places.js';
@@ -36,6 +37,7 @@ export class AdmissionService {
     private readonly codes: AdmissionCodeRepository,
     private readonly rates: RateLimits,
     private readonly admissions: ClaimAdmission,
+    private readonly federation: FederationService,
   ) {}
 
   /**
@@ -82,8 +84,10 @@ export class AdmissionService {
    * Makes a code that lets one claim pass within 7 days.
    *
    * @param operator - Who asks for it.
+   * @throws ProblemError FEDERATION_MOVED
    */
   async createCode(operator: OperatorCaller): Promise<{ readonly code: string; readonly expiresAt: number }> {
+    await this.federation.requireNotDeparted();
     const code = encodeBase64url(this.rng.bytes(CODE_BYTES));
     const now = this.clock.now();
     const expiresAt = now + CODE_LIFETIME_MS;

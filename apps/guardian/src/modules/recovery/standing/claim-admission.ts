@@ -32,7 +32,7 @@ export class ClaimAdmission {
    */
   async sign(tx: Tx, claimId: StatementId, origin: 'self' | 'console'): Promise<boolean> {
     const self = this.federation.findSelf((await this.federation.current()).current);
-    // One that has left lets nobody in any more; a claim that came by its code goes on like any other.
+    // A node that is no guardian of this epoch admits nobody; a claim that came with its code goes on like any other.
     if (self === null || (await this.facts.of(tx, claimId)).admissions.some(({ by }) => by.index === self.index))
       return false;
     const statement = await this.federation.sign('admission', { claimId });
@@ -44,10 +44,11 @@ export class ClaimAdmission {
   /**
    * An operator has talked to the claimant, and wants to see documents.
    *
-   * @throws ProblemError CLAIM_NOT_FOUND, CLAIM_CLOSED
+   * @throws ProblemError CLAIM_NOT_FOUND, CLAIM_CLOSED, FEDERATION_MOVED
    */
   async admit(claimId: StatementId, operator: OperatorCaller): Promise<void> {
     await this.db.write(async (tx) => {
+      this.federation.self(await this.federation.current());
       const claim = await this.claims.find(tx, claimId);
       if (claim === null) throw claimProblem('CLAIM_NOT_FOUND', 'this guardian knows no claim with this id');
       if (isFinalClaimStatus(claim.status))
