@@ -50,7 +50,9 @@ export class ClaimRecords {
     const isOffered = await this.entries.offer(entries.filter((entry) => entry.basis === 'none' && entry !== opening));
     this.identities.wake();
     const isLocked = isNew && reported.status === 'disputed';
-    const isComplete = reported.status === 'live' && isDated && isOffered && !people.isMissing;
+    // Asking again daily keeps the claim from being erased, and reopens it once this node has the backup that it waits for.
+    const isExpiredHere = (await this.claims.find(this.db, subject.id))?.status === 'expired';
+    const isComplete = reported.status === 'live' && !isExpiredHere && isDated && isOffered && !people.isMissing;
     return { isLocked, isSettled: isComplete || (reported.status === 'closed' && isDated && isOffered) };
   }
 

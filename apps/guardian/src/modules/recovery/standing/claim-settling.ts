@@ -12,6 +12,7 @@ import {
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/database.js';
 import { OwnerKeyOverrideRepository } from '../../enrolment/owner-key-override.repository.js';
+import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimFactsReader } from './claim-facts.js';
 import { ClaimNews } from './claim-news.js';
@@ -34,6 +35,7 @@ export class ClaimSettling {
     private readonly standing: StandingService,
     private readonly certificates: HeirsCertificates,
     private readonly news: ClaimNews,
+    private readonly pending: PendingHistories,
   ) {}
 
   /**
@@ -97,6 +99,9 @@ export class ClaimSettling {
     const closedAt = isFinalClaimStatus(state.status) ? (claim.closed_at ?? this.clock.now()) : null;
     if (!(await this.claims.move(tx, claim.claim_id, claim.status, state, closedAt)))
       throw new Error('claim moved while it was being judged');
+    // A backup that this node lacks may have a longer waiting period, so the other guardians have to confirm the expiry.
+    if (state.status === 'expired' && state.approvedAt !== null)
+      await this.pending.add(tx, { kind: 'claim', id: claim.claim_id }, claim.claim_id);
   }
 
   /**
