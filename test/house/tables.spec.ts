@@ -24,6 +24,7 @@ const JOINS = new Map([
   ],
   ['enrolment/epoch-part.repository.ts', ['backups']],
   ['enrolment/plan-key.repository.ts', ['statements']],
+  ['enrolment/stored-policy.repository.ts', ['backups', 'plan_keys', 'statements']],
   ['enrolment/stored-version.repository.ts', ['backup_parts', 'backups', 'epoch_parts', 'settings']],
   ['health/shared-id.repository.ts', ['statements']],
   ['operators/logins.repository.ts', ['operators']],

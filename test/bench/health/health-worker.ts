@@ -11,7 +11,16 @@ import { startNode } from '@wardkeep/guardian/dist/node/start-node.js';
 import { loadConfig } from '@wardkeep/guardian/dist/platform/config/node-config.js';
 import { Keystore } from '@wardkeep/guardian/dist/platform/keystore/keystore.js';
 import { createLog } from '@wardkeep/guardian/dist/platform/logging/logger.js';
-import { type Path, requireParts, requirePayload, verifyEpochPart, verifyManifest } from '@wardkeep/protocol';
+import {
+  areNamedParcels,
+  isSignedBy,
+  parseEnvelopeOf,
+  type Path,
+  requireParts,
+  requirePayload,
+  verifyEpochPart,
+  verifyManifest,
+} from '@wardkeep/protocol';
 import Sqlite from 'libsql';
 
 /** One measurement. The process runs the node of the folder that is its argument, and `backups` are intact on it. */
@@ -53,21 +62,23 @@ async function scrub(backups: number): Promise<void> {
   if (result?.checked !== backups || result.found > 0) throw new Error(`scrub ended with ${JSON.stringify(result)}`);
 }
 
-/** One query, and the same signatures, commitments and digest. Every backup has one path. */
+/** One query, and the same signatures, commitments and digest. Every backup has one path and one policy. */
 async function bare(backups: number): Promise<void> {
   const membership = await get(FederationService).current();
   const keystore = get(Keystore);
   const db = new Sqlite(join(folder, 'guardian.db'));
-  const query = db.prepare(`SELECT b.manifest, e.text, p.path, p.sealed, c.content FROM backups b
-    JOIN epoch_parts e USING (manifest_id) JOIN backup_parts p USING (manifest_id) JOIN payloads c USING (manifest_id)`);
+  const query = db.prepare(`SELECT b.manifest, e.text, p.path, p.sealed, c.content, s.text, s.attachments FROM backups b
+    JOIN epoch_parts e USING (manifest_id) JOIN backup_parts p USING (manifest_id) JOIN payloads c USING (manifest_id)
+    JOIN statements s ON s.id = b.policy_id`);
   let checked = 0;
-  for (const row of query.raw().iterate() as Iterable<[string, string, Path, Buffer, Buffer]>) {
-    const [text, part, path, sealed, payload] = row;
+  for (const row of query.raw().iterate() as Iterable<[string, string, Path, Buffer, Buffer, string, string]>) {
+    const [text, part, path, sealed, payload, policyText, parcels] = row;
     const manifest = verifyManifest(text, { federationId: membership.federationId });
     const commitments = verifyEpochPart(part, manifest, membership).paths.get(path)!;
     requireParts(path, decryptParts(keystore, 1, manifest.id, path, sealed), commitments, 1);
     requirePayload(payload, manifest.body.payload);
-    checked += 1;
+    const policy = parseEnvelopeOf(policyText, 'policy');
+    if (isSignedBy(policy, policy.body.signer.key) && areNamedParcels(policy, JSON.parse(parcels))) checked += 1;
   }
   db.close();
   if (checked !== backups) throw new Error(`bare loop read ${String(checked)} rows`);

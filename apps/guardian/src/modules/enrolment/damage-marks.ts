@@ -8,7 +8,7 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 /** The id of a version is its manifest id, that of evidence `claimId/digest`. */
 export type MarkKind = 'version' | 'evidence';
 /** `unreadable`: the database failed on the row. */
-export type Damage = VersionDamage | 'content' | 'unreadable';
+export type Damage = VersionDamage | 'policy' | 'plan-key' | 'content' | 'unreadable';
 
 /** The work list of repair. A marked version does not count as held here. */
 @Injectable()

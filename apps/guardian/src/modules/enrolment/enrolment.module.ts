@@ -31,12 +31,14 @@ import { PayloadRepository } from './payload.repository.js';
 import { PendingHistories } from './pending-histories.js';
 import { PlanKeyRepository } from './plan-key.repository.js';
 import { PlanKeys } from './plan-keys.js';
+import { PolicyChecks } from './policy-checks.js';
 import { PolicyHandler } from './policy.handler.js';
 import { PushSubscriptionRepository } from './push-subscription.repository.js';
 import { Quotas } from './quotas.js';
 import { ReceiptHandler } from './receipt.handler.js';
 import { StagingPlace } from './staging-place.js';
 import { StagingService } from './staging.service.js';
+import { StoredPolicyRepository } from './stored-policy.repository.js';
 import { StoredVersionRepository } from './stored-version.repository.js';
 import { Sweeper } from './sweeper.js';
 import { VersionChecks } from './version-checks.js';
@@ -51,9 +53,10 @@ const REPOSITORIES = [
   PayloadRepository,
   PlanKeyRepository,
   PushSubscriptionRepository,
+  StoredPolicyRepository,
   StoredVersionRepository,
 ];
-const INTEGRITY = [DamageMarks, HoldingProofs, VersionChecks];
+const INTEGRITY = [DamageMarks, HoldingProofs, PolicyChecks, VersionChecks];
 const FOR_TRANSFER = [BackupRetirement, Deletions, PendingHistories, Sweeper];
 const HANDLERS = [CheckInHandler, CommitHandler, DeletionHandler, PolicyHandler, ReceiptHandler];
 

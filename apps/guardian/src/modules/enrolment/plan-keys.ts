@@ -1,6 +1,6 @@
 // Keys of what owners tell guardians. They are sealed to guardians of one epoch, and plans are needed in all that follow.
 import { Injectable } from '@nestjs/common';
-import type { SealingKeyPair, SecretBytes } from '@wardkeep/crypto';
+import { CryptoError, type SealingKeyPair, type SecretBytes } from '@wardkeep/crypto';
 import {
   copyPlanKey,
   openPlanKey,
@@ -148,8 +148,15 @@ export class PlanKeys implements EpochContents {
     return { policy_id: policyId, epoch, sealed };
   }
 
-  private decrypt({ policy_id: policyId, epoch, sealed }: PlanKeyRow): SecretBytes {
-    return this.keystore.decryptAtRest(epoch, contextOf(policyId), sealed);
+  /** @returns The key, which the caller wipes; null if the row is damaged. The scrub reports and repairs that. */
+  decrypt({ policy_id: policyId, epoch, sealed }: PlanKeyRow): SecretBytes | null {
+    if (!this.keystore.opensEpoch(epoch)) return null;
+    try {
+      return this.keystore.decryptAtRest(epoch, contextOf(policyId), sealed);
+    } catch (error) {
+      if (error instanceof CryptoError) return null;
+      throw error;
+    }
   }
 }
 

@@ -52,7 +52,7 @@ export class StoredVersionRepository {
         WHEN b.status = 'committed'
           AND EXISTS (SELECT 1 FROM backup_parts AS p WHERE p.manifest_id = b.manifest_id AND p.epoch = ?)
           AND NOT EXISTS (SELECT 1 FROM settings AS s
-            WHERE s.key = 'damaged-version/' || b.manifest_id AND s.value <> 'earlier-part') THEN 'intact'
+            WHERE s.key = 'damaged-version/' || b.manifest_id AND s.value NOT IN ('earlier-part', 'plan-key', 'earlier-part plan-key')) THEN 'intact'
         ELSE 'lacking' END AS holding
       FROM backups AS b WHERE b.manifest_id > ? ORDER BY b.manifest_id LIMIT ?`;
     return reader.query(sql, [epoch, after, limit], HOLDING);

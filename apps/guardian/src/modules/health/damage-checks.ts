@@ -4,6 +4,7 @@ import { Database } from '../../platform/database/database.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
 import type { Damage, MarkKind } from '../enrolment/damage-marks.js';
+import { PolicyChecks } from '../enrolment/policy-checks.js';
 import { StoredVersionRepository } from '../enrolment/stored-version.repository.js';
 import { VersionChecks } from '../enrolment/version-checks.js';
 import { FederationService } from '../federation-core/federation.service.js';
@@ -30,6 +31,7 @@ export class DamageChecks {
     private readonly backups: BackupRepository,
     private readonly versions: StoredVersionRepository,
     private readonly checks: VersionChecks,
+    private readonly policies: PolicyChecks,
     private readonly evidence: EvidenceRepository,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -61,7 +63,8 @@ export class DamageChecks {
     try {
       if (kind === 'evidence') return await this.#checkEvidence(id);
       const checked = await this.checks.check(id, membership, index);
-      return checked?.status === 'committed' ? checked : { damage: [], bytes: 0 };
+      if (checked?.status !== 'committed') return { damage: [], bytes: 0 };
+      return { damage: [...checked.damage, ...(await this.policies.check(id))], bytes: checked.bytes };
     } catch (error) {
       this.log.error({ err: error, kind, id }, 'stored data cannot be read');
       return { damage: ['unreadable'], bytes: 0 };

@@ -6,6 +6,7 @@ import { Turns } from '../../platform/tasks/turns.js';
 import { DamageMarks, type MarkKind } from '../enrolment/damage-marks.js';
 import { SyncLease } from '../sync/sync-lease.js';
 import { DamageChecks } from './damage-checks.js';
+import { PolicyFetcher } from './policy-fetcher.js';
 import { ReplicaFetcher } from './replica-fetcher.js';
 
 const EVERY_MS = 6 * 3_600_000;
@@ -23,6 +24,7 @@ export class DamageRepair implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly marks: DamageMarks,
     private readonly checks: DamageChecks,
     private readonly fetcher: ReplicaFetcher,
+    private readonly policies: PolicyFetcher,
     private readonly lease: SyncLease,
     @Inject(LOG) private readonly log: Log,
   ) {
@@ -71,6 +73,7 @@ export class DamageRepair implements OnApplicationBootstrap, BeforeApplicationSh
       seen.add(damage.join());
       try {
         await (kind === 'version' ? this.fetcher.repairVersion(id, damage) : this.fetcher.repairEvidence(id));
+        if (damage.includes('policy') || damage.includes('plan-key')) await this.policies.repair(id);
       } catch (error) {
         // The mark stays, and the other items are still repaired.
         this.log.error({ err: error, kind, id }, 'damaged item cannot be repaired');

@@ -15,20 +15,23 @@ const COLUMNS = {
   shares: ['backup_parts', 'sealed'],
   manifest: ['backups', 'manifest'],
   'epoch-part': ['epoch_parts', 'text'],
+  policy: ['statements', 'text'],
+  'policy-copy': ['backups', 'policy'],
+  'policy-parcels': ['statements', 'attachments'],
 } as const;
 
 /** Flips one bit in the middle of a stored value. Flipping it again repairs it. */
 export async function flipBit(node: FederationNode, owner: Owner, piece: keyof typeof COLUMNS): Promise<void> {
   const [table, column] = COLUMNS[piece];
-  const isText = piece === 'manifest' || piece === 'epoch-part';
-  const { id } = owner.sealed.manifest;
+  const isText = piece !== 'payload' && piece !== 'shares';
+  const [key, { id }] = table === 'statements' ? ['id', owner.sealed.policy] : ['manifest_id', owner.sealed.manifest];
   await node.get(Database).write(async (tx) => {
     const shape = { [column]: isText ? 'text' : 'blob' } as const;
-    const [row] = await tx.query(`SELECT ${column} FROM ${table} WHERE manifest_id = ?`, [id], shape);
+    const [row] = await tx.query(`SELECT ${column} FROM ${table} WHERE ${key} = ?`, [id], shape);
     const value = row![column]!;
     const bytes = typeof value === 'string' ? Buffer.from(value) : Buffer.from(value);
     bytes[bytes.length >> 1]! ^= 1;
-    const sql = `UPDATE ${table} SET ${column} = ? WHERE manifest_id = ? AND ${column} = ?`;
+    const sql = `UPDATE ${table} SET ${column} = ? WHERE ${key} = ? AND ${column} = ?`;
     await tx.execute(sql, [isText ? bytes.toString() : bytes, id, value]);
   });
 }

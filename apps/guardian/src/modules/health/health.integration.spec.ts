@@ -108,6 +108,28 @@ describe('scrub', () => {
     expect([await checkUp(life, ada, first), await checkUp(life, ben, first)]).toEqual(['proven', 'proven']);
   });
 
+  it('restores a policy, its copy in the version, and its sealed plan keys', async () => {
+    const stored = async () => [
+      await first.get(Database).find('statements', { id: ada.sealed.policy.id }),
+      await ada.rowOn(first),
+    ];
+    const before = await stored();
+    for (const piece of ['policy', 'policy-copy', 'policy-parcels'] as const) {
+      await flipBit(first, ada, piece);
+      expect(await stored()).not.toEqual(before);
+      expect(await scrub(first)).toMatchObject({ scrub: { found: 1 }, damaged: { backups: 0 } });
+      expect(await stored()).toEqual(before);
+    }
+  });
+
+  it('restores a plan key that was kept from an earlier epoch', async () => {
+    const row = { policy_id: ada.sealed.policy.id, epoch: 1, sealed: new Uint8Array(72) };
+    await first.get(Database).write((tx) => tx.insert('plan_keys', row));
+    expect(await ada.plans()).toEqual([undefined, 'plan 1', 'plan 1']);
+    expect(await scrub(first)).toMatchObject({ scrub: { found: 1 }, damaged: { backups: 0 } });
+    expect(await ada.plans()).toEqual(['plan 1', 'plan 1', 'plan 1']);
+  });
+
   it('restores evidence from a peer whose copy matches the digest, and leaves erased evidence erased', async () => {
     const [good, bad] = [Buffer.from('a death certificate'), Buffer.from('a death certificatf')];
     const row = {

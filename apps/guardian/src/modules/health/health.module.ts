@@ -15,6 +15,7 @@ import { HealthState } from './health-state.js';
 import { HealthService } from './health.service.js';
 import { HolderCensus } from './holder-census.js';
 import { Inventory } from './inventory.js';
+import { PolicyFetcher } from './policy-fetcher.js';
 import { RepairProposal } from './repair-proposal.js';
 import { RepairWorker } from './repair.worker.js';
 import { ReplicaFetcher } from './replica-fetcher.js';
@@ -23,7 +24,7 @@ import { ScrubWorker } from './scrub.worker.js';
 import { SharedIdRepository } from './shared-id.repository.js';
 import { StatementReconciler } from './statement-reconciler.js';
 
-const SCRUB = [DamageChecks, DamageRepair, ReplicaFetcher, ScrubWorker];
+const SCRUB = [DamageChecks, DamageRepair, PolicyFetcher, ReplicaFetcher, ScrubWorker];
 const ANTI_ENTROPY = [AntiEntropyWorker, HolderCensus, Inventory, ScanBudget, SharedIdRepository, StatementReconciler];
 
 /** Scrub, anti-entropy, and the refresh that restores missing shares (protocol.md §R). */

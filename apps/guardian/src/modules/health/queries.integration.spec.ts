@@ -4,6 +4,7 @@ import { DamageMarks } from '../enrolment/damage-marks.js';
 import { buildNode, type EnrolmentNode } from '../enrolment/enrolment-node.fixture.js';
 import { commitOf, EPOCHS, sealFor, stageOf } from '../enrolment/enrolment.fixture.js';
 import { PayloadRepository } from '../enrolment/payload.repository.js';
+import { PolicyChecks } from '../enrolment/policy-checks.js';
 import { StoredVersionRepository } from '../enrolment/stored-version.repository.js';
 import { VersionChecks } from '../enrolment/version-checks.js';
 import { FederationService } from '../federation-core/federation.service.js';
@@ -39,7 +40,11 @@ describeOnBothEngines('the queries of scrub and anti-entropy', (databases) => {
 
     await node.db.write((tx) => node.get(PayloadRepository).replace(tx, id, new Uint8Array(3)));
     expect(await damage()).toEqual(['payload']);
-    await marks.mark('version', id, ['earlier-part']);
+    await node.db.write((tx) => tx.update('backups', { policy: '' }, { manifest_id: id }));
+    expect(await node.get(PolicyChecks).check(id)).toEqual(['policy']);
+    await node.get(PolicyChecks).restore(id, [], 1);
+    expect(await node.get(PolicyChecks).check(id)).toEqual([]);
+    await marks.mark('version', id, ['earlier-part', 'plan-key']);
     expect(await intact()).toEqual([id]);
     await marks.mark('version', id, ['payload']);
     expect([await intact(), await marks.page('version', '', 10)]).toEqual([[], [id]]);

@@ -238,6 +238,13 @@ export class StatementRepository {
     return reader.query(sql, [ownerKey, limit], TAKE_OVER);
   }
 
+  /** Overwrites a damaged text, and damaged attachments if they are given and were not erased, with verified copies. */
+  async restore(tx: Tx, { id, text }: Pick<StatementRow, 'id' | 'text'>, attachments: string | null): Promise<void> {
+    const sql = `UPDATE statements SET text = ?,
+      attachments = CASE WHEN attachments IS NOT NULL THEN COALESCE(?, attachments) END WHERE id = ?`;
+    await tx.execute(sql, [text, attachments, id]);
+  }
+
   /** Drops what travelled beside statements. What was signed stays, and with it the log. */
   async dropAttachments(tx: Tx, about: About, types: readonly StatementType[]): Promise<void> {
     await tx.update('statements', { attachments: null }, { ...about, type: types });
