@@ -1,13 +1,13 @@
 // Versions and evidence files that failed verification on this node. Each has one row among the settings.
 import { Inject, Injectable } from '@nestjs/common';
 import type { VersionDamage } from '@wardkeep/protocol';
-import { Database } from '../../platform/database/database.js';
+import { Database, type Tx } from '../../platform/database/database.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 
 /** The id of a version is its manifest id, that of evidence `claimId/digest`. */
 export type MarkKind = 'version' | 'evidence';
-/** `unreadable`: the database failed on the row. */
+/** `unreadable`: reading the row failed, and which piece is damaged is not known. */
 export type Damage = VersionDamage | 'policy' | 'plan-key' | 'content' | 'unreadable';
 
 /** The work list of repair. A marked version does not count as held here. */
@@ -32,6 +32,14 @@ export class DamageMarks {
     this.log.warn({ kind, id, damage }, 'stored data is damaged');
     await this.db.write((tx) => this.settings.save(tx, name, value));
     for (const listener of this.#listeners) listener();
+  }
+
+  /** Marks a version within a transaction, unless it has a mark. Repair finds out which piece is damaged. */
+  async markUnreadable(tx: Tx, id: string): Promise<void> {
+    if ((await this.settings.find(`damaged-version/${id}`, tx)) !== null) return;
+    this.log.warn({ kind: 'version', id, damage: ['unreadable'] }, 'stored data is damaged');
+    await this.settings.save(tx, `damaged-version/${id}`, 'unreadable');
+    for (const listener of this.#listeners) tx.afterCommit(listener);
   }
 
   async clear(kind: MarkKind, id: string): Promise<void> {

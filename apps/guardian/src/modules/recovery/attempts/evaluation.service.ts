@@ -104,7 +104,8 @@ export class EvaluationService {
     const contents = await this.contents.find(this.db, backup.row, attempt.path, membership);
     const held = await this.parts.get(attempt.manifestId, attempt.path, membership.current.epoch);
     try {
-      if (contents === null) throw new Error('parts of a backup are held without the commitments to them');
+      if (contents === null)
+        throw attemptProblem('PARTS_NOT_HELD', "this guardian's commitments to its parts are missing or damaged");
       const publicPart = commitmentAt(contents.commitments.oprf, index);
       const { beta, proof } = evaluate(held.oprfPart, publicPart, alpha, this.rng);
       const fields = { ...attempt, beta: encodeBase64url(beta), proof: encodeBase64url(proof) };

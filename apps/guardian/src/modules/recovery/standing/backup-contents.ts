@@ -1,9 +1,11 @@
 // A backup's public statements: read again and again, each checked once.
 import { Injectable } from '@nestjs/common';
-import { remember } from '@wardkeep/crypto';
+import { CryptoError, remember } from '@wardkeep/crypto';
 import {
   claimedPath,
   claimRules,
+  isProtocolError,
+  parseEnvelope,
   parseEnvelopeOf,
   verifyEpochPart,
   verifyManifest,
@@ -17,12 +19,35 @@ import {
 } from '@wardkeep/protocol';
 import type { Reads } from '../../../platform/database/reader.js';
 import type { BackupRow } from '../../enrolment/backup.repository.js';
+import { DamageMarks } from '../../enrolment/damage-marks.js';
 import { EpochPartRepository } from '../../enrolment/epoch-part.repository.js';
 
 const MOST_BACKUPS = 500;
 
 const policyPathsOf = remember((policy) => parseEnvelopeOf(policy, 'policy').body.paths, MOST_BACKUPS);
 const headerOf = remember((manifest) => parseEnvelopeOf(manifest, 'manifest').body.header, MOST_BACKUPS);
+/** More than the bounds let the backups of one identity have. */
+const MAX_STATEMENTS = 10_000;
+const identify = remember((text): { readonly id: string | null } => {
+  try {
+    return { id: parseEnvelope(text).id };
+  } catch (error) {
+    if (isProtocolError(error)) return { id: null };
+    throw error;
+  }
+}, MAX_STATEMENTS);
+
+/** Whether a stored statement still has the body that its id is the hash of. Check it first, so that damage affects one backup only. */
+export const isIntact = ({ id, text }: { readonly id: string; readonly text: string }): boolean =>
+  identify(text).id === id;
+
+/** As {@link isIntact}, for a version's manifest. */
+export const isManifestIntact = (row: Pick<BackupRow, 'manifest_id' | 'manifest'>): boolean =>
+  isIntact({ id: row.manifest_id, text: row.manifest });
+
+/** As {@link isIntact}, for a version's manifest and its policy in force. */
+export const isRowIntact = (row: BackupRow): boolean =>
+  isManifestIntact(row) && isIntact({ id: row.policy_id, text: row.policy });
 
 /**
  * The public parameters of a path.
@@ -55,9 +80,11 @@ export function findClaimedPath(manifest: string, kind: ClaimKind): ClaimedPath 
 /**
  * Whether a kind of claim may come to a backup: heirs may by the recovery path too where there is no other, unless its owner wants none.
  *
- * @param row - As stored, with the policy in force.
+ * @param row - As stored, with the policy in force. A damaged one may not be claimed.
  */
-export function mayBeClaimed({ manifest, policy }: Pick<BackupRow, 'manifest' | 'policy'>, kind: ClaimKind): boolean {
+export function mayBeClaimed(row: BackupRow, kind: ClaimKind): boolean {
+  if (!isRowIntact(row)) return false;
+  const { manifest, policy } = row;
   const on = findClaimedPath(manifest, kind)?.on;
   const isThroughRecovery = claimRules(kind).isForHeirs && on === 'recovery';
   return on !== undefined && (!isThroughRecovery || policyPathsOf(policy).recovery?.heirs !== false);
@@ -82,12 +109,15 @@ interface PathInForce {
 export class BackupContentsReader {
   #reading: { readonly membership: Membership; readonly read: (texts: string) => SoundEpochPart } | undefined;
 
-  constructor(private readonly parts: EpochPartRepository) {}
+  constructor(
+    private readonly parts: EpochPartRepository,
+    private readonly marks: DamageMarks,
+  ) {}
 
   /**
-   * A path of a version in the epoch in force.
+   * A path of a version in the epoch in force. Call it outside a transaction.
    *
-   * @returns Null while no part of this epoch has reached this node.
+   * @returns Null while no part of this epoch has reached this node, or if the version is damaged; it is then marked for repair.
    */
   async find(
     reader: Reads,
@@ -97,8 +127,14 @@ export class BackupContentsReader {
   ): Promise<PathInForce | null> {
     const row = await this.parts.find(reader, manifestId, membership.current.epoch);
     if (row === null) return null;
-    const commitments = this.#readerFor(membership)(`${manifest}\n${row.text}`).paths.get(path);
-    return commitments === undefined ? null : { epochPart: row.text, commitments };
+    try {
+      const commitments = this.#readerFor(membership)(`${manifest}\n${row.text}`).paths.get(path);
+      return commitments === undefined ? null : { epochPart: row.text, commitments };
+    } catch (error) {
+      if (!isProtocolError(error) && !(error instanceof CryptoError)) throw error;
+      await this.marks.mark('version', manifestId, ['unreadable']);
+      return null;
+    }
   }
 
   #readerFor(membership: Membership): (texts: string) => SoundEpochPart {

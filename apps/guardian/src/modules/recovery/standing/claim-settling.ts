@@ -11,6 +11,7 @@ import {
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/database.js';
+import { DamageMarks } from '../../enrolment/damage-marks.js';
 import { OwnerKeyOverrideRepository } from '../../enrolment/owner-key-override.repository.js';
 import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
@@ -36,6 +37,7 @@ export class ClaimSettling {
     private readonly certificates: HeirsCertificates,
     private readonly news: ClaimNews,
     private readonly pending: PendingHistories,
+    private readonly marks: DamageMarks,
   ) {}
 
   /**
@@ -47,6 +49,7 @@ export class ClaimSettling {
     let standing = await this.standing.get(tx, claimId);
     if (await this.settleOverrides(tx, standing)) standing = await this.standing.get(tx, claimId);
     if (await this.certificates.note(tx, standing)) standing = await this.standing.get(tx, claimId);
+    for (const manifestId of standing.damaged) await this.marks.markUnreadable(tx, manifestId);
     await this.admit(tx, standing);
     if (!isExpiryUnknown(standing)) await this.move(tx, standing.claim, standing.state);
     await this.endEarlier(tx, standing);

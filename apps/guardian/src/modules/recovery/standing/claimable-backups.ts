@@ -7,7 +7,7 @@ import { BackupRepository } from '../../enrolment/backup.repository.js';
 import type { OverrideRow } from '../../enrolment/owner-key-override.repository.js';
 import { listCommits } from '../../enrolment/staged-policy.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { ownerKeyOf } from './backup-contents.js';
+import { isManifestIntact, ownerKeyOf } from './backup-contents.js';
 import { byBackup } from './by-backup.js';
 import { keysIn } from './owner-acts.js';
 
@@ -36,15 +36,13 @@ export class ClaimableBackups {
     return new Map(
       backupIds.map((backupId) => {
         const known = listCommits(commits.get(backupId) ?? []);
+        const commitOf = (id: string) => known.find(({ manifestId }) => manifestId === id);
         const held = (rows.get(backupId) ?? []).map((row) => ({
           manifestId: row.manifest_id,
           backupVersion: row.backup_version,
-          madeBy: ownerKeyOf(row.manifest),
+          madeBy: isManifestIntact(row) ? ownerKeyOf(row.manifest) : (commitOf(row.manifest_id)?.ownerKey ?? ''),
           // The receipts date a commit that reached this node late.
-          committedAt: Math.min(
-            row.committed_at ?? 0,
-            known.find(({ manifestId }) => manifestId === row.manifest_id)?.committedAt ?? Infinity,
-          ),
+          committedAt: Math.min(row.committed_at ?? 0, commitOf(row.manifest_id)?.committedAt ?? Infinity),
         }));
         const isHeld = ({ manifestId }: HeldVersion): boolean => held.some((each) => each.manifestId === manifestId);
         // A version that was lost, left behind or erased still supersedes those before it.

@@ -8,7 +8,7 @@ import { Keystore } from '../../../platform/keystore/keystore.js';
 import { BackupRepository, type BackupRow } from '../../enrolment/backup.repository.js';
 import { OwnerKeyOverrideRepository } from '../../enrolment/owner-key-override.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { mayBeClaimed } from './backup-contents.js';
+import { isIntact, mayBeClaimed } from './backup-contents.js';
 import { byBackup } from './by-backup.js';
 import { ClaimNameRepository } from './claim-name.repository.js';
 import type { ClaimRow } from './claim.repository.js';
@@ -74,7 +74,8 @@ export class PeopleConcerned {
   async list(asked: Pick<ClaimRow, 'kind' | 'opened_at'>, rows: readonly BackupRow[]): Promise<readonly Concerned[]> {
     if (rows.length === 0) return [];
     const ids = rows.map((row) => row.backup_id);
-    const said = byBackup(await this.statements.list(this.db, { backup_id: ids }, ['commit', 'policy']));
+    const stored = await this.statements.list(this.db, { backup_id: ids }, ['commit', 'policy']);
+    const said = byBackup(stored.filter((each) => each.type !== 'policy' || isIntact(each)));
     const overrides = byBackup(await this.overrides.list(this.db, ids, asked.kind));
     const found = new Map<string, Concerned>();
     for (const row of rows) {

@@ -27,7 +27,7 @@ import { OwnerKeyOverrideRepository } from '../../enrolment/owner-key-override.r
 import { PendingHistories } from '../../enrolment/pending-histories.js';
 import { FederationService } from '../../federation-core/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { findClaimedPath, pathsOf } from './backup-contents.js';
+import { findClaimedPath, isIntact, isRowIntact, pathsOf } from './backup-contents.js';
 import { byBackup } from './by-backup.js';
 import { ClaimableBackups } from './claimable-backups.js';
 import { ClaimFactsReader, type KnownFacts } from './claim-facts.js';
@@ -70,6 +70,8 @@ export interface ClaimStanding {
   readonly tally: Tally;
   readonly state: ClaimState;
   readonly backups: readonly BackupStanding[];
+  /** Manifest ids of the claimed versions that are left out of `backups`, because their manifest or a policy is damaged here. */
+  readonly damaged: readonly string[];
 }
 
 /** Gathers the facts of a claim in a handful of small reads, so that it can be done inside the write unit that acts on the outcome. */
@@ -126,7 +128,7 @@ export class StandingService {
     const membership = await this.federation.current();
     const facts = known ?? (await this.facts.of(reader, claim.claim_id));
     const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-    const backups = await this.judgeBackups(reader, claim, membership, facts, ballots);
+    const { backups, damaged } = await this.judgeBackups(reader, claim, membership, facts, ballots);
     const state = claimState({
       claimId: claim.claim_id,
       kind: claim.kind,
@@ -139,7 +141,7 @@ export class StandingService {
       defaultDelaySeconds: membership.policies[claimRules(claim.kind).delay],
       now: this.clock.now(),
     });
-    return { membership, claim, facts, ballots, ...decisiveOf(ballots, claim.claim_id), state, backups };
+    return { membership, claim, facts, ballots, ...decisiveOf(ballots, claim.claim_id), state, backups, damaged };
   }
 
   private async judgeBackups(
@@ -148,14 +150,14 @@ export class StandingService {
     membership: Membership,
     facts: KnownFacts,
     ballots: Ballots,
-  ): Promise<BackupStanding[]> {
-    if (claim.lookup_tag === null) return [];
+  ): Promise<Pick<ClaimStanding, 'backups' | 'damaged'>> {
+    if (claim.lookup_tag === null) return NO_BACKUPS;
     const ofHeirs = claimRules(claim.kind).isForHeirs ? { claim, membership, facts, ballots } : null;
     const rows =
       ofHeirs === null
         ? await this.backups.listUnder(reader, claim.lookup_tag)
         : await this.heirs.listBackups(reader, ofHeirs);
-    if (rows.length === 0) return [];
+    if (rows.length === 0) return NO_BACKUPS;
     const ids = [...new Set(rows.map((row) => row.backup_id))];
     const said = byBackup([...(await this.statements.list(reader, { backup_id: ids }, OWNER_SAYS)), ...facts.vetoes]);
     const overriding = await this.overrides.list(reader, ids, claim.kind);
@@ -170,8 +172,11 @@ export class StandingService {
     const now = this.clock.now();
     const approvedSince = ofHeirs === null ? claim.opened_at : firstApprovalAt(ballots, claim.claim_id);
     const judgeHeirs = ofHeirs === null ? null : await this.heirs.judge(reader, ofHeirs, ids);
-    return rows.flatMap((row) => {
-      const opened = findClaimedPath(row.manifest, claim.kind);
+    const isDamaged = (row: BackupRow): boolean =>
+      !isRowIntact(row) || (said.get(row.backup_id) ?? []).some((each) => each.type === 'policy' && !isIntact(each));
+    const damaged = rows.filter(isDamaged).map((row) => row.manifest_id);
+    const backups = rows.flatMap((row) => {
+      const opened = damaged.includes(row.manifest_id) ? null : findClaimedPath(row.manifest, claim.kind);
       if (opened === null) return [];
       const acts = ownerActs(row, said.get(row.backup_id) ?? [], overrides.get(row.backup_id) ?? [], now);
       const { policies, vetoed, deletedAt, overriddenAt, lacksPolicy } = acts;
@@ -190,9 +195,11 @@ export class StandingService {
       const isIncomplete = lacksPolicy || locked.has(row.backup_id) || locked.has(claim.claim_id);
       return [{ row, ...opened, state, overriddenAt, policies, isIncomplete, isClaimable, alongside }];
     });
+    return { backups, damaged };
   }
 }
 
+const NO_BACKUPS = { backups: [], damaged: [] } as const;
 const OWNER_SAYS = ['commit', 'policy', 'deletion'] as const;
 
 /** Since when any guardian approves a claim, counting approvals that stand; null when none does. */
