@@ -36,7 +36,7 @@ export async function fillNodes(nodes: readonly GuardianNode[], backups: number)
     for (const place of places)
       await place.database.write(async (tx) => {
         for (const [at, each] of made.entries()) {
-          await insert(tx, place, config, each);
+          await insert(tx, place, config, each, commits[at]!.body.receipts[place.index - 1]!);
           for (const statement of [commits[at]!, each.policy]) await say(tx, each, statement);
         }
       });
@@ -84,7 +84,13 @@ async function say(
   });
 }
 
-async function insert(tx: Tx, { index, keystore }: Place, { id, epoch }: SealedConfig, made: MadeBackup) {
+async function insert(
+  tx: Tx,
+  { index, keystore }: Place,
+  { id, epoch }: SealedConfig,
+  made: MadeBackup,
+  receipt: string,
+) {
   const { manifest, epochPart, policy, payload } = made;
   const { header } = manifest.body;
   const parcel = made.parcels.get(index)!;
@@ -105,7 +111,7 @@ async function insert(tx: Tx, { index, keystore }: Place, { id, epoch }: SealedC
     policy: policy.text,
     policy_id: policy.id,
     policy_number: 1,
-    receipt: null,
+    receipt,
     stored_bytes: bytes,
     staged_at: now,
     committed_at: now,
