@@ -90,8 +90,10 @@ export class Federation {
   }
 
   async takeOffline(guardian: Guardian): Promise<void> {
-    guardian.downSince = Date.now();
+    const since = Date.now();
     await guardian.stop();
+    // Only now: a reshare's operators restart a guardian that is down, and a stopping node still holds its folder's lock.
+    guardian.downSince = since;
   }
 
   async bringBack(guardian: Guardian): Promise<void> {
