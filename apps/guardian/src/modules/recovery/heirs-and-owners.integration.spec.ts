@@ -92,6 +92,31 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       expect(await sweep()).toBe(1);
     });
 
+    it('starts the waiting period when an override voids both a veto and a policy that excludes the executor', async () => {
+      sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      const backupId = idOf(sealed);
+      const since = node.clock.now();
+      node.clock.time += DAY;
+      const friend = digestField.parse(encodeBase64url(sha256(utf8('friend'))));
+      const paths = { recovery: {}, inheritance: { ...ASKS, executors: [{ digest: friend }] } };
+      await node.sayAs('ada', 'policy', { backupId, number: 2, paths, plan: null, parcelDigests: [] });
+      built = await heirs.claim();
+      await heirs.certify(built, sealed);
+      await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId });
+      for (const index of node.quorum) await overrideAs(index, since);
+      const storedStatus = async () => (await node.standing.getClaim(built.claim.id)).status;
+      node.clock.time += 90 * DAY - 1;
+      await node.sweeper.sweep();
+      expect(await storedStatus()).toBe('vetoed');
+      node.clock.time += 1;
+      await node.sweeper.sweep();
+      node.clock.time += 28 * DAY - 1;
+      expect(await ticket(1)).toBe('DELAY_NOT_OVER');
+      node.clock.time += 1;
+      expect(await ticket(1)).toBe('ok');
+      expect(await storedStatus()).toBe('approved');
+    });
+
     it('undoes what a thief has done since the death, and nothing that the owner had asked for', async () => {
       const month = { ...ASKS, waitingSeconds: 30 * 86_400 };
       sealed = await node.enrol('ada', undefined, { heirs: month, unlock: 'quorum' });

@@ -243,9 +243,13 @@ export class ClaimRepository {
     await tx.update('claims', { identity_status: 'pending' }, where);
   }
 
-  /** Claims that guardians have approved and that may still be given something: what they wait for ends by itself. */
+  /**
+   * Approved claims whose state can change without a new statement on them. Vetoed ones are included: an override takes effect with
+   * time, and can both void the veto and complete the heirs' certificate.
+   */
   async listAwaiting(reader: Reads, now: number): Promise<string[]> {
-    const sql = `SELECT claim_id FROM claims WHERE status IN ('approved', 'released') AND expires_at >= ? LIMIT 500`;
+    const sql = `SELECT claim_id FROM claims WHERE expires_at >= ?
+      AND (status IN ('approved', 'released') OR (status = 'vetoed' AND approved_at IS NOT NULL)) LIMIT 500`;
     return (await reader.query(sql, [now], CLAIM_ID)).map((row) => row.claim_id);
   }
 
