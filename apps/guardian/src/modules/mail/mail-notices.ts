@@ -131,9 +131,9 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
 
   /** Null when nothing waits any more. */
   async #caseWords(federation: string): Promise<string | null> {
-    const config = await this.federation.current();
-    const { signingKey } = this.federation.self(config);
-    const open = await this.claims.countWaiting(this.database, signingKey);
+    const membership = await this.federation.current();
+    const keys = membership.keysOf(membership.current, this.federation.self(membership));
+    const open = await this.claims.countWaiting(this.database, ...keys);
     if (open === 0) return null;
     const cases = open === 1 ? 'One case waits' : `${String(open)} cases wait`;
     return `${cases} for the vote of this guardian in ${federation}.`;

@@ -73,7 +73,8 @@ export class CasesService {
     }
     const membership = await this.federation.find();
     const self = membership === null ? null : this.federation.findSelf(membership.current);
-    const waiting = self === null ? 0 : await this.claims.countWaiting(this.db, self.signingKey);
+    const keys = self && membership?.keysOf(membership.current, self);
+    const waiting = keys ? await this.claims.countWaiting(this.db, ...keys) : 0;
     const unadmitted = await this.claims.countUnadmitted(this.db);
     return { cases: summaries, counts: await this.claims.countByStatus(this.db), waiting, unadmitted };
   }

@@ -68,7 +68,9 @@ export class ReleaseService {
     const payload = withPayload ? await this.payloads.find(this.db, manifestId) : null;
     const held = await this.parts.get(manifestId, path, epoch);
     try {
-      const context = { federationId, epoch, guardianKey: self.signingKey, recipient: claim.sealing_key };
+      // The client opens the parts under the key that signs the release. After a restore that is not the key in the config.
+      const { signingKey: guardianKey } = this.federation.seat(membership);
+      const context = { federationId, epoch, guardianKey, recipient: claim.sealing_key };
       const sealed = await sealReleasedParts({ ...context, requestId: request.id }, held);
       const release = await this.db.write((tx) => this.record(tx, request, sealed, configId));
       return { release, sealed, ...(payload === null ? {} : { payload }) };

@@ -5,6 +5,7 @@ import {
   buildOwnerKey,
   buildReleaseRequest,
   openReleasedParts,
+  parseEnvelope,
   verifyEpochPart,
   verifyManifest,
   type AttemptFields,
@@ -52,11 +53,10 @@ describeOnBothEngines('when parts are released', (databases) => {
     };
     const ownerKey = async () => (await node.db.find('backups', {}))?.owner_key;
 
-    it('hands over shard and part, sealed to the session, with certificate, request and release in the log', async () => {
-      await node.approve(built.claim.id);
+    const releaseAndOpen = async () => {
       const request = requestWith();
       const answer = await node.releases.release(request.text, true);
-      const { membership } = node;
+      const membership = await node.federationService.current();
       const manifest = verifyManifest(sealed.manifest.text, { federationId: membership.federationId });
       const commitments = verifyEpochPart(sealed.epochPart.text, manifest, membership).paths.get('recovery')!;
       const parts = await openReleasedParts(
@@ -71,6 +71,48 @@ describeOnBothEngines('when parts are released', (databases) => {
         },
         built.session.sealing,
       );
+      return { answer, parts };
+    };
+    /** The node takes generation 2, as after a restore, and the others acknowledge it. */
+    const takeNextGeneration = async () => {
+      const { epoch } = node.config;
+      await node.db.write((tx) => node.keystore.createSigningKey(tx, { epoch, generation: 2 }, node.clock.now()));
+      await node.keystore.refresh();
+      const next = { next: 2, nextKey: node.keystore.signingKeyTexts(epoch).at(-1) };
+      const claim = node.signAs(1, 'instance-claim', next);
+      const fields = { claimId: claim.id, guardianIndex: 1, ...next };
+      const acknowledgements = node.others.map((index) => node.signAs(index, 'instance-acknowledgement', fields));
+      // The fixture has no handlers for these types.
+      const entries = [claim, ...acknowledgements].map(({ text }) => ({
+        statement: parseEnvelope(text) as never,
+        shared: true,
+        origin: 'peer/2' as const,
+      }));
+      await node.db.write((tx) => node.store.record(tx, entries));
+      await node.federationService.refresh();
+    };
+
+    it('releases parts that the claimant can open after the guardian was restored', async () => {
+      await takeNextGeneration();
+      await node.approve(built.claim.id);
+      const { parts } = await releaseAndOpen();
+      expect(parts.statement.by).toMatchObject({ index: 1, generation: 2 });
+    });
+
+    it('counts no case as waiting on which the guardian voted before or after it was restored', async () => {
+      const waiting = async () => (await node.cases.list({ status: 'all', limit: 10 })).waiting;
+      await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
+      await takeNextGeneration();
+      node.clock.time += 1;
+      const later = await node.openClaim();
+      expect(await waiting()).toBe(1);
+      await node.votes.vote(later.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
+      expect(await waiting()).toBe(0);
+    });
+
+    it('hands over shard and part, sealed to the session, with certificate, request and release in the log', async () => {
+      await node.approve(built.claim.id);
+      const { answer, parts } = await releaseAndOpen();
       expect(parts.statement.body.certificate).toHaveLength(node.quorum.length);
       expect(Uint8Array.from(answer.payload!)).toEqual(sealed.payload);
       expect(await node.count('statements', 'log_index IS NULL')).toBe(0);

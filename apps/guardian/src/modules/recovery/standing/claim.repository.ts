@@ -62,11 +62,16 @@ export class ClaimRepository {
     return { ...none, ...Object.fromEntries(rows.map(({ status, many }) => [status, many])) };
   }
 
-  /** How many claims are open on which a signer has neither voted nor vouched for a vote. Heirs whom nobody has let in wait for no vote. */
-  async countWaiting(reader: Reads, signingKey: string): Promise<number> {
+  /**
+   * Counts the open claims on which a guardian has neither voted nor vouched for a vote. Heirs whom nobody has let in wait for no vote.
+   *
+   * @param signingKeys - The guardian's keys of all generations in the current epoch.
+   */
+  async countWaiting(reader: Reads, ...signingKeys: readonly string[]): Promise<number> {
     const sql = `SELECT COUNT(*) AS waiting FROM claims c WHERE status = 'open' AND NOT (${UNADMITTED}) AND NOT EXISTS
-      (SELECT 1 FROM statements s WHERE s.claim_id = c.claim_id AND s.type IN ('vote', 'vouch') AND s.signer_key = ?)`;
-    const [row] = await reader.query(sql, [signingKey], WAITING);
+      (SELECT 1 FROM statements s WHERE s.claim_id = c.claim_id AND s.type IN ('vote', 'vouch')
+        AND s.signer_key IN (${signingKeys.map(() => '?').join(', ')}))`;
+    const [row] = await reader.query(sql, signingKeys, WAITING);
     return row?.waiting ?? 0;
   }
 
