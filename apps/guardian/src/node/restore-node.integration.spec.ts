@@ -4,6 +4,7 @@ import { copyFile, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promi
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto';
+import { parseInvite } from '@wardkeep/protocol';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { FederationService } from '../modules/federation-core/federation.service.js';
 import { OwnInstance } from '../modules/federation/instances/own-instance.service.js';
@@ -219,6 +220,8 @@ describe('when a guardian is restored from its share file', () => {
       const { peers } = await second.admin('GET', '/federation');
       return peers.find(({ index }: { index: number }) => index === 1).urls[0] === `http://127.0.0.1:${port}`;
     });
+    const { code } = await second.admin('POST', '/invites', { label: 'after the restore' });
+    expect(parseInvite(code).guardianUrls).toContain(`http://127.0.0.1:${port}`);
   });
 
   it('throws SHARE_SUPERSEDED over a machine that was restored since, unless told to replace it', async () => {

@@ -108,9 +108,13 @@ export class InvitesService {
     return inviteLink(own?.body.urls[0], code);
   }
 
-  async #encode({ current: config, name }: Membership, token: Uint8Array, expiresAt: number): Promise<string> {
-    const known = await this.announcements.findAll(config.guardians.map(({ signingKey }) => signingKey));
-    const urls = [...new Set(known.flatMap(({ body }) => body.urls.slice(0, 1)))];
+  async #encode(membership: Membership, token: Uint8Array, expiresAt: number): Promise<string> {
+    const { current: config, name } = membership;
+    // A restored guardian announces its address with the key of its new generation.
+    const known = await Promise.all(
+      config.guardians.map((guardian) => this.announcements.findFirst(membership.keysOf(config, guardian))),
+    );
+    const urls = [...new Set(known.flatMap((announcement) => announcement?.body.urls.slice(0, 1) ?? []))];
     const isNameShort = new TextEncoder().encode(name).length <= INVITE_LIMITS.nameBytes;
     const invite = {
       federationId: decodeBase64url(config.federationId),
