@@ -2,7 +2,7 @@
 import type { ReshareView } from '@wardkeep/protocol';
 import { dayOf, type Life } from '../life.js';
 import { DAY, HOUR } from '../oracle/history.js';
-import { mustBeKept } from '../oracle/retention.js';
+import { mustBeRepaired } from '../oracle/retention.js';
 import { Reshare } from '../world/reshare.js';
 import { sleep } from '../world/virtual-time.js';
 
@@ -14,7 +14,9 @@ const OFFER_MS = 1500;
 
 function findOverdue(life: Life): string | null {
   for (const owner of life.owners)
-    for (const version of owner.versions.filter((each) => !each.isLost && mustBeKept(life.situationOf(owner), each)))
+    for (const version of owner.versions.filter(
+      (each) => !each.isLost && mustBeRepaired(life.situationOf(owner), each),
+    ))
       for (const [guardian, since] of version.damagedOn)
         if (Date.now() > since + NOTICED_WITHIN)
           return `${guardian.name} has lacked ${version.name} since ${dayOf(since)}`;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { type Backup, type Claim, DAY, type Policy, type Version } from './history.js';
 import { expectation } from './release.js';
+import { mustBeKept, mustBeRepaired } from './retention.js';
 
 const day = (number: number): number => number * DAY;
 
@@ -62,6 +63,27 @@ describe('when a thief changes a will after the death', () => {
   it("restores the owner's lock and executor by an override", () => {
     expect([291, 999, 1001, 1091].map(stolenWill('Eva', true))).toEqual(['never', 'never', 'must', 'never']);
     expect([291, 1001].map(stolenWill('Thief', true))).toEqual(['never', 'never']);
+  });
+});
+
+describe('when a guardian lacks a share of a version that has to be kept', () => {
+  const versionOf = (at: number): Version => ({
+    ...{ at: day(at), key: 1, policy: policy(at, 'Eva'), isErased: false },
+    wrongGuesses: { recovery: 0, inheritance: 0 },
+  });
+  const version = versionOf(0);
+  const deletions = [{ at: day(10), key: 1 }];
+
+  it.each<[string, Partial<Backup>, boolean]>([
+    ['current', {}, true],
+    ['replaced', { versions: [version, versionOf(10)] }, false],
+    ['deleted', { deletions }, false],
+    ['recovered after a deletion', { deletions, key: { at: day(11), key: 2 } }, true],
+  ])('decides whether a %s version has to be repaired', (_, changes, expected) => {
+    const history = { versions: [version], policies: [version.policy], deletions: [], checkIns: [], claims: [] };
+    const backup: Backup = { key: { at: 0, key: 1 }, ...history, ...changes };
+    const situation = { federation: { n: 3, q: 2, configs: [], outages: [] }, backup, now: day(12) };
+    expect([mustBeKept(situation, version), mustBeRepaired(situation, version)]).toEqual([true, expected]);
   });
 });
 

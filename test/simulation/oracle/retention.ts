@@ -29,6 +29,15 @@ export function mustBeKept(situation: Situation, version: Version): boolean {
   return situation.now < due || isOverridden || situation.backup.claims.some(holdsItUp);
 }
 
+/** Whether guardians have to restore a lost share of a version. */
+export function mustBeRepaired(situation: Situation, version: Version): boolean {
+  const { versions, deletions, key } = situation.backup;
+  // A recovery cancels a deletion by the replaced key.
+  const isRetired = [...versions, ...deletions.filter(({ at }) => at >= key.at)].some(({ at }) => at > version.at);
+  // Tolerance: a replaced or deleted version is kept for a while, but its holders are not counted (protocol.md §R, Anti-entropy).
+  return !isRetired && mustBeKept(situation, version);
+}
+
 /** @param heldSince - when the guardian joined or was restored */
 export function mustBeErased(situation: Situation, version: Version, heldSince: number): boolean {
   const { backup, now } = situation;
