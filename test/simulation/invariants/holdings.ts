@@ -6,6 +6,9 @@ import type { Owner, RealVersion } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { PIECES, readPieces } from '../world/storage.js';
 
+/** Two pull intervals: a departed guardian may learn only by pulling that the others are ready. */
+const DEPARTURE_MS = 40_000;
+
 type Holding = 'intact' | 'damaged' | 'absent';
 
 export async function readHoldings(life: Life, guardian: Guardian): Promise<(version: RealVersion) => Holding> {
@@ -53,7 +56,13 @@ function check(life: Life, about: { owner: Owner; version: RealVersion; guardian
 
 /** A guardian that has left keeps neither shares nor payloads. */
 export async function checkDeparted(life: Life, guardian: Guardian): Promise<void> {
-  const holdingOf = await readHoldings(life, guardian);
-  const kept = life.owners.flatMap(({ versions }) => versions).find((version) => holdingOf(version) !== 'absent');
-  if (kept !== undefined) life.fail('departure', `${guardian.name} has left and still has data of ${kept.name}`);
+  const versions = life.owners.flatMap((owner) => owner.versions);
+  // Tolerance: guardians do not move at the same moment, and nobody waits for one that leaves (protocol.md §M, "Roles").
+  for (const end = Date.now() + DEPARTURE_MS; ; await life.settle()) {
+    const holdingOf = await readHoldings(life, guardian);
+    const kept = versions.find((version) => holdingOf(version) !== 'absent');
+    if (kept === undefined) return;
+    if (Date.now() >= end)
+      return life.fail('departure', `${guardian.name} has left and still has data of ${kept.name}`);
+  }
 }
