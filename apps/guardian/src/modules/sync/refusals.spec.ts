@@ -23,6 +23,13 @@ describe('when a statement is refused', () => {
     expect(policy.mustRetry('b', 'GENERATION_UNKNOWN')).toBe(true);
   });
 
+  it('retries each doubtful statement of a repeated page five times in all', () => {
+    const policy = new RefusalPolicy();
+    let retries = 0;
+    while (['a', 'b', 'c'].some((id) => policy.mustRetry(id, 'NOT_A_GUARDIAN'))) retries += 1;
+    expect(retries).toBe(15);
+  });
+
   it('leaves any other behind at once', () => {
     expect(new RefusalPolicy().mustRetry('a', 'BACKUP_NOT_FOUND')).toBe(false);
   });

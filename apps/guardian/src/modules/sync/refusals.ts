@@ -38,10 +38,8 @@ export class RefusalPolicy {
     if (WAITING.has(code)) return true;
     if (!DOUBTFUL.has(code)) return false;
     const attempts = (this.#attempts.get(id) ?? 0) + 1;
-    if (attempts >= DOUBTFUL_ATTEMPTS) {
-      this.#attempts.delete(id);
-      return false;
-    }
+    // The count stays: a pull repeats its whole page, and would otherwise start over on this statement for each retry of a later one.
+    if (attempts >= DOUBTFUL_ATTEMPTS) return false;
     if (this.#attempts.size >= MOST_COUNTED) this.#attempts.clear();
     this.#attempts.set(id, attempts);
     return true;
