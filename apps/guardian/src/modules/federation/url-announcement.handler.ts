@@ -19,18 +19,30 @@ import { HandlesStatement, type StatementHandler } from '../statements/statement
   ],
 })
 export class UrlAnnouncementHandler implements StatementHandler<'url-announcement'> {
+  #isAborted: (signerKey: string) => Promise<boolean> = async () => false;
+
   constructor(
     private readonly federation: FederationService,
     private readonly announcements: AnnouncementRepository,
   ) {}
 
+  /** Names the keys that were made for an aborted reshare. */
+  rejectAbortedKeys(isAborted: (signerKey: string) => Promise<boolean>): void {
+    this.#isAborted = isAborted;
+  }
+
   async verify({ text, body }: ParsedStatement<'url-announcement'>): Promise<UrlAnnouncement> {
     const signerKey = body.signer.key;
     const membership = await this.federation.current();
     if (!membership.members.some(({ guardian }) => membership.keysOfMember(guardian.index).includes(signerKey))) {
-      // The others still have it in their logs. It must not hold up who hears all of them for the first time.
-      if (body.epoch < membership.current.epoch)
-        throw federationProblem('ANNOUNCEMENT_STALE', 'urls are announced by a key of an epoch that is over');
+      // Peers keep these in their logs. The rejection is final, because replication waits and retries after NOT_A_GUARDIAN.
+      const { current, agreed } = membership;
+      const isSkipped = agreed !== null && body.epoch > current.epoch && body.epoch < agreed.epoch;
+      if (body.epoch < current.epoch || isSkipped || (await this.#isAborted(signerKey)))
+        throw federationProblem(
+          'ANNOUNCEMENT_STALE',
+          'urls are announced by a key of an epoch that is over or was aborted',
+        );
       throw federationProblem('NOT_A_GUARDIAN', 'urls are announced by a key that is no guardian of this federation');
     }
     const announcement = verifyUrlAnnouncement(text, signerKey);

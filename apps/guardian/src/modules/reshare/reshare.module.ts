@@ -3,6 +3,7 @@ import { EnrolmentModule } from '../enrolment/enrolment.module.js';
 import { RecordsModule } from '../records/records.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
 import { SyncModule } from '../sync/sync.module.js';
+import { AbortedKeys } from './aborted-keys.js';
 import { BackupFetcher } from './backup-fetcher.js';
 import { BackupSources } from './backup-sources.js';
 import { Carried } from './carried.js';
@@ -46,6 +47,7 @@ import { Stopper } from './stopper.js';
   imports: [EnrolmentModule, RecordsModule, RecoveryModule, SyncModule],
   controllers: [ConsentController, InvitationController, ReshareAdminController, ReshareController],
   providers: [
+    AbortedKeys,
     BackupFetcher,
     BackupSources,
     Carried,
