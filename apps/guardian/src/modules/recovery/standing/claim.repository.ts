@@ -250,11 +250,11 @@ export class ClaimRepository {
 
   /**
    * Approved claims whose state can change without a new statement on them. Vetoed ones are included: an override takes effect with
-   * time, and can both void the veto and complete the heirs' certificate.
+   * time, and can both void the veto and complete the heirs' certificate. Returns all of them: each took a quorum's approval.
    */
   async listAwaiting(reader: Reads, now: number): Promise<string[]> {
     const sql = `SELECT claim_id FROM claims WHERE expires_at >= ?
-      AND (status IN ('approved', 'released') OR (status = 'vetoed' AND approved_at IS NOT NULL)) LIMIT 500`;
+      AND (status IN ('approved', 'released') OR (status = 'vetoed' AND approved_at IS NOT NULL))`;
     return (await reader.query(sql, [now], CLAIM_ID)).map((row) => row.claim_id);
   }
 
