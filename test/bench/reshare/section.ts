@@ -106,8 +106,10 @@ async function compareWithRelease({ quick, say }: BenchOptions): Promise<Row[]> 
       unit: 'ms',
     };
   };
-  const before = rowOf(await measure(RELEASE, released));
-  return [before, rowOf(await measure('this checkout'), before, { atMost: MAX_TIME_BESIDE_RELEASE })];
+  // At the same time, because processor time grows with the load on the machine.
+  const [first, current] = await Promise.all([measure(RELEASE, released), measure('this checkout')]);
+  const before = rowOf(first);
+  return [before, rowOf(current, before, { atMost: MAX_TIME_BESIDE_RELEASE })];
 }
 
 const SPEED = 'backups/s';
