@@ -5,7 +5,7 @@ import { checkDeparted } from './invariants/holdings.js';
 import { type Invariant, Violation } from './invariants/violation.js';
 import { standingOverrides } from './oracle/decisions.js';
 import { DAY, MARGIN, type Situation } from './oracle/history.js';
-import { surelyOpenUntil } from './oracle/window.js';
+import { isSurelyOpen } from './oracle/retention.js';
 import type { Owner, RealClaim, RealVersion } from './people.js';
 import type { Federation } from './world/federation.js';
 import type { Guardian } from './world/guardian.js';
@@ -44,7 +44,7 @@ export class Life {
   get openClaims(): RealClaim[] {
     return this.recentOwners
       .flatMap(({ claims }) => claims)
-      .filter((claim) => !claim.isReleased && Date.now() < surelyOpenUntil(this.situationOf(claim.owner), claim));
+      .filter((claim) => !claim.isReleased && isSurelyOpen(this.situationOf(claim.owner), claim));
   }
 
   get recentOwners(): Owner[] {

@@ -2,7 +2,8 @@
 import { type CaseView, parseEnvelope } from '@wardkeep/protocol';
 import type { Life } from '../life.js';
 import type { Decision } from '../oracle/history.js';
-import { identityOf, IMPOSTOR, type RealClaim } from '../people.js';
+import { openWithoutBackupUntil } from '../oracle/window.js';
+import { identityOf, IMPOSTOR, newestOf, type RealClaim } from '../people.js';
 import { type Guardian, OperatorError } from '../world/guardian.js';
 
 /** Tolerance: a node signs nothing while it is frozen, has left, or is catching up with the new epoch (protocol.md §9). */
@@ -33,10 +34,18 @@ export async function decide(
     return { guardian: guardian.name, epoch, at };
   } catch (error) {
     if (!(error instanceof OperatorError)) throw error;
+    if (error.code === 'CLAIM_CLOSED' && mayHaveExpiredOn(life, guardian, claim)) return null;
     if (!excused.includes(error.code) && !(life.reshare !== null && DURING_RESHARE.includes(error.code)))
       life.fail('liveness', `${error.message}, although ${claim.name} is open`);
     return null;
   }
+}
+
+/** Tolerance: a claim expires early on a node that lacks the backup with the longer wait (protocol.md, "Ended claims"). */
+function mayHaveExpiredOn(life: Life, guardian: Guardian, claim: RealClaim): boolean {
+  const { isLost, damagedOn } = newestOf(claim.owner);
+  const mayLackIt = isLost || damagedOn.has(guardian);
+  return mayLackIt && Date.now() >= openWithoutBackupUntil(life.situationOf(claim.owner), claim);
 }
 
 /** The guardians that are up, beginning with any of them. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { type Backup, type Claim, DAY, type Policy, type Version } from './history.js';
 import { expectation } from './release.js';
-import { mustBeKept, mustBeRepaired } from './retention.js';
+import { isSurelyOpen, mustBeKept, mustBeRepaired } from './retention.js';
 
 const day = (number: number): number => number * DAY;
 
@@ -84,6 +84,32 @@ describe('when a guardian lacks a share of a version that has to be kept', () =>
     const backup: Backup = { key: { at: 0, key: 1 }, ...history, ...changes };
     const situation = { federation: { n: 3, q: 2, configs: [], outages: [] }, backup, now: day(12) };
     expect([mustBeKept(situation, version), mustBeRepaired(situation, version)]).toEqual([true, expected]);
+  });
+});
+
+describe('when a backup with a delay of 20 days is deleted on day 100', () => {
+  const isOpenAfter = (openedOn: number) => (days: number) => {
+    const own: Policy = { at: 0, key: 1, delayDays: 20, mail: '', will: null };
+    const wrongGuesses = { recovery: 0, inheritance: 0 };
+    const approvals = ['G1', 'G2'].map((guardian) => ({ guardian, epoch: 1, at: day(openedOn) }));
+    const claim: Claim = {
+      ...{ kind: 'recovery', claimant: 'Ada', openedAt: day(openedOn), approvals, matches: [], overrides: [] },
+      ...{ rejections: [], holds: [], vetoes: [], isWithdrawn: false, mayBeClosed: false },
+    };
+    const backup: Backup = {
+      ...{ key: { at: 0, key: 1 }, versions: [{ at: 0, key: 1, policy: own, wrongGuesses, isErased: false }] },
+      ...{ policies: [own], deletions: [{ at: day(100), key: 1 }], checkIns: [], claims: [claim] },
+    };
+    const federation = { n: 3, q: 2, configs: [{ epoch: 1, guardians: ['G1', 'G2', 'G3'], at: 0 }], outages: [] };
+    return isSurelyOpen({ federation, backup, now: day(openedOn + days) }, claim);
+  };
+
+  it('counts that delay for a claim that prevents the erasure', () => {
+    expect([49, 51].map(isOpenAfter(106))).toEqual([true, false]);
+  });
+
+  it("counts the federation's delay for a later claim", () => {
+    expect([30, 32].map(isOpenAfter(108))).toEqual([true, false]);
   });
 });
 

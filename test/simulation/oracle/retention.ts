@@ -1,7 +1,7 @@
 // When a version has to be kept, and when it has to be gone (protocol.md §5, §6.7, §7).
 import { standingApprovals, standingOverrides } from './decisions.js';
 import { type Claim, DAY, learnedAt, MARGIN, type Situation, type Version } from './history.js';
-import { surelyOpenUntil } from './window.js';
+import { openWithoutBackupUntil, surelyOpenUntil } from './window.js';
 
 /** No claim of the simulation lives longer: its delays end after 20 days, and its wills are locked for at most five years. */
 const LONGEST_CLAIM_DAYS = { recovery: 30 + 20 + 30, inheritance: 7 * 365 };
@@ -36,6 +36,18 @@ export function mustBeRepaired(situation: Situation, version: Version): boolean 
   const isRetired = [...versions, ...deletions.filter(({ at }) => at >= key.at)].some(({ at }) => at > version.at);
   // Tolerance: a replaced or deleted version is kept for a while, but its holders are not counted (protocol.md §R, Anti-entropy).
   return !isRetired && mustBeKept(situation, version);
+}
+
+/** Whether no guardian may have closed a claim. */
+export function isSurelyOpen(situation: Situation, claim: Claim): boolean {
+  const { backup, now } = situation;
+  if (now >= surelyOpenUntil(situation, claim)) return false;
+  // A recovery cancels a deletion by the replaced key.
+  const newest = backup.versions.at(-1)!;
+  if (!newest.isErased && retiredAt(situation, newest, backup.key.at) === Infinity) return true;
+  // Tolerance: the conditions of a backup extend a claim only until the backup is erased (protocol.md §6.1).
+  const isKept = backup.versions.some((version) => !version.isErased && mustBeKept(situation, version));
+  return isKept || now < openWithoutBackupUntil(situation, claim);
 }
 
 /** @param heldSince - when the guardian joined or was restored */

@@ -15,6 +15,7 @@ const DAYS = {
   recovery: { loosening: 7, toDecide: 30, toFetch: 30 },
   inheritance: { loosening: 30, toDecide: 180, toFetch: 90 },
 };
+const DEFAULT_DELAY_DAYS = 1;
 const DEFAULT_WAITING_DAYS = 30;
 const HOLD_DAYS = 14;
 const LONG_SILENCE_DAYS = 400;
@@ -92,7 +93,13 @@ function windowOfHeirs(situation: Situation, reading: Reading, approvedAt: numbe
 const isNamed = (situation: Situation, reading: Reading): boolean =>
   countingPolicies(situation, reading).every(({ will }) => will?.executors.includes(reading.claim.claimant) ?? true);
 
-/** Until when no guardian may close a claim, if nothing else happens. */
+/** Until when no guardian may close a claim for lack of a backup (protocol.md §6.1). */
+export function openWithoutBackupUntil(situation: Situation, claim: Claim): number {
+  if (claim.kind === 'inheritance') return deadlineOf(claim, 'latest') - MARGIN;
+  return quorumAt(situation, claim, 'earliest') + (DEFAULT_DELAY_DAYS + DAYS.recovery.toFetch) * DAY - MARGIN;
+}
+
+/** Until when no guardian that holds the backup may close a claim, if nothing else happens. */
 export function surelyOpenUntil(situation: Situation, claim: Claim): number {
   if (claim.mayBeClosed || claim.isWithdrawn || isRejected(situation, claim)) return 0;
   const version = situation.backup.versions.findLast(({ at }) => at <= claim.openedAt)!;
