@@ -44,5 +44,16 @@ export const FLOORS = Object.freeze([
   ['sync', 'federation', 'winding-down', 'invites', 'portal', 'seal'],
   ['enrolment'],
   ['recovery/standing', 'recovery/attempts', 'recovery/releases', 'recovery'],
-  ['carry', 'events', 'health', 'mail', 'members', 'notices', 'operators', 'records', 'reshare', 'share-files'],
+  [
+    'carry',
+    'events',
+    'backups/health',
+    'mail',
+    'members',
+    'notices',
+    'operators',
+    'replication/records',
+    'reshare',
+    'share-files',
+  ],
 ]);

@@ -16,6 +16,7 @@ const READS = [`\\.(?:find|list|count|read)\\(\\s*'(${ANY})'`, `(?:FROM|JOIN) ($
 const JOINS = new Map([
   // These are the early format's tables of the same names.
   ['early-format/early-rows.repository.ts', ['backups', 'federation_configs', 'node_keys']],
+  ['backups/health/shared-id.repository.ts', ['statements']],
   ['members/figures.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
   ['enrolment/backup.repository.ts', ['owners']],
   [
@@ -26,9 +27,7 @@ const JOINS = new Map([
   ['enrolment/plan-key.repository.ts', ['statements']],
   ['enrolment/stored-policy.repository.ts', ['backups', 'plan_keys', 'statements']],
   ['enrolment/stored-version.repository.ts', ['backup_parts', 'backups', 'epoch_parts', 'settings']],
-  ['health/shared-id.repository.ts', ['statements']],
   ['operators/logins.repository.ts', ['operators']],
-  ['records/record-log.repository.ts', ['backups', 'statements']],
   ['recovery/standing/case-note.repository.ts', ['claims']],
   ['recovery/standing/claim-name.repository.ts', ['backups', 'claims']],
   ['recovery/standing/claim.repository.ts', ['claim_names', 'releases', 'statements']],
@@ -36,6 +35,7 @@ const JOINS = new Map([
   ['recovery/standing/kept-details.repository.ts', ['statements']],
   ['recovery/standing/release.repository.ts', ['backups']],
   ['recovery/standing/statement-age.repository.ts', ['statements']],
+  ['replication/records/record-log.repository.ts', ['backups', 'statements']],
   ['reshare/committed-ids.repository.ts', ['backups']],
   ['statements/equivocation.repository.ts', ['statements']],
 ]);

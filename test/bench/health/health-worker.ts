@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AntiEntropyWorker } from '@wardkeep/guardian/dist/modules/health/anti-entropy.worker.js';
-import { HealthService } from '@wardkeep/guardian/dist/modules/health/health.service.js';
-import { ScrubWorker } from '@wardkeep/guardian/dist/modules/health/scrub.worker.js';
+import { AntiEntropyWorker } from '@wardkeep/guardian/dist/modules/backups/health/anti-entropy.worker.js';
+import { HealthService } from '@wardkeep/guardian/dist/modules/backups/health/health.service.js';
+import { ScrubWorker } from '@wardkeep/guardian/dist/modules/backups/health/scrub.worker.js';
 import { decryptParts } from '@wardkeep/guardian/dist/modules/enrolment/parts-at-rest.js';
 import { FederationService } from '@wardkeep/guardian/dist/modules/federation-core/federation.service.js';
 import { PeerTransport } from '@wardkeep/guardian/dist/modules/peers/transport.js';

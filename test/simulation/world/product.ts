@@ -21,7 +21,7 @@ export const { Database } = await load('platform/database/database');
 export const { tagRequest } = await load('platform/http/request-context');
 export const { PeerTransport, PeerUnreachableError } = await load('modules/peers/transport');
 export const { Mailer } = await load('modules/mail/mailer');
-export const { RecordReports } = await load('modules/records/record-reports');
+export const { RecordReports } = await load('modules/replication/records/record-reports');
 const { Listeners } = await load('platform/http/listeners');
 const { HttpPeerTransport } = await load('modules/peers/http-transport');
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Database } from '../../platform/database/database.js';
 import { PendingHistories } from '../enrolment/pending-histories.js';
-import { RecordWorker } from '../records/record.worker.js';
+import { RecordWorker } from '../replication/records/record.worker.js';
 import { Lifetime } from '../reshare/lifetime.fixture.js';
 import { Owner, willFor } from '../reshare/owners.fixture.js';
 import { ExpirySweeper } from './standing/expiry.sweeper.js';

@@ -10,7 +10,7 @@ import {
 import { PAYLOAD_PIECE } from '../enrolment/backup-copies.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
-import { SourceClient } from '../records/source-client.js';
+import { SourceClient } from '../replication/records/source-client.js';
 
 /** Downloads payloads from other guardians. */
 @Injectable()

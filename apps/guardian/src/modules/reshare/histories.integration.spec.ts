@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { BackupCopies } from '../enrolment/backup-copies.js';
-import { RecordReports } from '../records/record-reports.js';
+import { RecordReports } from '../replication/records/record-reports.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { textOf } from '../recovery/claimants.fixture.js';
 import { Invitations } from './invitations.js';

@@ -7,13 +7,13 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { BackupCopies } from '../enrolment/backup-copies.js';
 import { BackupRepository } from '../enrolment/backup.repository.js';
-import { RecordReports } from '../records/record-reports.js';
+import { RecordReports } from '../replication/records/record-reports.js';
 import { PendingHistories } from '../enrolment/pending-histories.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { keyOf } from '../recovery/claimants.fixture.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { carriedParcels } from '../sync/shared-statements.js';
-import { RecordWorker } from '../records/record.worker.js';
+import { RecordWorker } from '../replication/records/record.worker.js';
 import { DAY, Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
 import { shownBy } from './refresh.fixture.js';

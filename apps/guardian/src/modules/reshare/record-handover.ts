@@ -10,10 +10,10 @@ import {
 import { Clock } from '../../platform/clock/clock.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
-import { ChangeScanner } from '../records/change-scanner.js';
-import { RecordTransfer } from '../records/record-transfer.js';
-import { RECORDS_AT_ONCE, ReportClient } from '../records/report-client.js';
-import { SourceClient } from '../records/source-client.js';
+import { ChangeScanner } from '../replication/records/change-scanner.js';
+import { RecordTransfer } from '../replication/records/record-transfer.js';
+import { RECORDS_AT_ONCE, ReportClient } from '../replication/records/report-client.js';
+import { SourceClient } from '../replication/records/source-client.js';
 import { NamedPeople } from '../recovery/standing/named-people.js';
 
 /** How long guardians get to say who is named beside claims, in milliseconds. */

@@ -20,7 +20,7 @@ import { BackupCopies } from '../enrolment/backup-copies.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { OwnCardService } from '../federation-core/own-card.service.js';
 import type { PeerCaller } from '../peers/peer-authenticator.js';
-import { RecordReports } from '../records/record-reports.js';
+import { RecordReports } from '../replication/records/record-reports.js';
 import { NamedPeople } from '../recovery/standing/named-people.js';
 import { ReshareBatchRepository } from './reshare-batch.repository.js';
 import { ReshareContents } from './reshare-contents.js';

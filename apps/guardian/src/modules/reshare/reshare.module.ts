@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { EnrolmentModule } from '../enrolment/enrolment.module.js';
-import { RecordsModule } from '../records/records.module.js';
+import { RecordsModule } from '../replication/records/records.module.js';
 import { RecoveryModule } from '../recovery/recovery.module.js';
 import { SyncModule } from '../sync/sync.module.js';
 import { AbortedKeys } from './aborted-keys.js';

@@ -1,0 +1,132 @@
+import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import {
+  type GuardianIndex,
+  type Membership,
+  summaryAnswer,
+  type SummaryAnswer,
+  type SummaryBody,
+} from '@wardkeep/protocol';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Database } from '../../../platform/database/database.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { Turns } from '../../../platform/tasks/turns.js';
+import { FederationService } from '../../federation-core/federation.service.js';
+import { SyncLease } from '../../sync/sync-lease.js';
+import { type Cause, HealthClient } from './health-client.js';
+import { HealthState } from './health-state.js';
+import { HolderCensus } from './holder-census.js';
+import { Inventory } from './inventory.js';
+import { RepairProposal } from './repair-proposal.js';
+import { ScrubWorker, TICK_MS } from './scrub.worker.js';
+import { StatementReconciler } from './statement-reconciler.js';
+
+const DAY_MS = 86_400_000;
+/** The interval while the last result is incomplete, or there is reason to think that it is outdated. */
+const RETRY_MS = 15 * 60_000;
+
+/** Compares this node's statements and holdings with every peer's: at start, daily, after a scrub and in a new epoch. */
+@Injectable()
+export class AntiEntropyWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  readonly #task: RepeatingTask;
+  readonly #turns = new Turns();
+  #hasRun = false;
+
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly lease: SyncLease,
+    private readonly state: HealthState,
+    private readonly client: HealthClient,
+    private readonly inventory: Inventory,
+    private readonly census: HolderCensus,
+    private readonly reconciler: StatementReconciler,
+    private readonly proposal: RepairProposal,
+    private readonly scrub: ScrubWorker,
+    @Inject(LOG) private readonly log: Log,
+  ) {
+    this.#task = new RepeatingTask({
+      work: (signal) => this.step(signal),
+      everyMs: TICK_MS,
+      retryMs: RETRY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'holdings cannot be compared with peers'),
+    });
+  }
+
+  onApplicationBootstrap(): void {
+    this.scrub.onFinished(() => this.#task.poke());
+    this.#task.poke(TICK_MS);
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.#task.stop();
+  }
+
+  /** Compares, if a comparison is due. */
+  step(signal?: AbortSignal): Promise<void> {
+    return this.#turns.take(async () => {
+      const membership = await this.federation.find();
+      if (membership === null || this.federation.findSelf(membership.current) === null) return;
+      const scrub = await this.state.find('scrub');
+      const afterRun = scrub === null ? 0 : scrub.run - (scrub.finishedAt === null ? 1 : 0);
+      if (!(await this.#isDue(membership, afterRun)) || !(await this.lease.isHeld())) return;
+      await this.#compare(membership, afterRun, scrub?.requestedRun ?? 0, signal);
+      this.#hasRun = true;
+    });
+  }
+
+  async #isDue({ current }: Membership, afterRun: number): Promise<boolean> {
+    const last = await this.state.find('comparison');
+    if (!this.#hasRun || last?.configId !== current.id || last.afterRun !== afterRun) return true;
+    const age = Math.abs(this.clock.now() - last.view.comparedAt);
+    if (age >= DAY_MS || age < RETRY_MS) return age >= DAY_MS;
+    // A guardian can be away for months, so those are tried hourly.
+    const isRetried =
+      age >= 4 * RETRY_MS && (last.isPartial || last.view.unknown.some(({ cause }) => cause !== 'outdated'));
+    return isRetried || this.proposal.isUnsettled();
+  }
+
+  async #compare(membership: Membership, afterRun: number, requestedRun: number, signal?: AbortSignal): Promise<void> {
+    const { id: configId, epoch, size } = membership.current;
+    const pulled = await this.reconciler.readPulled();
+    const statements = await this.reconciler.begin(requestedRun);
+    const versions = await this.inventory.digestVersions(epoch);
+    const roots = { statements: statements.own.digests.root(), versions: versions.digests.root() };
+    const { summaries, unknown } = await this.#askAll(configId, roots, signal);
+    const isComplete = await this.reconciler.reconcile(statements, { membership, pulled }, summaries, signal);
+    const replication = await this.census.count(membership, versions, summaries, unknown, signal);
+    const { digest: _digest, ...counts } = replication;
+    const view = {
+      comparedAt: this.clock.now(),
+      guardians: size.guardians,
+      recoverThreshold: size.recoverThreshold,
+      unknown: [...unknown].sort(([a], [b]) => a - b).map(([index, cause]) => ({ index, cause })),
+      ...counts,
+    };
+    if ((await this.federation.current()).current.id !== configId) {
+      this.#task.poke();
+      return;
+    }
+    await this.db.write(async (tx) => {
+      await this.state.save(tx, 'comparison', { configId, afterRun, isPartial: !isComplete, view });
+      await this.proposal.observe(tx, configId, replication, [...unknown.keys()]);
+    });
+    if (counts.underReplicated > 0) this.log.warn(counts, 'backups are under-replicated');
+  }
+
+  async #askAll(configId: string, roots: SummaryBody, signal?: AbortSignal) {
+    const summaries = new Map<GuardianIndex, SummaryAnswer>();
+    const unknown = new Map<GuardianIndex, Cause>();
+    const peers = await this.client.listPeers();
+    const outcomes = await Promise.all(
+      peers.map(async (peer) => [peer, await this.client.ask(peer, 'summary', roots, summaryAnswer, signal)] as const),
+    );
+    for (const [peer, { answer, cause }] of outcomes) {
+      // Shares of another epoch say nothing about this one.
+      if (answer?.configId === configId) summaries.set(peer, answer);
+      else unknown.set(peer, cause ?? 'refused');
+    }
+    return { summaries, unknown };
+  }
+}

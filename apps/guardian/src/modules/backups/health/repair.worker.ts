@@ -1,0 +1,105 @@
+import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { type Membership, type RepairPlan, type RepairSignal, reshareRequest } from '@wardkeep/protocol';
+import { z } from 'zod';
+import { Database } from '../../../platform/database/database.js';
+import type { OperatorCaller } from '../../../platform/http/index.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { ProblemError } from '../../../platform/problem/index.js';
+import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { Turns } from '../../../platform/tasks/turns.js';
+import { FederationService } from '../../federation-core/federation.service.js';
+import { ActingGate } from '../../peers/acting-gate.js';
+import { ReshareProposals } from '../../reshare/reshare-proposals.js';
+import { StatementStore } from '../../statements/statement-store.js';
+import { SyncLease } from '../../sync/sync-lease.js';
+import { HealthClient } from './health-client.js';
+import { HealthState } from './health-state.js';
+import { RepairProposal } from './repair-proposal.js';
+import { TICK_MS } from './scrub.worker.js';
+
+/** Debounced, so that a peer that keeps changing its signal causes little work. */
+const GATHER_MS = 250;
+/** The name under which the audit trail shows what this worker signs. */
+const SIGNER: OperatorCaller = { kind: 'operator', name: 'backup repair', role: 'admin', via: 'console' };
+
+/** Tells peers whether this guardian would sign a refresh, and signs one when `planRepair` says so. */
+@Injectable()
+export class RepairWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  readonly #task: RepeatingTask;
+  readonly #turns = new Turns();
+  /** The signal that each peer last acknowledged. */
+  readonly #sent = new Map<number, string>();
+
+  constructor(
+    private readonly db: Database,
+    private readonly federation: FederationService,
+    private readonly gate: ActingGate,
+    private readonly lease: SyncLease,
+    private readonly store: StatementStore,
+    private readonly state: HealthState,
+    private readonly client: HealthClient,
+    private readonly proposal: RepairProposal,
+    private readonly reshares: ReshareProposals,
+    @Inject(LOG) private readonly log: Log,
+  ) {
+    this.#task = new RepeatingTask({
+      work: (signal) => this.step(signal),
+      everyMs: TICK_MS,
+      retryMs: TICK_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'repair cannot go on'),
+    });
+  }
+
+  onApplicationBootstrap(): void {
+    this.proposal.onChanged(() => this.#task.poke(GATHER_MS));
+    this.store.onNew(({ body }) => {
+      if (body.type === 'reshare-proposal') this.#task.poke(GATHER_MS);
+    });
+    this.#task.poke(TICK_MS);
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.#task.stop();
+  }
+
+  step(abort?: AbortSignal): Promise<void> {
+    return this.#turns.take(async () => {
+      const membership = await this.federation.find();
+      if (membership === null || this.federation.findSelf(membership.current) === null) return;
+      if (!this.gate.isInformed || !(await this.lease.isHeld())) return;
+      const { action, signal } = await this.proposal.plan(membership);
+      await this.#broadcast(membership, signal, abort);
+      const problem = action === null ? null : await this.#sign(action, membership);
+      if (problem !== (await this.state.find('repair-problem')))
+        await this.db.write((tx) => this.state.save(tx, 'repair-problem', problem));
+    });
+  }
+
+  /** A signal that asks for something is repeated, because a peer may have been restored since. */
+  async #broadcast({ current }: Membership, signal: RepairSignal, abort?: AbortSignal): Promise<void> {
+    const body = { configId: current.id, ...signal };
+    const text = JSON.stringify(body);
+    const peers = (await this.client.listPeers()).filter((peer) => signal.hasNeed || this.#sent.get(peer) !== text);
+    await Promise.all(
+      peers.map(async (peer) => {
+        const { cause } = await this.client.ask(peer, 'repair', body, z.unknown(), abort);
+        if (cause === null || cause === 'outdated') this.#sent.set(peer, text);
+      }),
+    );
+  }
+
+  /** @returns The error code if the reshare module rejects it, for the operator. The next step tries again. */
+  async #sign(action: NonNullable<RepairPlan['action']>, { size }: Membership): Promise<string | null> {
+    const { recoverThreshold, approvalThreshold } = size;
+    const request = reshareRequest.parse({ reason: 'routine', recoverThreshold, approvalThreshold });
+    try {
+      if (action.type === 'agree') await this.reshares.agree(SIGNER, action.reshareId);
+      else await this.reshares.propose(SIGNER, request);
+      return null;
+    } catch (error) {
+      if (!(error instanceof ProblemError)) throw error;
+      this.log.warn({ err: error, action: action.type }, 'refresh for repair cannot be signed yet');
+      return error.code;
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Clock } from '../../../platform/clock/clock.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { Sweeper } from '../../enrolment/sweeper.js';
+import { FederationService } from '../../federation-core/federation.service.js';
+import { ActingGate } from '../../peers/acting-gate.js';
+import { SyncLease } from '../../sync/sync-lease.js';
+import { RecordTransfer } from './record-transfer.js';
+
+const EVERY_MS = 60_000;
+const FIRST_PAUSE_MS = 500;
+
+/** Keeps this node's records complete in the background, and allows erasure only after a complete pass. */
+@Injectable()
+export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  readonly #task: RepeatingTask;
+  /** Short at first: guardians often restart together, and the others are not up yet. */
+  #pauseMs = FIRST_PAUSE_MS;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly gate: ActingGate,
+    private readonly lease: SyncLease,
+    private readonly transfer: RecordTransfer,
+    private readonly sweeper: Sweeper,
+    @Inject(LOG) log: Log,
+  ) {
+    this.#task = new RepeatingTask({
+      work: (signal) => this.#work(signal),
+      everyMs: EVERY_MS,
+      onFailure: (error) => log.error({ err: error }, 'records of other guardians cannot be fetched'),
+    });
+  }
+
+  onApplicationBootstrap(): void {
+    this.gate.beforeNewInstanceActs((signal) => this.catchUp(signal));
+    this.federation.onChanged(() => {
+      this.#pauseMs = FIRST_PAUSE_MS;
+      this.#task.poke(FIRST_PAUSE_MS);
+    });
+  }
+
+  async beforeApplicationShutdown(): Promise<void> {
+    await this.#task.stop();
+  }
+
+  /** @returns Whether this node has everything that a quorum of the current guardians has. */
+  async catchUp(signal?: AbortSignal): Promise<boolean> {
+    return this.transfer.catchUp({ config: (await this.federation.current()).current, signal });
+  }
+
+  async #work(signal: AbortSignal): Promise<void> {
+    const membership = await this.federation.find();
+    if (membership === null || this.federation.findSelf(membership.current) === null) return;
+    if (!(await this.lease.isHeld())) return;
+    const startedAt = this.clock.now();
+    if (!this.gate.isInformed || !(await this.catchUp(signal))) {
+      this.#pauseMs = Math.min(2 * this.#pauseMs, EVERY_MS);
+      this.#task.poke(this.#pauseMs);
+      return;
+    }
+    // A reshare needs every version that it has dealt until the new guardians have their shares.
+    if ((await this.federation.current()).agreed === null && !this.federation.lacksParts) this.sweeper.allow(startedAt);
+  }
+}
