@@ -8,6 +8,7 @@ import { parseInvite } from '@wardkeep/protocol';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { FederationService } from '../modules/federation-core/federation.service.js';
 import { OwnInstance } from '../modules/federation/instances/own-instance.service.js';
+import { GuardianChanges } from '../modules/notices/guardian-changes.js';
 import { ActingGate } from '../modules/peers/acting-gate.js';
 import { loadConfig, type NodeConfig } from '../platform/config/node-config.js';
 import type { Tx } from '../platform/database/database.js';
@@ -222,6 +223,8 @@ describe('when a guardian is restored from its share file', () => {
     });
     const { code } = await second.admin('POST', '/invites', { label: 'after the restore' });
     expect(parseInvite(code).guardianUrls).toContain(`http://127.0.0.1:${port}`);
+    const [mailed] = await second.get(GuardianChanges).listAddresses(await second.get(FederationService).current());
+    expect(mailed?.urls).toEqual([`http://127.0.0.1:${port}`]);
   });
 
   it('throws SHARE_SUPERSEDED over a machine that was restored since, unless told to replace it', async () => {

@@ -41,9 +41,12 @@ export class GuardianChanges {
 
   /** The guardians of the config in force, with what each has announced last. */
   listAddresses(membership: Membership): Promise<(GuardianAddress & { readonly index: number })[]> {
+    const { current } = membership;
     return Promise.all(
-      membership.current.guardians.map(async ({ index, name, signingKey, contact }) => {
-        const announced = await this.announcements.findFirst([signingKey, ...membership.keysOfMember(index)]);
+      current.guardians.map(async (guardian) => {
+        const { index, name, contact } = guardian;
+        const keys = [...membership.keysOf(current, guardian), ...membership.keysOfMember(index)];
+        const announced = await this.announcements.findFirst(keys);
         return { index, name, contact: announced?.body.contact ?? contact, urls: announced?.body.urls ?? [] };
       }),
     );

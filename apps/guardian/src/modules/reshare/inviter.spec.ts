@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { ReshareRecord } from '@wardkeep/protocol';
-import { buildFederation, nextEpoch } from '@wardkeep/testing';
+import { buildFederation, guardianAt, nextEpoch, nextGeneration } from '@wardkeep/testing';
 import { PeerRefusedError, PeerUnreachableError } from '../peers/transport.js';
 import { Inviter } from './inviter.js';
 
@@ -20,7 +20,12 @@ it('says why a guardian to be has not joined, until it answers as it should', as
   let answer: () => object;
   const nodes = { call: () => new Promise((resolve) => resolve(answer())) };
   const log = { info: () => undefined };
-  const inviter = new Inviter({ findAll: async () => [] } as never, nodes as never, {} as never, log as never);
+  const inviter = new Inviter(
+    { findAll: async () => [], findFirst: async () => null } as never,
+    nodes as never,
+    {} as never,
+    log as never,
+  );
   const troubleWhen = async (next: () => object): Promise<unknown> => {
     answer = next;
     await inviter.invite(record);
@@ -35,4 +40,28 @@ it('says why a guardian to be has not joined, until it answers as it should', as
   const isGone = refuse(new PeerUnreachableError('CONNECTION_FAILED', 'no'));
   expect(await troubleWhen(isGone)).toEqual([{ index: 4, trouble: 'absent' }]);
   expect(await troubleWhen(() => REPLY)).toEqual([]);
+});
+
+it("gives a newcomer a restored guardian's newest announcement", async () => {
+  const before = buildFederation({ guardians: 3 });
+  const restored = nextGeneration(before, 1);
+  const { config } = nextEpoch(restored, { joining: 1 });
+  const [former, newest] = [before, restored].map((federation) => guardianAt(federation, 1).announcement);
+  const findAll = async (keys: string[]) =>
+    keys.flatMap((key) => [former!, newest!].filter(({ body }) => body.signer.key === key));
+  const announcements = { findAll, findFirst: async (keys: string[]) => (await findAll(keys))[0] ?? null };
+  const sent: string[][] = [];
+  const call = async (_urls: unknown, _path: string, { body }: { body: { bytes: Uint8Array } }) => {
+    sent.push(JSON.parse(Buffer.from(body.bytes).toString()).announcements);
+    return REPLY;
+  };
+  await new Inviter(announcements as never, { call } as never, {} as never, {} as never).invite({
+    id: 'reshare',
+    membership: restored.membership,
+    proposal: { successor: config, text: '' },
+    standing: { joining: [] },
+    agreed: null,
+    active: new Set(),
+  } as unknown as ReshareRecord);
+  expect(sent).toEqual([[newest!.text]]);
 });

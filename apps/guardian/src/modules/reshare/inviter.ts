@@ -58,10 +58,13 @@ export class Inviter {
 
   async #ask({ id: reshareId, membership, proposal, agreed }: ReshareRecord, guardian: Guardian): Promise<void> {
     const { signingKey, index } = guardian;
-    const keys = [membership.current, proposal.successor].flatMap((config) =>
-      config.guardians.map((each) => each.signingKey),
+    const { current } = membership;
+    // A restored guardian announces its address with the key of its new generation.
+    const found = await Promise.all(
+      current.guardians.map((each) => this.announcements.findFirst(membership.keysOf(current, each))),
     );
-    const all = await this.announcements.findAll(keys);
+    const next = await this.announcements.findAll(proposal.successor.guardians.map((each) => each.signingKey));
+    const all = [...found.filter((each) => each !== null), ...next];
     const urls = all.find(({ body }) => body.signer.key === signingKey)?.body.urls ?? [];
     const content = {
       membership: recordOf(membership),
