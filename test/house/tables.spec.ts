@@ -29,6 +29,7 @@ const JOINS = new Map([
   ['enrolment/stored-version.repository.ts', ['backup_parts', 'backups', 'epoch_parts', 'settings']],
   ['operators/logins.repository.ts', ['operators']],
   ['recovery/standing/case-note.repository.ts', ['claims']],
+  ['recovery/standing/claim-counts.repository.ts', ['claims', 'statements']],
   ['recovery/standing/claim-name.repository.ts', ['backups', 'claims']],
   ['recovery/standing/claim.repository.ts', ['claim_names', 'releases', 'statements']],
   ['recovery/standing/evidence.repository.ts', ['statements']],

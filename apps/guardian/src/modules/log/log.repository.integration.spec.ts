@@ -8,7 +8,7 @@ import { describeOnBothEngines } from '../../testing/databases.js';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { logFor } from '../../testing/log-for.js';
 import { ConfigRepository } from '../federation-core/config.repository.js';
-import { ClaimRepository } from '../recovery/standing/claim.repository.js';
+import { ClaimCountsRepository } from '../recovery/standing/claim-counts.repository.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { LogReader } from './log-reader.js';
@@ -116,7 +116,7 @@ describeOnBothEngines('what is read off statements', (databases) => {
   it('tells mail what is new and how many claims wait for a vote', async () => {
     const database = await databases.open();
     const statements = new StatementRepository();
-    const claims = new ClaimRepository();
+    const claims = new ClaimCountsRepository();
     const before = await statements.lastSeq(database);
     await record(database, statementOf('a', { type: 'claim' }), statementOf('b', { claim_id: 'voted' }));
     await record(database, statementOf('c', { claim_id: 'voted', type: 'vouch', signer_key: 'next' }));

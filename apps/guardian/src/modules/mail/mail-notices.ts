@@ -10,7 +10,7 @@ import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../federation-core/federation.service.js';
 import { LogService } from '../log/log.service.js';
 import { OperatorsRepository } from '../operators/operators.repository.js';
-import { ClaimRepository } from '../recovery/standing/claim.repository.js';
+import { ClaimCountsRepository } from '../recovery/standing/claim-counts.repository.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { MailQueues } from './mail-queues.js';
 
@@ -48,7 +48,7 @@ export class MailNotices implements OnApplicationBootstrap, BeforeApplicationShu
     private readonly outbox: Outbox,
     private readonly values: SettingsRepository,
     private readonly statements: StatementRepository,
-    private readonly claims: ClaimRepository,
+    private readonly claims: ClaimCountsRepository,
     private readonly operators: OperatorsRepository,
     private readonly queues: MailQueues,
     @Inject(LOG) private readonly log: Log,

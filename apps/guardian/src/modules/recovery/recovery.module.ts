@@ -63,6 +63,7 @@ import { ClaimableBackups } from './standing/claimable-backups.js';
 import { ClaimTags } from './standing/claim-tags.js';
 import { ClaimIdentities } from './standing/claim-identities.js';
 import { ClaimPlaces } from './standing/claim-places.js';
+import { ClaimCountsRepository } from './standing/claim-counts.repository.js';
 import { ClaimRepository } from './standing/claim.repository.js';
 import { ClaimSettling } from './standing/claim-settling.js';
 import { DeathNoticeHandler } from './standing/death-notice.handler.js';
@@ -133,6 +134,7 @@ import { WithdrawHandler } from './standing/withdraw.handler.js';
     ClaimIdentities,
     ClaimTags,
     ClaimPlaces,
+    ClaimCountsRepository,
     ClaimRepository,
     ClaimsService,
     ClaimSettling,
@@ -183,6 +185,7 @@ import { WithdrawHandler } from './standing/withdraw.handler.js';
   exports: [
     AttemptCounters,
     ClaimNews,
+    ClaimCountsRepository,
     ClaimRepository,
     ClaimSettling,
     DeathQuestions,

@@ -21,6 +21,7 @@ import { BackupPartRepository } from '../../enrolment/backup-part.repository.js'
 import { OwnerKeyOverrideRepository } from '../../enrolment/owner-key-override.repository.js';
 import { acceptedOf } from '../../statements/accepted-statements.js';
 import { ClaimIdentities } from '../standing/claim-identities.js';
+import { ClaimCountsRepository } from '../standing/claim-counts.repository.js';
 import { ClaimRepository } from '../standing/claim.repository.js';
 import { shownAdmissions, shownOverrides, shownUnlocks, shownVetoes, shownVotes } from './case-decisions.js';
 import { CaseNotes } from './case-notes.js';
@@ -48,6 +49,7 @@ export class CasesService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly claims: ClaimRepository,
+    private readonly counts: ClaimCountsRepository,
     private readonly overrides: OwnerKeyOverrideRepository,
     private readonly parts: BackupPartRepository,
     private readonly records: CaseRecords,
@@ -74,9 +76,9 @@ export class CasesService {
     const membership = await this.federation.find();
     const self = membership === null ? null : this.federation.findSelf(membership.current);
     const keys = self && membership?.keysOf(membership.current, self);
-    const waiting = keys ? await this.claims.countWaiting(this.db, ...keys) : 0;
-    const unadmitted = await this.claims.countUnadmitted(this.db);
-    return { cases: summaries, counts: await this.claims.countByStatus(this.db), waiting, unadmitted };
+    const waiting = keys ? await this.counts.countWaiting(this.db, ...keys) : 0;
+    const unadmitted = await this.counts.countUnadmitted(this.db);
+    return { cases: summaries, counts: await this.counts.countByStatus(this.db), waiting, unadmitted };
   }
 
   /** @throws ProblemError CLAIM_NOT_FOUND */
