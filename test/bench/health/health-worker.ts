@@ -71,14 +71,15 @@ async function bare(backups: number): Promise<void> {
     JOIN epoch_parts e USING (manifest_id) JOIN backup_parts p USING (manifest_id) JOIN payloads c USING (manifest_id)
     JOIN statements s ON s.id = b.policy_id`);
   let checked = 0;
-  for (const row of query.raw().iterate() as Iterable<[string, string, Path, Buffer, Buffer, string, string]>) {
+  for (const row of query.raw().iterate() as Iterable<[string, string, Path, Buffer, Buffer, string, string | null]>) {
     const [text, part, path, sealed, payload, policyText, parcels] = row;
     const manifest = verifyManifest(text, { federationId: membership.federationId });
     const commitments = verifyEpochPart(part, manifest, membership).paths.get(path)!;
     requireParts(path, decryptParts(keystore, 1, manifest.id, path, sealed), commitments, 1);
     requirePayload(payload, manifest.body.payload);
     const policy = parseEnvelopeOf(policyText, 'policy');
-    if (isSignedBy(policy, policy.body.signer.key) && areNamedParcels(policy, JSON.parse(parcels))) checked += 1;
+    const areParcelsIntact = parcels === null || areNamedParcels(policy, JSON.parse(parcels));
+    if (isSignedBy(policy, policy.body.signer.key) && areParcelsIntact) checked += 1;
   }
   db.close();
   if (checked !== backups) throw new Error(`bare loop read ${String(checked)} rows`);
