@@ -3,7 +3,7 @@ const MAX_TASKS = 16;
 const MAX_STATEMENTS = 256;
 const MAX_BYTES = 2_000_000;
 
-/** What a task costs while it waits and runs. */
+/** The statements that a task verifies, and the payload bytes that it holds in memory. */
 export interface TaskSize {
   readonly statements: number;
   readonly bytes: number;
