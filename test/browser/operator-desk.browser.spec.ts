@@ -327,8 +327,11 @@ describe('when an operator speaks Spanish', () => {
   type Tree = { readonly [key: string]: string | Tree };
   const textsOf = (tree: Tree): string[] =>
     Object.values(tree).flatMap((value) => (typeof value === 'string' ? [value] : textsOf(value)));
-  const messages = async (language: string): Promise<string[]> =>
-    textsOf(JSON.parse(await readFile(`${ROOT}/apps/admin/src/messages/${language}.json`, 'utf8')) as Tree);
+  const messages = async (language: string): Promise<string[]> => {
+    const files = ['', 'cases.', 'errors.'].map((part) => `${ROOT}/apps/admin/src/messages/${part}${language}.json`);
+    const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
+    return texts.flatMap((text) => textsOf(JSON.parse(text) as Tree));
+  };
 
   it('has every screen in it, and it fits', async () => {
     const spanish = new Set(await messages('es'));

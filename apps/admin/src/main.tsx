@@ -1,10 +1,12 @@
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
-import { AppProviders, errorCode, startMessages } from '@wardkeep/ui';
+import { AppProviders, errorCode, mergeMessages, startMessages, type MessageFile } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 import { ApiError } from './api/request.js';
 import { App } from './app.js';
-import en from './messages/en.json';
+import cases from './messages/cases.en.json';
+import general from './messages/en.json';
+import errors from './messages/errors.en.json';
 import './admin.css';
 
 function isWorthRetrying(failures: number, error: unknown): boolean {
@@ -28,7 +30,10 @@ const queries: QueryClient = new QueryClient({
 
 const root = document.getElementById('root');
 if (root !== null) {
-  const messages = await startMessages({ en, es: () => import('./messages/es.json') });
+  const messages = await startMessages({
+    en: { ...general, ...cases, ...errors },
+    es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),
+  });
   createRoot(root).render(
     <AppProviders messages={messages} queries={queries}>
       <HashRouter>

@@ -35,7 +35,7 @@ describe('messages', () => {
   });
 
   it('say what to do about every refusal that an operator can run into', () => {
-    const { errors } = JSON.parse(readFileSync(join(FOLDER, 'messages/en.json'), 'utf8')) as { errors: object };
+    const { errors } = JSON.parse(readFileSync(join(FOLDER, 'messages/errors.en.json'), 'utf8')) as { errors: object };
     const met = declaredByNode().filter((entry) => !ELSEWHERE.some((pattern) => pattern.test(entry)));
     expect(met.length).toBeGreaterThan(40);
     expect(met.filter((entry) => !Object.hasOwn(errors, entry.split(' ')[1] ?? ''))).toEqual([]);

@@ -2,7 +2,7 @@ import { BrowserError, browserSupport } from '@wardkeep/client/browser';
 import { ErrorNotice, Page } from '@wardkeep/ui';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Navigate, Route, Routes } from 'react-router';
+import { Navigate, Outlet, Route, Routes } from 'react-router';
 import { Frame } from './shell/frame.js';
 import { Waiting } from './shell/waiting.js';
 import { StartPage } from './start/start-page.js';
@@ -40,6 +40,12 @@ function Unsupported({ code }: { readonly code: BrowserError['code'] }): React.J
   );
 }
 
+/** Suspends until the messages of the screens after the start page have loaded. */
+function WithLaterMessages(): React.JSX.Element {
+  useTranslation('later');
+  return <Outlet />;
+}
+
 export function App(): React.JSX.Element {
   if (problem !== null) {
     return (
@@ -53,26 +59,28 @@ export function App(): React.JSX.Element {
       <Suspense fallback={<Waiting />}>
         <Routes>
           <Route path="/" element={<StartPage />} />
-          <Route path="/protect" element={<ProtectPage />} />
-          <Route path="/enrolments/:backupId" element={<EnrolmentPage />} />
-          <Route path="/kit/:federationId" element={<KitPage />} />
-          <Route path="/kit/:federationId/split" element={<SplitPage />} />
-          <Route path="/sheets" element={<SheetsPage />} />
-          <Route path="/backups" element={<BackupsPage />} />
-          <Route path="/backups/:backupId/change" element={<ChangePage />} />
-          <Route path="/backups/:backupId/delete" element={<DeletePage />} />
-          <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
-          <Route path="/backups/:backupId/family" element={<FamilyPage />} />
-          <Route path="/backups/:backupId/letters" element={<LettersPage />} />
-          <Route path="/backups/:backupId/review" element={<ReviewPage />} />
-          <Route path="/move" element={<MovePage />} />
-          <Route path="/move/show" element={<ShowPage />} />
-          <Route path="/move/scan" element={<ScanPage />} />
-          <Route path="/open" element={<OpenPage />} />
-          <Route path="/recover" element={<RecoverPage />} />
-          <Route path="/claims/:claimId" element={<ClaimPage />} />
-          <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
-          <Route path="/heirs/*" element={<HeirsPages />} />
+          <Route element={<WithLaterMessages />}>
+            <Route path="/protect" element={<ProtectPage />} />
+            <Route path="/enrolments/:backupId" element={<EnrolmentPage />} />
+            <Route path="/kit/:federationId" element={<KitPage />} />
+            <Route path="/kit/:federationId/split" element={<SplitPage />} />
+            <Route path="/sheets" element={<SheetsPage />} />
+            <Route path="/backups" element={<BackupsPage />} />
+            <Route path="/backups/:backupId/change" element={<ChangePage />} />
+            <Route path="/backups/:backupId/delete" element={<DeletePage />} />
+            <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
+            <Route path="/backups/:backupId/family" element={<FamilyPage />} />
+            <Route path="/backups/:backupId/letters" element={<LettersPage />} />
+            <Route path="/backups/:backupId/review" element={<ReviewPage />} />
+            <Route path="/move" element={<MovePage />} />
+            <Route path="/move/show" element={<ShowPage />} />
+            <Route path="/move/scan" element={<ScanPage />} />
+            <Route path="/open" element={<OpenPage />} />
+            <Route path="/recover" element={<RecoverPage />} />
+            <Route path="/claims/:claimId" element={<ClaimPage />} />
+            <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
+            <Route path="/heirs/*" element={<HeirsPages />} />
+          </Route>
           <Route path="*" element={<Navigate replace to="/" />} />
         </Routes>
       </Suspense>

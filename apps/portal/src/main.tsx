@@ -5,7 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 import './links/opened-link.js';
 import { App } from './app.js';
-import en from './messages/en.json';
+import { en, es, later } from './messages/index.js';
 import './portal.css';
 
 /** No automatic retries: every error message tells the user what to do. */
@@ -15,10 +15,10 @@ const root = document.getElementById('root');
 if (root !== null) {
   const messages = await startMessages({
     en,
-    es: () => import('./messages/es.json'),
+    es,
     parts: {
       heirs: { en: () => import('./messages/heirs.en.json'), es: () => import('./messages/heirs.es.json') },
-      later: { en: () => import('./messages/later.en.json'), es: () => import('./messages/later.es.json') },
+      later,
     },
   });
   createRoot(root).render(

@@ -51,7 +51,10 @@ describe('messages', () => {
   });
 
   it('say what to do about every refusal that an owner or a claimant can run into', () => {
-    const errors = Object.assign({}, ...['en.json', 'heirs.en.json', 'emergency.en.json'].map(errorsIn)) as object;
+    const errors = Object.assign(
+      {},
+      ...['errors.en.json', 'heirs.en.json', 'emergency.en.json'].map(errorsIn),
+    ) as object;
     const met = declaredCodes().filter((code) => !ELSEWHERE.test(code));
     expect(met.length).toBeGreaterThan(50);
     expect(met.filter((code) => !Object.hasOwn(errors, code))).toEqual([]);

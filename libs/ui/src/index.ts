@@ -22,6 +22,6 @@ export { useNow } from './components/use-now.js';
 export { AS_TYPED } from './text/as-typed.js';
 export { BirthDateInput } from './text/birth-date-input.js';
 export { useFormat } from './text/format.js';
-export { type Language, LANGUAGES, startMessages } from './text/language.js';
+export { type Language, LANGUAGES, mergeMessages, type MessageFile, startMessages } from './text/language.js';
 export { LanguageSwitch } from './text/language-switch.js';
 export { ColorSchemeSwitch } from './theme/color-scheme-switch.js';

@@ -37,7 +37,7 @@ describe('when a page asks its node', () => {
   });
 
   it.each(['en', 'es'])('has words in %s for what the page itself finds wrong', (language) => {
-    const titled = [`../messages/${language}.json`, `../../../../libs/ui/src/messages/${language}.json`].flatMap(
+    const titled = [`../messages/errors.${language}.json`, `../../../../libs/ui/src/messages/${language}.json`].flatMap(
       (path) => {
         const text = readFileSync(new URL(path, import.meta.url), 'utf8');
         const { errors } = JSON.parse(text) as { errors: Record<string, { title: string }> };

@@ -8,7 +8,7 @@ const SHEETS = '/sheets';
 
 /** Recovery from share files, plus reassembly of the owner's split kit, whose note may hold forgotten information. */
 export function EmergencyPages(): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const { t: say } = useTranslation('emergency');
   const isOfSheets = useLocation().pathname === SHEETS;
   const back = (

@@ -4,7 +4,7 @@ import { QueryClient } from '@tanstack/react-query';
 import { AppProviders, LanguageSwitch, startMessages } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
-import en from '../messages/en.json';
+import { en, es, later } from '../messages/index.js';
 import '../portal.css';
 import { EmergencyPages } from './emergency-pages.js';
 
@@ -12,9 +12,9 @@ const root = document.getElementById('root');
 if (root !== null) {
   const messages = await startMessages({
     en,
-    es: () => import('../messages/es.json'),
+    es,
     parts: {
-      later: { en: () => import('../messages/later.en.json'), es: () => import('../messages/later.es.json') },
+      later,
       emergency: {
         en: () => import('../messages/emergency.en.json'),
         es: () => import('../messages/emergency.es.json'),

@@ -7,8 +7,12 @@ import en from '../messages/en.json';
 export const LANGUAGES = Object.freeze({ en: 'English', es: 'Español' });
 export type Language = keyof typeof LANGUAGES;
 
-/** Lazily imports a `messages/*.json` file. */
-type FetchMessages = () => Promise<{ readonly default: object }>;
+/** An imported `messages/*.json` file. */
+export interface MessageFile {
+  readonly default: object;
+}
+
+type FetchMessages = () => Promise<MessageFile>;
 
 /** An app's messages: bundled English, which is also the fallback, and loaders for the other languages. */
 type Messages = {
@@ -16,6 +20,14 @@ type Messages = {
   /** Namespaces that load on the first `useTranslation` that names them, and are then visible to all components. */
   readonly parts?: Readonly<Record<string, Readonly<Record<Language, FetchMessages>>>>;
 } & Readonly<Record<Exclude<Language, 'en'>, FetchMessages>>;
+
+/** Joins the files of an `import.meta.glob` into one loader. */
+export const mergeMessages =
+  (files: Readonly<Record<string, FetchMessages>>): FetchMessages =>
+  async () => {
+    const loaded = await Promise.all(Object.values(files).map((fetch) => fetch()));
+    return { default: Object.fromEntries(loaded.flatMap((file) => Object.entries(file.default))) };
+  };
 
 const KEY = 'wardkeep-language';
 

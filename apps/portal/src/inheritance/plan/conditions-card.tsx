@@ -29,7 +29,7 @@ export function ConditionsCard({ draft, onChange, federation, unlock }: Conditio
   const { papers, waitingSeconds, silenceSeconds } = draft;
   const isTrial = policies.trial === true;
   const floor = unlock === 'quorum' ? LIMITS.shortestQuorumWaitingSeconds : LIMITS.shortestWaitingSeconds;
-  const write = (seconds: number): string => (seconds === 0 ? t('family.sheet.none') : format.duration(seconds * 1000));
+  const write = (seconds: number): string => (seconds === 0 ? t('summary.none') : format.duration(seconds * 1000));
   const choice = (seconds: number) => ({ value: String(seconds), label: write(seconds) });
   const chosen = silenceSeconds === 0 ? null : silenceSeconds;
   const silences = spansFrom(isTrial ? HOUR : LIMITS.shortestSilenceSeconds, chosen);

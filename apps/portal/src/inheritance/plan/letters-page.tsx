@@ -56,13 +56,13 @@ interface LetterProps {
 function WhatToBring({ facts }: Pick<LetterProps, 'facts'>): React.JSX.Element {
   const { t } = useTranslation('later');
   return (
-    <SectionCard order={3} title={t('family.letter.bringTitle')}>
+    <SectionCard order={3} title={t('letter.bringTitle')}>
       <List spacing={4}>
         {facts.bring.map((paper) => (
-          <List.Item key={paper}>{t(`family.letter.bring.${paper}`)}</List.Item>
+          <List.Item key={paper}>{t(`letter.bring.${paper}`)}</List.Item>
         ))}
       </List>
-      {facts.together > 1 ? <Text>{t('family.letter.together', { count: facts.together })}</Text> : null}
+      {facts.together > 1 ? <Text>{t('letter.together', { count: facts.together })}</Text> : null}
     </SectionCard>
   );
 }
@@ -77,18 +77,18 @@ function Letter({ name, owner, facts, kit }: LetterProps): React.JSX.Element {
   return (
     <article className="portal-sheet">
       <Stack gap="lg">
-        <Title order={2}>{name === '' ? t('family.letter.toAnybody') : t('family.letter.to', { name })}</Title>
-        <Text>{owner === '' ? t('family.letter.intro') : t('family.letter.introOf', { owner })}</Text>
-        <SectionCard order={3} title={t('family.letter.stepsTitle')}>
+        <Title order={2}>{name === '' ? t('letter.toAnybody') : t('letter.to', { name })}</Title>
+        <Text>{owner === '' ? t('letter.intro') : t('letter.introOf', { owner })}</Text>
+        <SectionCard order={3} title={t('letter.stepsTitle')}>
           <ol className="portal-kit-steps">
             {steps.map((step) => (
-              <li key={step}>{t(`family.letter.steps.${step}`, { needed, all, waiting })}</li>
+              <li key={step}>{t(`letter.steps.${step}`, { needed, all, waiting })}</li>
             ))}
           </ol>
         </SectionCard>
         <WhatToBring facts={facts} />
         <GuardiansOnPaper kit={kit} order={3} />
-        <Hint>{t('family.letter.noSecrets')}</Hint>
+        <Hint>{t('letter.noSecrets')}</Hint>
       </Stack>
     </article>
   );
@@ -108,20 +108,20 @@ function PlanSheet({ label, plan, facts, kit }: PlanSheetProps): React.JSX.Eleme
   const { executors, informed, silenceSeconds, notBefore } = plan;
   const names = executors.map(({ identity }) => fullName(identity));
   const told = informed.map(({ name }) => name);
-  const none = t('family.sheet.none');
+  const none = t('summary.none');
   return (
     <article className="portal-sheet">
       <Stack gap="lg">
-        <Title order={2}>{t('family.sheet.title', { label })}</Title>
-        <SectionCard order={3} title={t('family.sheet.rules')}>
+        <Title order={2}>{t('summary.title', { label })}</Title>
+        <SectionCard order={3} title={t('summary.rules')}>
           <Facts
             facts={[
-              [t('family.sheet.who'), names.length === 0 ? t('family.sheet.anybody') : format.list(names)],
-              [t('family.sheet.opens'), t(facts.needsPhrase ? 'family.sheet.byPhrase' : 'family.sheet.byGuardians')],
-              [t('family.sheet.waiting'), format.duration(facts.waitingSeconds * 1000)],
-              [t('family.sheet.silence'), silenceSeconds === 0 ? none : format.duration(silenceSeconds * 1000)],
-              [t('family.sheet.notBefore'), notBefore === '' ? none : format.date(startOf(notBefore))],
-              [t('family.sheet.informed'), told.length === 0 ? none : format.list(told)],
+              [t('summary.who'), names.length === 0 ? t('summary.anybody') : format.list(names)],
+              [t('summary.opens'), t(facts.needsPhrase ? 'summary.byPhrase' : 'summary.byGuardians')],
+              [t('summary.waiting'), format.duration(facts.waitingSeconds * 1000)],
+              [t('summary.silence'), silenceSeconds === 0 ? none : format.duration(silenceSeconds * 1000)],
+              [t('summary.notBefore'), notBefore === '' ? none : format.date(startOf(notBefore))],
+              [t('summary.informed'), told.length === 0 ? none : format.list(told)],
             ]}
           />
         </SectionCard>
@@ -143,21 +143,21 @@ function Letters({ backup, federation, policy }: Own): React.JSX.Element {
   const facts = letterFacts(plan, federation, heirs);
   const names = plan.executors.map(({ identity }) => fullName(identity));
   return (
-    <Page title={t('family.letters.title')} text={t('family.letters.text')}>
+    <Page title={t('letters.title')} text={t('letters.text')}>
       {saved ? (
         <Alert className="ward-no-print" color="ward" role="status" icon={<Icon name="check" />}>
-          {t('family.letters.saved')}
+          {t('letters.saved')}
         </Alert>
       ) : null}
       <TextInput
         className="ward-no-print"
-        label={t('family.letters.owner')}
-        description={t('family.letters.ownerText')}
+        label={t('letters.owner')}
+        description={t('letters.ownerText')}
         value={owner}
         maxLength={LABEL_LENGTH}
         onChange={(event) => setOwner(event.currentTarget.value)}
       />
-      <PaperActions of="letters" title={t('family.letters.title')} file="wardkeep-letters" />
+      <PaperActions of="letters" title={t('letters.title')} file="wardkeep-letters" />
       <Stack id="letters" gap="xl">
         <PlanSheet label={label} plan={plan} facts={facts} kit={kit} />
         {(names.length === 0 ? [''] : names).map((name, at) => (

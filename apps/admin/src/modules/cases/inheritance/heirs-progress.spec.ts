@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CaseView, HeirsRejectionCode } from '@wardkeep/protocol';
-import en from '../../../messages/en.json' with { type: 'json' };
+import en from '../../../messages/cases.en.json' with { type: 'json' };
 import { stepOf } from './heirs-progress.js';
 
 /** Every code there is: another one does not compile without a line here. */
