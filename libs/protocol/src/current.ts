@@ -247,6 +247,7 @@ export {
   withOwnerContact,
   type OwnerContactChange,
 } from './backups/owner-contact.js';
+export { type ClaimContact, encodeClaimContact, parseClaimContact } from './claims/claim-contact.js';
 export { firstVersionDecision, overrideDecision, ownerDecision, type OwnerActions } from './backups/owner-rights.js';
 export {
   copyPlanKey,
