@@ -124,6 +124,8 @@ export { inviteKeyOf, signInviteUse, verifyInviteUse } from './membership/invite
 export { INVITE_LIMITS, type Invite } from './membership/invite/invite.js';
 export { codeLink, inviteLink } from './membership/invite/link.js';
 export { looksLikeAddress, parseNodeAddress } from './membership/invite/node-address.js';
+export { encodePaperCode, type PaperCode, parsePaperCode } from './membership/invite/paper-code.js';
+export { printableCode, type PrintableCode } from './membership/invite/printable-code.js';
 export {
   hasGuardian,
   Membership,

@@ -18,7 +18,7 @@ const WRAPPING = /[\p{White_Space}\p{P}\p{S}\p{Cf}\p{M}]+/gu;
  */
 export function findCode(text: string, prefix: string, lengthOf: (code: string) => number | null): string {
   const plain = text.normalize('NFKC').toLowerCase();
-  const fragment = plain.search(new RegExp(`(?<=#)${prefix}`, 'u'));
+  const fragment = plain.search(new RegExp(`(?<=#|#/letter/)${prefix}`, 'u'));
   const at = fragment < 0 ? plain.search(new RegExp(`(?<![\\p{L}\\p{N}])${prefix}`, 'u')) : fragment;
   if (at < 0) return plain.replace(WRAPPING, '');
   let code = '';

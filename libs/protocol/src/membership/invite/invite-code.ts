@@ -7,7 +7,7 @@ import { INVITE_LIMITS, requireInvite, type Invite } from './invite.js';
 /** Human-readable part of an invite code; with bech32's separator every code begins with `wk1`. */
 const INVITE_PREFIX = 'wk';
 
-/** Field tags. A number is never reassigned, and unknown tags are skipped. */
+/** Field tags. A number is never reassigned, and unknown tags are skipped. `paper-code.ts` uses 8 to 14. */
 const TAG = Object.freeze({
   /** Always first: the total length in bytes, which distinguishes a truncated code from a mistyped one. */
   length: 0,
@@ -35,6 +35,11 @@ const TEXT_CHARACTERS = 8 * INVITE_LIMITS.codeCharacters;
  * @throws ProtocolError INVITE_MALFORMED if another bound is violated, or the code would exceed 8192 characters
  */
 export function encodeInvite(invite: Invite): string {
+  return encodeInviteParts(inviteParts(invite));
+}
+
+/** The fields of an invite, without the length. Throws as {@link encodeInvite}. */
+export function inviteParts(invite: Invite): TaggedPart[] {
   requireInvite(invite);
   const { enrolmentToken, expiresAt, federationName } = invite;
   const parts: TaggedPart[] = [
@@ -46,11 +51,11 @@ export function encodeInvite(invite: Invite): string {
   if (enrolmentToken !== undefined) parts.push({ tag: TAG.enrolmentToken, value: enrolmentToken });
   if (expiresAt !== undefined) parts.push({ tag: TAG.expiresAt, value: encodeUint(expiresAt, WIDTH.expiresAt) });
   if (federationName !== undefined) parts.push({ tag: TAG.federationName, value: utf8(federationName) });
-  return encodeInviteParts(parts);
+  return parts;
 }
 
 /**
- * Prepends the length field and encodes the code. Exported so that tests can add unknown fields.
+ * Prepends the length field and encodes the code.
  *
  * @throws ProtocolError INVITE_MALFORMED when the code would exceed 8192 characters
  */
@@ -78,6 +83,11 @@ export function encodeInviteParts(parts: readonly TaggedPart[]): string {
  * @throws ProtocolError INVITE_TRUNCATED, INVITE_ALTERED, INVITE_MALFORMED, INVITE_URL_INVALID
  */
 export function parseInvite(text: string): Invite {
+  return parseInviteParts(text).invite;
+}
+
+/** Like {@link parseInvite}, but also returns every field, including those that an invite does not use. */
+export function parseInviteParts(text: string): { readonly invite: Invite; readonly parts: readonly TaggedPart[] } {
   if (text.length > TEXT_CHARACTERS) throw tooLong();
   const code = findCode(text, `${INVITE_PREFIX}1`, charactersOf);
   if (!code.startsWith(`${INVITE_PREFIX}1`)) throw notAnInvite(text);
@@ -89,7 +99,7 @@ export function parseInvite(text: string): Invite {
   }
   const invite = readParts(parts.slice(1));
   requireInvite(invite);
-  return invite;
+  return { invite, parts };
 }
 
 function tooLong(): ProtocolError {
@@ -165,7 +175,8 @@ function readParts(parts: readonly TaggedPart[]): Invite {
   };
 }
 
-function readText(bytes: Uint8Array): string {
+/** @throws ProtocolError INVITE_MALFORMED for invalid UTF-8 */
+export function readText(bytes: Uint8Array): string {
   try {
     return fromUtf8(bytes);
   } catch (error) {

@@ -2,7 +2,7 @@
 import { encodeInvite, parseInvite } from './invite-code.js';
 
 /** A longer link needs a QR code of over 97 modules a side, which phones read poorly from paper. */
-const LINK_CHARACTERS = 800;
+export const LINK_CHARACTERS = 800;
 
 /** Builds a portal link for a code; null unless `portalUrl` is https, so that the bare code must be used. */
 export function codeLink(portalUrl: string | undefined, code: string): string | null {
