@@ -2,6 +2,7 @@ export * from './admin-steps.js';
 export { BrowserTime, skipPollingWaits } from './browser-time.js';
 export { launchChromium, launchFullChromium } from './chromium.js';
 export * from './heirs-steps.js';
+export { Journey } from './journey.js';
 export * from './keyboard.js';
 export { EXECUTOR_PHRASE, ownerWithHeirs } from './owner-with-heirs.js';
 export * from './portal-steps.js';
