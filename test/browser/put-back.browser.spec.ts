@@ -216,7 +216,7 @@ describe('when no server is left', () => {
     await page.getByRole('button', { name: 'Open the backup' }).click();
     await expect(page.getByRole('heading', { name: 'Here it is' })).toBeVisible();
     await page.getByRole('button', { name: 'Show' }).click();
-    const words = page.locator('.ward-words li');
+    const words = page.locator('.ward-secret li');
     await expect(words.first()).toBeVisible();
     const shown = await words.evaluateAll((items) => items.map((item) => item.lastChild?.textContent));
     expect(shown.join(' ')).toBe(owner.seed);

@@ -1,6 +1,6 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { ConfirmByHold, Countdown, Icon, SixWords, useFormat } from '@wardkeep/ui';
+import { ConfirmByHold, Countdown, Icon, PublicWords, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -56,7 +56,7 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
             needed,
           })}
         </Text>
-        <SixWords words={claim.words} label={t('alarm.words')} />
+        <PublicWords kind="verification" words={claim.words} label={t('alarm.words')} />
         {releasableAt === null ? null : (
           <div>
             <Text size="sm">{t('alarm.releasable')}</Text>

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import { QrCode, SectionCard, SixWords } from '@wardkeep/ui';
+import { PublicWords, QrCode, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { KitContent } from './kit-content.js';
 
@@ -25,7 +25,7 @@ export function GuardiansOnPaper(props: {
         </ul>
       </SectionCard>
       <SectionCard order={order} title={t('federation.fingerprint')} text={t('kit.fingerprintText')}>
-        <SixWords words={kit.fingerprint} label={t('federation.fingerprint')} />
+        <PublicWords kind="fingerprint" words={kit.fingerprint} label={t('federation.fingerprint')} />
       </SectionCard>
       <SectionCard order={order} title={t('kit.invite')} text={t('kit.inviteText')}>
         <QrCode text={kit.scanned} label={t('kit.invite')} />

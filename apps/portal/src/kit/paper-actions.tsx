@@ -13,7 +13,7 @@ interface PaperActionsProps {
 const STYLE =
   'body{font:16px/1.5 system-ui,sans-serif;max-width:44rem;margin:2rem auto;padding:0 1rem}ol,ul{padding-left:1.5rem}' +
   'svg{max-width:22rem;width:100%;display:block}.ward-mono{font-family:monospace;overflow-wrap:anywhere}li>*{margin-right:1rem}' +
-  '.ward-words li span{display:none}.portal-sheet+.portal-sheet{margin-top:4rem;break-before:page}';
+  '.ward-public li{display:inline;margin-right:.5em}.portal-sheet+.portal-sheet{margin-top:4rem;break-before:page}';
 
 /** Serializes an element as a standalone HTML page, without scripts or external resources. */
 function asDocument(id: string, title: string, language: string): string {

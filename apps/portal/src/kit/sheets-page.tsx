@@ -14,7 +14,7 @@ import {
   type StatementId,
   type TypedKitLines,
 } from '@wardkeep/protocol';
-import { AS_TYPED, Form, Icon, Page, QrReader, SectionCard, SixWords } from '@wardkeep/ui';
+import { AS_TYPED, Form, Icon, Page, PublicWords, QrReader, SectionCard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardiansOnPaper } from './guardians-on-paper.js';
@@ -141,7 +141,7 @@ function ReadProgress({ read }: { readonly read: KitRead }): React.JSX.Element {
         {t('sheets.read', { sheets: sheets.join(', '), count: read.count, needed: read.needed })}
       </Text>
       {line === null ? null : <Text size="sm">{t('sheets.more', { line })}</Text>}
-      <SixWords words={read.words} label={t('split.words')} />
+      <PublicWords kind="check" words={read.words} label={t('split.words')} />
     </>
   );
 }

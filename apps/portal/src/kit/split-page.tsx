@@ -2,7 +2,7 @@ import { Button, Group, NativeSelect, Stack, Text, Textarea, Title } from '@mant
 import type { FederationView } from '@wardkeep/client/browser';
 import { systemRng } from '@wardkeep/crypto';
 import { encodePaperKit, KIT_NOTE_CHARACTERS, KitError, type KitSheet, splitKit } from '@wardkeep/protocol';
-import { AS_TYPED, Form, Icon, Page, QrCode, SixWords } from '@wardkeep/ui';
+import { AS_TYPED, Form, Icon, Page, PublicWords, QrCode } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
@@ -35,7 +35,7 @@ function SplitSheet({ sheet, federation, url }: SplitSheetProps): React.JSX.Elem
       <Stack gap="md">
         <Title order={2}>{t('split.sheet', { federation, sheet: sheet.sheet, count })}</Title>
         <Text>{t('split.sheetText', { needed, count })}</Text>
-        <SixWords words={words} label={t('split.words')} />
+        <PublicWords kind="check" words={words} label={t('split.words')} />
         <Text>
           {t('split.sheetHow')}
           {url === undefined ? null : <span className="ward-mono"> {url}/#/sheets</span>}

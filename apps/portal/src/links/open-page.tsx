@@ -1,20 +1,49 @@
 import { Alert, Button } from '@mantine/core';
-import { encodeClaimCode, findClaimCode, parseInvite, verificationWords } from '@wardkeep/protocol';
-import { CopyText, Icon, Page, SectionCard, SixWords } from '@wardkeep/ui';
+import { encodeClaimCode, findClaimCode, verificationWords } from '@wardkeep/protocol';
+import { CopyText, Icon, Page, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { Waiting } from '../shell/waiting.js';
-import { forgetOpenedCode, openedCode } from './opened-link.js';
+import { forgetOpenedCode, openedCode, wasDiverted } from './opened-link.js';
+import { findPaper, type Flow } from './scanned-paper.js';
 
-/** A kit's code has no enrolment token. A damaged code leads to enrolment, which reports the error. */
-function leadsToRecovery(code: string): boolean {
-  try {
-    return parseInvite(code).enrolmentToken === undefined;
-  } catch {
-    return false;
-  }
+const ROUTES: Readonly<Record<Flow, string>> = { protect: '/protect', recover: '/recover', inherit: '/heirs' };
+const CHOICES = [
+  ['inherit', 'mail'],
+  ['recover', 'key'],
+  ['protect', 'shield'],
+] as const;
+
+/** Old kits, old letters and the invites of federations with open enrolment all carry the same code. */
+function FlowChoice({ isLetter }: { readonly isLetter: boolean }): React.JSX.Element {
+  const { t } = useTranslation('later');
+  return (
+    <Page title={t('scanned.title')} text={t(isLetter ? 'scanned.letter' : 'scanned.text')}>
+      <ul className="portal-doors">
+        {CHOICES.filter(([flow]) => !isLetter || flow !== 'protect').map(([flow, icon]) => (
+          <li key={flow}>
+            <Link className="portal-door" to={ROUTES[flow]}>
+              <Icon name={icon} size={28} />
+              <span>
+                <strong>{t(`scanned.${flow}.title`)}</strong>
+                <span>{t(`scanned.${flow}.text`)}</span>
+              </span>
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </Page>
+  );
+}
+
+function OpenedInvite({ code }: { readonly code: string }): React.JSX.Element {
+  const paper = findPaper(code);
+  // Enrolment reports what is wrong with a damaged code.
+  const flow = paper === null ? 'protect' : paper.flow;
+  if (flow === null || wasDiverted()) return <FlowChoice isLetter={flow === 'inherit'} />;
+  return <Navigate replace to={ROUTES[flow]} />;
 }
 
 /** Another person's claim, typically seen by a guardian who scanned its code with a phone. */
@@ -23,7 +52,7 @@ function ShownClaim({ claimId }: { readonly claimId: string }): React.JSX.Elemen
   return (
     <Page title={t('open.claimTitle')} text={t('open.claimText')}>
       <SectionCard title={t('open.words')} text={t('open.wordsText')}>
-        <SixWords words={verificationWords(claimId)} label={t('open.words')} />
+        <PublicWords kind="verification" words={verificationWords(claimId)} label={t('open.words')} />
       </SectionCard>
       <SectionCard title={t('open.guardian')} text={t('open.guardianText')}>
         <CopyText text={encodeClaimCode(claimId)} label={t('open.copy')} />
@@ -50,7 +79,7 @@ export default function OpenPage(): React.JSX.Element {
     if (claimId !== null) forgetOpenedCode();
   }, [claimId]);
   if (code === '') return <Navigate replace to="/" />;
-  if (claimId === null) return <Navigate replace to={leadsToRecovery(code) ? '/recover' : '/protect'} />;
+  if (claimId === null) return <OpenedInvite code={code} />;
   if (overview.isPending) return <Waiting />;
   const isOwn = overview.data?.claims.some((claim) => claim.claimId === claimId) === true;
   return isOwn ? <Navigate replace to={`/claims/${claimId}`} /> : <ShownClaim claimId={claimId} />;

@@ -1,14 +1,16 @@
-/** An invite or claim code in the URL fragment: `https://guardian.example/#wk1…`. */
+/** A code in the URL fragment: `https://guardian.example/#wk1…`, `#wc1…` or `#/letter/wk1…`. */
 
-const CODE = /^#(w[ck]1.*)$/i;
+const CODE = /^#(?:\/letter\/)?(w[ck]1.*)$/i;
 
 let code = '';
+let isDiverted = false;
 
-/** Removes the code from the address bar and the history before any other code sees it. */
+/** Removes the code, which may hold names, from the address bar and the tab's history before any other code sees it. */
 function take(): void {
   const found = CODE.exec(window.location.hash)?.[1];
   if (found === undefined) return;
   code = found;
+  isDiverted = false;
   window.history.replaceState(null, '', '#/open');
 }
 
@@ -18,6 +20,16 @@ window.addEventListener('popstate', take);
 
 /** The code from the last opened link, or '' if there is none or it was used. Kept only in memory. */
 export const openedCode = (): string => code;
+
+/** Whether the code was entered in another flow than its own. */
+export const wasDiverted = (): boolean => isDiverted;
+
+/** Hands a scanned or pasted code to the page that opens links, without putting it in the address bar. */
+export function divertCode(text: string): void {
+  code = text;
+  isDiverted = true;
+  window.location.hash = '#/open';
+}
 
 export function forgetOpenedCode(): void {
   code = '';

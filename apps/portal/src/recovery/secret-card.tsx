@@ -1,6 +1,6 @@
 import { Button, Group, Text } from '@mantine/core';
 import type { BackupSecret } from '@wardkeep/protocol';
-import { Hint, Icon, saveFile, SectionCard, SixWords, useFormat } from '@wardkeep/ui';
+import { Hint, Icon, saveFile, SecretWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
@@ -75,7 +75,7 @@ export function SecretCard(props: {
       {shown === null ? null : (
         <>
           {secret.kind === 'bip39' ? (
-            <SixWords words={shown.trim().split(/\s+/u)} label={secret.label} />
+            <SecretWords kind="seed" words={shown.trim().split(/\s+/u)} label={secret.label} />
           ) : (
             <pre className="portal-secret" translate="no" tabIndex={0} aria-label={secret.label}>
               {shown}

@@ -2,7 +2,7 @@ import { Progress, Stack, Text } from '@mantine/core';
 import type { ClaimSummary, GuardianDecision } from '@wardkeep/client';
 import type { FederationView } from '@wardkeep/client/browser';
 import { codeLink, encodeClaimCode } from '@wardkeep/protocol';
-import { Hint, Icon, type IconName, QrCode, SectionCard, SixWords } from '@wardkeep/ui';
+import { Hint, Icon, type IconName, PublicWords, QrCode, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Contact } from '../backups/enrolment/federation-check.js';
 import { portalUrl } from '../links/portal-url.js';
@@ -76,7 +76,7 @@ export function VoteProgress({ claimId, words, federation, report }: VoteProgres
   return (
     <Stack gap="lg">
       <SectionCard title={t('votes.wordsTitle')} text={t('votes.wordsText')}>
-        <SixWords words={words} label={t('votes.wordsTitle')} />
+        <PublicWords kind="verification" words={words} label={t('votes.wordsTitle')} />
         <details className="ward-details">
           <summary>{t('votes.scan')}</summary>
           <Text size="sm">{t('votes.scanText')}</Text>

@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { sixWords, systemRng } from '@wardkeep/crypto';
-import { ErrorNotice, Icon, Page, QrCode, SectionCard, SixWords } from '@wardkeep/ui';
+import { ErrorNotice, Icon, Page, QrCode, SecretWords, SectionCard } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -75,7 +75,7 @@ export default function ShowPage(): React.JSX.Element {
             <Film frames={shown.frames} />
           </SectionCard>
           <SectionCard title={t('transfer.words')} text={t('transfer.wordsText')}>
-            <SixWords words={shown.words} label={t('transfer.words')} />
+            <SecretWords kind="other" words={shown.words} label={t('transfer.words')} />
           </SectionCard>
         </>
       )}

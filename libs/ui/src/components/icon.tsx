@@ -34,6 +34,9 @@ const PATHS = Object.freeze({
   upload: 'M12 15V4M7.5 8.5 12 4l4.5 4.500M4 20h16',
   menu: 'M4 7h16M4 12h16M4 17h16',
   flag: 'M5 21V4h12l-2 4 2 4H5',
+  fingerprint:
+    'M4 9a9 9 0 0 1 16 0M5 17c.7-1.5 1-3 1-5a6 6 0 0 1 12 0c0 3-.3 5-1 7.5M8 20c1-2.5 1.5-5 1.5-8a2.5 2.5 0 0 1 5 0c0 3.5-.5 6.5-2 9',
+  speech: 'M4 4h16v12h-9l-5 4v-4H4zm4 4.5h8M8 12h5',
   exit: 'M10 4H4v16h6m4-4 4-4-4-4m4 4H9',
 });
 export type IconName = keyof typeof PATHS;

@@ -1,6 +1,6 @@
 import { Alert, Text } from '@mantine/core';
 import { type CaseView, encodeClaimCode } from '@wardkeep/protocol';
-import { CopyText, Icon, SectionCard, SixWords, useFormat } from '@wardkeep/ui';
+import { CopyText, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
@@ -72,7 +72,7 @@ function Words({ one }: Props): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <SectionCard title={t('case.words')} text={t('case.wordsText')}>
-      <SixWords words={one.words} label={t('case.words')} />
+      <PublicWords kind="verification" words={one.words} label={t('case.words')} />
     </SectionCard>
   );
 }
@@ -109,7 +109,11 @@ function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['h
           <IdentityFacts identity={identity}>
             <Fact label={t('heirs.joinedAt')} value={format.time(joinedAt)} />
           </IdentityFacts>
-          <SixWords words={words} label={t('heirs.joinWords', { givenNames: identity?.givenNames ?? '?' })} />
+          <PublicWords
+            kind="verification"
+            words={words}
+            label={t('heirs.joinWords', { givenNames: identity?.givenNames ?? '?' })}
+          />
         </SectionCard>
       ))}
     </>

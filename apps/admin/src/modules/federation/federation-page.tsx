@@ -1,6 +1,6 @@
 import { Alert, Badge, Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { type FederationStatus, urlsRequest } from '@wardkeep/protocol';
-import { ErrorNotice, Form, Hint, Icon, Page, SectionCard, SixWords, useFormat, useNow } from '@wardkeep/ui';
+import { ErrorNotice, Form, Hint, Icon, Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation, useMe } from '../../api/queries.js';
@@ -183,7 +183,7 @@ export default function FederationPage(): React.JSX.Element {
           <SectionCard title={t('federation.rules')} text={t('federation.epoch', { epoch: found.config.epoch })}>
             <ConfigFacts config={found.config} />
             <Text fw={600}>{t('federation.fingerprint')}</Text>
-            <SixWords words={found.config.fingerprint} label={t('federation.fingerprint')} />
+            <PublicWords kind="fingerprint" words={found.config.fingerprint} label={t('federation.fingerprint')} />
           </SectionCard>
           <ReshareSection />
           <TermsSection config={found.config} isAdmin={isAdmin} />

@@ -6,9 +6,9 @@ import {
   Hint,
   Icon,
   Page,
+  PublicWords,
   QrCode,
   SectionCard,
-  SixWords,
   UnsavedInputGuard,
 } from '@wardkeep/ui';
 import { useEffect } from 'react';
@@ -101,7 +101,7 @@ function Sealed(): React.JSX.Element {
   return (
     <SectionCard title={t('founding.sealed', { name: config?.name ?? '' })} text={t('founding.sealedText')}>
       {config === undefined || config === null ? null : (
-        <SixWords words={config.fingerprint} label={t('federation.fingerprint')} />
+        <PublicWords kind="fingerprint" words={config.fingerprint} label={t('federation.fingerprint')} />
       )}
       <div>
         <Button component={Link} to="/invites" leftSection={<Icon name="ticket" />}>

@@ -1,6 +1,6 @@
 import { Alert, Badge, Group, Progress, Stack, Text } from '@mantine/core';
 import { proposalView, type ProposalView } from '@wardkeep/protocol';
-import { ErrorNotice, Hint, Icon, SectionCard, SixWords } from '@wardkeep/ui';
+import { ErrorNotice, Hint, Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../api/queries.js';
 import { nothing } from '../../api/request.js';
@@ -102,7 +102,7 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
         </SectionCard>
       ) : null}
       <SectionCard title={t('fingerprint.title')} text={t('fingerprint.text')}>
-        <SixWords words={proposal.fingerprint} label={t('federation.fingerprint')} />
+        <PublicWords kind="fingerprint" words={proposal.fingerprint} label={t('federation.fingerprint')} />
       </SectionCard>
       {proposal.status === 'proposed' && isAdmin ? (
         <SectionCard title={t('signing.own')} text={t('signing.ownText')}>

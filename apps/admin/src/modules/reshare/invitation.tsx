@@ -1,6 +1,6 @@
 import { Alert, Text } from '@mantine/core';
 import { FederationSize, type InvitationView } from '@wardkeep/protocol';
-import { Hint, Icon, SectionCard, SixWords, useFormat } from '@wardkeep/ui';
+import { Hint, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
@@ -49,7 +49,7 @@ export function Invitation({ invitation, isAdmin }: Props): React.JSX.Element {
       <SizeFacts size={FederationSize.of(guardians.length, recoverThreshold, approvalThreshold)} />
       <Text fw={600}>{t('reshare.words')}</Text>
       <Hint>{t('reshare.wordsText')}</Hint>
-      <SixWords words={successor.fingerprint} label={t('federation.fingerprint')} />
+      <PublicWords kind="fingerprint" words={successor.fingerprint} label={t('federation.fingerprint')} />
       {isAccepted ? (
         <Alert color="green" icon={<Icon name="check" />} title={t('invitation.joined')} role="status">
           {t('invitation.joinedText')}

@@ -1,6 +1,6 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import { reshareView, type ReshareView } from '@wardkeep/protocol';
-import { Hint, Icon, SectionCard, SixWords } from '@wardkeep/ui';
+import { Hint, Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmFingerprint } from '../federation/confirm-fingerprint.js';
@@ -36,7 +36,7 @@ export function ReshareAgreement({ reshare, isAdmin }: Props): React.JSX.Element
   return (
     <>
       <SectionCard title={t('reshare.words')} text={t('reshare.wordsText')}>
-        <SixWords words={successor.fingerprint} label={t('federation.fingerprint')} />
+        <PublicWords kind="fingerprint" words={successor.fingerprint} label={t('federation.fingerprint')} />
         {isAdmin && !reshare.isAgreed && !reshare.isCalledOff ? <Agree reshareId={reshare.reshareId} /> : null}
       </SectionCard>
       <SectionCard title={t('reshare.agreement')} text={t('reshare.agreementText', { needed })}>

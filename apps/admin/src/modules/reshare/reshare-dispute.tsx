@@ -1,6 +1,6 @@
 import { Alert, Checkbox, List, Radio, Stack, Text } from '@mantine/core';
 import { type ReshareView, reshareView } from '@wardkeep/protocol';
-import { ConfirmByHold, ErrorNotice, Icon, SectionCard, SixWords, useFormat } from '@wardkeep/ui';
+import { ConfirmByHold, ErrorNotice, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -110,7 +110,7 @@ export function ReshareDispute({ reshare, isAdmin }: Props): React.JSX.Element |
         {dispute.map(({ words, prepared }) => (
           <Stack key={words.join(' ')} gap="xs">
             <Text fw={600}>{t('dispute.outcome', { words: shortOf(words) })}</Text>
-            <SixWords words={words} label={t('dispute.words', { words: shortOf(words) })} />
+            <PublicWords kind="check" words={words} label={t('dispute.words', { words: shortOf(words) })} />
             <Text size="sm">{t('dispute.prepared', { names: format.list(namesOf(prepared)) })}</Text>
           </Stack>
         ))}

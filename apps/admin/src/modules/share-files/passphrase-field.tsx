@@ -1,7 +1,7 @@
 import { Button, Group, PasswordInput, Stack, Text } from '@mantine/core';
 import { sixWords } from '@wardkeep/crypto';
 import { assessMemorable } from '@wardkeep/protocol';
-import { CopyText, SixWords } from '@wardkeep/ui';
+import { CopyText, SecretWords } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
@@ -60,7 +60,7 @@ export function PassphraseField({ value, onChange, error = null }: Props): React
       {suggested === null ? null : (
         <>
           <Text size="sm">{t('shareFiles.writeDown')}</Text>
-          <SixWords words={suggested.split(' ')} label={t('shareFiles.passphrase')} />
+          <SecretWords kind="other" words={suggested.split(' ')} label={t('shareFiles.passphrase')} />
           <div>
             <CopyText text={suggested} />
           </div>

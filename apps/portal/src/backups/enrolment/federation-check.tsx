@@ -1,6 +1,6 @@
 import { Alert, Anchor, Checkbox, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { Icon, SectionCard, SixWords } from '@wardkeep/ui';
+import { Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
@@ -36,7 +36,7 @@ export function FederationCheck(props: FederationCheckProps): React.JSX.Element 
         <GuardianContacts federation={federation} />
       </SectionCard>
       <SectionCard title={t('federation.fingerprint')} text={t('federation.fingerprintText')}>
-        <SixWords words={federation.fingerprint} label={t('federation.fingerprint')} />
+        <PublicWords kind="fingerprint" words={federation.fingerprint} label={t('federation.fingerprint')} />
         <EarlierWords federation={federation} />
         <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
           {t('federation.otherWords')}

@@ -1,7 +1,7 @@
 import { Button, FileButton, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { otherMnemonicLists, SecretBytes } from '@wardkeep/crypto';
-import { AS_TYPED, ErrorText, Form, Icon, SixWords, useFormat } from '@wardkeep/ui';
+import { AS_TYPED, ErrorText, Form, Icon, SecretWords, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
@@ -42,7 +42,7 @@ function SeedPhraseNotice({ check, onKeepAsNote }: SeedPhraseNoticeProps): React
           </Text>
         ) : null}
       </Stack>
-      {words.length === 0 ? null : <SixWords words={words} label={t('seed.grid')} />}
+      {words.length === 0 ? null : <SecretWords kind="seed" words={words} label={t('seed.grid')} />}
       {isWrong ? (
         <div>
           <Button variant="subtle" onClick={onKeepAsNote}>

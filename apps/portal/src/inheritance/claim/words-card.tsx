@@ -1,5 +1,5 @@
 import { List, Text } from '@mantine/core';
-import { SectionCard, SixWords } from '@wardkeep/ui';
+import { PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 const TO_BRING = ['death', 'identity', 'appointment'] as const;
@@ -16,7 +16,7 @@ export function WordsCard({
   return (
     <>
       <SectionCard title={t('votes.wordsTitle')} text={t('votes.wordsText')}>
-        <SixWords words={words} label={t('votes.wordsTitle')} />
+        <PublicWords kind="verification" words={words} label={t('votes.wordsTitle')} />
       </SectionCard>
       <SectionCard title={t('votes.sayTitle')}>
         <Text>{say}</Text>

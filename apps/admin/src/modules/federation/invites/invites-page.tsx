@@ -7,9 +7,9 @@ import {
   Hint,
   Icon,
   Page,
+  PublicWords,
   QrCode,
   SectionCard,
-  SixWords,
   useFormat,
 } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -72,7 +72,7 @@ function InviteSheet(props: { readonly invite: CreatedInvite; readonly onClose: 
       {config === undefined || config === null ? null : (
         <Stack gap="xs">
           <Text fw={600}>{t('invites.sheetWords')}</Text>
-          <SixWords words={config.fingerprint} label={t('federation.fingerprint')} />
+          <PublicWords kind="fingerprint" words={config.fingerprint} label={t('federation.fingerprint')} />
         </Stack>
       )}
     </Page>

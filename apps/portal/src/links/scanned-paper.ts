@@ -1,0 +1,31 @@
+/** Reads what an invite, a recovery kit or a letter carries. */
+import { encodeInvite, type PaperCode, parsePaperCode, ProtocolError } from '@wardkeep/protocol';
+
+export type Flow = 'protect' | 'recover' | 'inherit';
+
+export interface ScannedPaper {
+  /** The invite alone, without names. */
+  readonly invite: string;
+  /** Null if the code does not say, as on kits and letters that were printed with a plain invite. */
+  readonly flow: Flow | null;
+  /** The owner's identity as enrolled. Unverified: it only fills in a form. */
+  readonly owner: NonNullable<PaperCode['owner']> | null;
+  readonly beneficiary: NonNullable<PaperCode['beneficiary']> | null;
+}
+
+function flowOf({ kind, invite }: PaperCode): Flow | null {
+  if (kind !== null) return kind === 'kit' ? 'recover' : 'inherit';
+  return invite.enrolmentToken === undefined ? null : 'protect';
+}
+
+/** Returns null if the text has no valid code. Joining with that text reports why. */
+export function findPaper(text: string): ScannedPaper | null {
+  try {
+    const paper = parsePaperCode(text);
+    const { invite, owner = null, beneficiary = null } = paper;
+    return { invite: encodeInvite(invite), flow: flowOf(paper), owner, beneficiary };
+  } catch (error) {
+    if (error instanceof ProtocolError) return null;
+    throw error;
+  }
+}
