@@ -3,6 +3,13 @@ export { isProtocolError, PROTOCOL_ERROR_CODES, ProtocolError, type ProtocolErro
 export { KDF_CEILING, KDF_FLOOR, LIMITS } from './limits.js';
 export type { Verdict } from './verdict.js';
 
+// Files and text that people write
+export { escapeControls } from './input/control-characters.js';
+export { isMailAddress, mailAddressField, parseMailAddress } from './input/mail-address.js';
+export { findPassphraseFault, normalizePassphrase, parseNewPassphrase, passphraseForms } from './input/passphrase.js';
+export { isStrayFile } from './input/stray-files.js';
+export { findDocumentFormat, findText, parseTextFile, visibleLines } from './input/text-file.js';
+
 // Statements
 export {
   health,
@@ -242,13 +249,7 @@ export {
   type StoredVersion,
   type VersionDamage,
 } from './backups/inspect-version.js';
-export {
-  findMailAddress,
-  findOwnerMail,
-  isMailAddress,
-  withOwnerContact,
-  type OwnerContactChange,
-} from './backups/owner-contact.js';
+export { findMailAddress, findOwnerMail, withOwnerContact, type OwnerContactChange } from './backups/owner-contact.js';
 export { type ClaimContact, encodeClaimContact, parseClaimContact } from './claims/claim-contact.js';
 export { firstVersionDecision, overrideDecision, ownerDecision, type OwnerActions } from './backups/owner-rights.js';
 export {

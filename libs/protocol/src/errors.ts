@@ -188,6 +188,11 @@ export const PROTOCOL_ERROR_CODES = [
   'RELEASE_INVALID',
   /** A claim cannot change from its current status to the requested one. */
   'TRANSITION_INVALID',
+  // Files and text that people write.
+  /** A file is not plain text, or not the JSON that is expected. The message names the line or key. */
+  'TEXT_INVALID',
+  /** A new passphrase could not be typed again as it is. The message names the cause. */
+  'PASSPHRASE_INVALID',
   // Share files.
   /** The share file is encrypted, and no passphrase was given. */
   'PASSPHRASE_MISSING',

@@ -1,19 +1,12 @@
 /** The address to which guardians send an owner's warnings. */
-import * as z from 'zod';
 import { plainText } from '../encryption/identity/typed-identity.js';
+import { parseMailAddress } from '../input/mail-address.js';
 import type { Plan } from './plan.js';
-
-const mailAddress = z.email().max(254);
-
-/** Whether a plan accepts this text as an e-mail address. */
-export function isMailAddress(text: string): boolean {
-  return mailAddress.safeParse(text).success;
-}
 
 /** @returns the first e-mail address in free text such as `+41 44 555 01 01, anna@example.org`; null if there is none */
 export function findMailAddress(text: string): string | null {
   const words = text.split(/[\s,;:<>()[\]"“”«»/|]+/).map((word) => word.replaceAll(/^'+|['.!?]+$/g, ''));
-  return words.find(isMailAddress) ?? null;
+  return words.map(parseMailAddress).find((address) => address !== null) ?? null;
 }
 
 /** The owner's warning address, or else one in the contact text, where earlier releases stored it; null if none. */
@@ -40,6 +33,6 @@ export function withOwnerContact(plan: Plan, change: OwnerContactChange): Plan {
   // An address that is only in the contact text may be a relative's, so a change of language must not make it the owner's.
   const implied =
     isSeparate || change.contact === undefined ? owner.mail : (findMailAddress(contact) ?? findOwnerMail(plan));
-  const mail = change.mail === undefined ? implied : (change.mail?.trim() ?? null);
+  const mail = change.mail === undefined ? implied : change.mail && (parseMailAddress(change.mail) ?? change.mail);
   return { ...plan, owner: { contact, mail, language } };
 }

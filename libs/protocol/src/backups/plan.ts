@@ -26,6 +26,7 @@ import type { ParsedStatement } from '../statements/envelope.js';
 import { digestField, nonceField } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';
 import * as z from 'zod';
+import { fromStoredMail, storedMailField, toStoredMail } from './stored-mail-address.js';
 
 const KEY_BYTES = 32;
 /** Maximum length of a plan's free-text fields, in characters. */
@@ -36,7 +37,7 @@ const reach = {
   /** Free text, such as a telephone number; may be empty. */
   contact: typedText(200),
   /** Address for automatic notifications. */
-  mail: z.email().max(254).nullable(),
+  mail: storedMailField.nullable(),
   /** Language of notifications, ISO 639-1. */
   language: z.string().regex(/^[a-z]{2}$/),
 };
@@ -63,6 +64,12 @@ const plan = z.strictObject({
 });
 /** A plan's plaintext. Unused fields are empty strings or lists. */
 export type Plan = z.infer<typeof plan>;
+
+function mapAddresses(content: Plan, convert: (address: string) => string): Plan {
+  const of = <T extends Plan['owner']>(person: T): T => ({ ...person, mail: person.mail && convert(person.mail) });
+  const { owner, informed, executors } = content;
+  return { ...content, owner: of(owner), informed: informed.map(of), executors: executors.map(of) };
+}
 
 /** A plan with no content. */
 export const EMPTY_PLAN: Plan = Object.freeze({
@@ -101,7 +108,7 @@ export async function sealPlan(
   rng: Rng,
   contentKey?: SecretBytes,
 ): Promise<SealedPlan> {
-  const parsed = plan.safeParse(input);
+  const parsed = plan.safeParse(mapAddresses(input, toStoredMail));
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
     throw new ProtocolError('POLICY_INVALID', `plan.${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'malformed'}`);
@@ -164,7 +171,7 @@ export function readPlan(policy: Body<'policy'>, key: SecretBytes): Plan | null 
   try {
     const padded = openAead(key.reveal(), decodeBase64url(sealed.content), aadOf(policy));
     const read = plan.safeParse(JSON.parse(fromUtf8(unpadBlock(padded, LIMITS.identityPaddedBytes))));
-    return read.success ? read.data : null;
+    return read.success ? mapAddresses(read.data, fromStoredMail) : null;
   } catch (error) {
     return nullIfInvalid(error);
   }

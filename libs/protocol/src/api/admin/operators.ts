@@ -2,6 +2,8 @@
 import * as z from 'zod';
 import { base64urlUpTo, timestampField } from '../../statements/fields.js';
 import type { ReadonlyView } from './view.js';
+import { mailAddressField } from '../../input/mail-address.js';
+import { newPassphraseField } from '../../input/passphrase-field.js';
 
 /** Roles of operators, weakest first. */
 export const OPERATOR_ROLES = ['viewer', 'case-officer', 'admin'] as const;
@@ -17,7 +19,7 @@ export const operatorName = z
   .refine((name) => name !== 'console', 'must not be console');
 
 /** The minimum length resists the guesses that the lockout allows. Composition rules would not help. */
-const operatorPassword = z.string().min(12).max(1024);
+const operatorPassword = newPassphraseField(12, 1024);
 
 const typedName = z.string().max(64).trim().toLowerCase();
 const typedPassword = z.string().max(1024);
@@ -55,7 +57,7 @@ export const meResponse = z.object({
 export type MeResponse = ReadonlyView<z.infer<typeof meResponse>>;
 
 /** PUT /admin/v1/me/mail */
-export const ownMailRequest = z.strictObject({ address: z.email().max(254).nullable() });
+export const ownMailRequest = z.strictObject({ address: mailAddressField.nullable() });
 export type OwnMailRequest = z.infer<typeof ownMailRequest>;
 
 /** PUT /admin/v1/me/password. The current password reauthenticates the operator, as in a step-up. */

@@ -1,5 +1,6 @@
 /** Admin API schemas for the root key's source, and for sealing and unsealing a node. */
 import * as z from 'zod';
+import { newPassphraseField } from '../../input/passphrase-field.js';
 
 /** Sources of a node's root key at start-up: a file, a passphrase, or a threshold of unseal keys held by operators. */
 export const KEY_SOURCES = ['file', 'passphrase', 'unseal-keys'] as const;
@@ -48,10 +49,7 @@ const newKeySource = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('file') }),
   z.strictObject({
     kind: z.literal('passphrase'),
-    passphrase: typedSecret.refine(
-      (text) => text.trim().length >= MIN_PASSPHRASE_LENGTH,
-      `must be at least ${MIN_PASSPHRASE_LENGTH} characters`,
-    ),
+    passphrase: newPassphraseField(MIN_PASSPHRASE_LENGTH, 1024),
   }),
   z
     .strictObject({ kind: z.literal('unseal-keys'), needed: keyCount, count: keyCount })

@@ -2,10 +2,11 @@
 import * as z from 'zod';
 import { timestampField } from '../../statements/fields.js';
 import type { ReadonlyView } from './view.js';
+import { newPassphraseField } from '../../input/passphrase-field.js';
 
 /** Anyone with the file could guess a shorter passphrase, however slow each guess is. */
 const MIN_PASSPHRASE_LENGTH = 12;
-const passphraseField = z.string().min(MIN_PASSPHRASE_LENGTH).max(1000);
+const passphraseField = newPassphraseField(MIN_PASSPHRASE_LENGTH, 1000);
 
 /** POST /admin/v1/share-file: creates a share file and returns it as the response body. */
 export const shareFileRequest = z.strictObject({

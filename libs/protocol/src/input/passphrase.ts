@@ -1,0 +1,55 @@
+/**
+ * Passphrases of nodes, share files, operators and exported devices. The rule: the text that a person sees opens it
+ * later when typed, or it is rejected now with the cause (docs/reference/input.md).
+ */
+import { ProtocolError } from '../errors.js';
+import { findDocumentFormat } from './text-file.js';
+
+/** Invisible characters, except joiners where they shape a cursive script or an emoji, and so are seen and typed. */
+const INVISIBLE =
+  /(?!(?<=[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d][\p{L}\p{Extended_Pictographic}]|(?<=\p{Emoji})\ufe0f)\p{Default_Ignorable_Code_Point}/gu;
+
+/**
+ * Returns a passphrase as a keyboard produces it: NFC, without invisible characters or white space at its ends, and
+ * with plain spaces, quotes, hyphens and letters where editors substitute typographic ones. NFKC would also change
+ * characters that keyboards have, such as º, and `age -d` would then reject the typed passphrase.
+ */
+export function normalizePassphrase(text: string): string {
+  return text
+    .replace(INVISIBLE, '')
+    .replace(/\p{Zs}/gu, ' ')
+    .replace(/[\u2018-\u201b]/g, "'")
+    .replace(/[\u201c-\u201f]/g, '"')
+    .replace(/[\u2010-\u2015\u2212]/g, '-')
+    .replace(/[\u2026\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
+    .trim()
+    .normalize('NFC');
+}
+
+/** Returns why a new passphrase could not be typed again, as in "has more than one line: …"; null if it could. */
+export function findPassphraseFault(text: string): string | null {
+  const typed = normalizePassphrase(text);
+  const format = findDocumentFormat(typed);
+  if (format !== null) return `is ${format}: save it as plain text`;
+  if (typed === '') return 'is empty';
+  if (/[\0\ufffd\p{Cs}]/u.test(typed)) return 'is not UTF-8 text: type it, or save it with that encoding';
+  if (/[\n\r\u0085\u2028\u2029]/.test(typed)) return 'has more than one line: put it on a single line';
+  return /\p{Cc}/u.test(typed) ? 'contains a tab or another control character: remove it' : null;
+}
+
+/**
+ * Parses a passphrase that is being chosen.
+ *
+ * @returns the text to encrypt with
+ * @throws ProtocolError PASSPHRASE_INVALID
+ */
+export function parseNewPassphrase(text: string, what = 'passphrase'): string {
+  const fault = findPassphraseFault(text);
+  if (fault !== null) throw new ProtocolError('PASSPHRASE_INVALID', `${what} ${fault}`);
+  return normalizePassphrase(text);
+}
+
+/** The texts to try for an existing passphrase: normalised, then unchanged, as earlier releases used it. */
+export function passphraseForms(text: string): string[] {
+  return [...new Set([normalizePassphrase(text), text])];
+}
