@@ -55,6 +55,9 @@ export { inviteVia } from './invite-via.js';
 export { join } from './join.js';
 export { refreshFederation } from './refresh-federation.js';
 
+// Secret phrases, for owners and executors
+export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from './secret-phrase.js';
+
 // Owners
 export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
 export { changePolicy, type PolicyChange } from './owner/change-policy.js';
@@ -85,6 +88,7 @@ export {
 } from './owner/inspect-vault-shares.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
+export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/phrase-check.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';

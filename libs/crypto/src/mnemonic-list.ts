@@ -28,6 +28,11 @@ export class MnemonicList {
     if (this.#byBeginning.size < longer.length) this.#byBeginning.clear();
   }
 
+  /** The 2048 words, in their published order. */
+  get words(): readonly string[] {
+    return this.#words;
+  }
+
   /** Finds a word typed without accents, or abbreviated to at least four letters; null if none matches. */
   find(typed: string): string | null {
     const folded = fold(typed);

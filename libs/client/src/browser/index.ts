@@ -1,5 +1,6 @@
 /** Browser entry point: runs the client in a worker (`client.worker.js`) and keeps its state in IndexedDB. */
 export { inviteVia } from '../invite-via.js';
+export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from '../secret-phrase.js';
 export { connectClient, startClient, type BrowserClient, type CallOptions, type WorkerEnd } from './browser-client.js';
 export { BrowserError, type BrowserErrorCode } from './errors.js';
 export { type OperationName, type Operations } from './operations.js';

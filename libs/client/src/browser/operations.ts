@@ -18,6 +18,7 @@ import type { ExecutorInput, NamedExecutors } from '../owner/name-executors.js';
 import type { ClaimOpened, OpenClaimInput } from '../claimant/open-claim.js';
 import type { PolicyChange } from '../owner/change-policy.js';
 import type { FetchedPolicy } from '../owner/fetch-policy.js';
+import type { SecretPhraseMatch, SecretPhraseTest } from '../owner/phrase-check.js';
 import type { OwnPolicy } from '../owner/read-policy.js';
 import type { EvidenceReport } from '../claimant/claim/documents.js';
 import type { AddEvidenceInput } from '../claimant/add-evidence.js';
@@ -75,6 +76,7 @@ export interface Operations {
   ): Promise<NamedExecutors>;
   readPolicy(backupId: BackupId, federationId?: FederationId): Promise<OwnPolicy>;
   fetchPolicy(backupId: BackupId, federationId?: FederationId): Promise<FetchedPolicy>;
+  testSecretPhrase(test: SecretPhraseTest): Promise<SecretPhraseMatch>;
   changePolicy(change: PolicyChange): Promise<readonly GuardianOutcome[]>;
   changeOwnerContact(input: ChangeOwnerContactInput): Promise<readonly GuardianOutcome[]>;
   deleteBackup(backupId: BackupId, federationId?: FederationId): Promise<DeletionResult>;
@@ -119,6 +121,7 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   nameExecutors: 2,
   readPolicy: 2,
   fetchPolicy: 2,
+  testSecretPhrase: 1,
   changePolicy: 1,
   changeOwnerContact: 1,
   deleteBackup: 2,

@@ -25,6 +25,7 @@ import { fetchPolicy } from '../owner/fetch-policy.js';
 import { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { nameExecutors } from '../owner/name-executors.js';
+import { testSecretPhrase } from '../owner/phrase-check.js';
 import { readPolicy } from '../owner/read-policy.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { rotate } from '../owner/rotate.js';
@@ -94,6 +95,7 @@ function bindOperations(call: CallContext): Operations {
     nameExecutors: (executors, options) => nameExecutors(context, executors, options),
     readPolicy: (backupId, federationId) => readPolicy(context, backupId, federationId),
     fetchPolicy: (backupId, federationId) => fetchPolicy(context, backupId, federationId),
+    testSecretPhrase: (test) => testSecretPhrase(context, test),
     changePolicy: (change) => changePolicy(context, change),
     changeOwnerContact: (input) => changeOwnerContact(context, input),
     deleteBackup: (backupId, federationId) => deleteBackup(context, backupId, federationId),

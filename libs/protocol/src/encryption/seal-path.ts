@@ -32,6 +32,8 @@ export interface PathToSeal {
   readonly memorable: SecretBytes;
   /** The guess limit G. Defaults to `LIMITS.guessLimit`. */
   readonly guessLimit?: number;
+  /** 16 bytes that look random and are never reused. Random if omitted. */
+  readonly salt?: Uint8Array;
 }
 
 /** Step 1: k and s are generated and shared, and the memorable information is stretched. */
@@ -72,7 +74,7 @@ export async function preparePath(
   config: SealedConfig,
   rng: Rng,
 ): Promise<PreparedPath> {
-  const salt = new Uint8Array(rng.bytes(SALT_BYTES));
+  const salt = new Uint8Array(wanted.salt ?? rng.bytes(SALT_BYTES));
   const stretching = stretchMemorable(wanted.memorable, salt);
   const indexes = config.guardians.map(({ index }) => index);
   const { recoverThreshold } = config.size;

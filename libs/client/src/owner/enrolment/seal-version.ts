@@ -10,6 +10,7 @@ import {
   normalizeMemorable,
   parseEnvelopeOf,
   pathEntries,
+  planKeyOf,
   QUORUM_PHRASE,
   requireValidInheritancePolicy,
   sealBackup,
@@ -38,6 +39,7 @@ import {
 } from '../../internal/index.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
+import { buildCheckedSalt } from '../phrase-check.js';
 
 /** The contents of one backup version. */
 export interface VersionToEnrol {
@@ -142,7 +144,7 @@ export async function sealVersion(
   // Not awaited, so that its Argon2id call runs concurrently with those of the paths.
   const lookupId = lookupIdOf(version.identity, federation, now);
   lookupId.catch(() => undefined);
-  const sealed = await withProgress(context, 'seal-parts', () =>
+  const sealed = await withProgress(context, 'seal-parts', async () =>
     sealBackup(
       {
         membership,
@@ -150,7 +152,7 @@ export async function sealVersion(
         origin,
         backupVersion: numbers.backupVersion,
         lookupId,
-        paths,
+        paths: await withPhraseCheck(context, paths, owner, backupId),
         secrets,
         policy: policyOf(version, numbers.policyNumber),
         issuedAt: now,
@@ -227,6 +229,19 @@ function pathsOf({ memorable, inheritance }: VersionToEnrol): Partial<Record<Pat
     ...(memorable === null ? {} : { recovery: { unlock: 'memorable', memorable: normalizeMemorable(memorable) } }),
     ...(inheritance === undefined || inheritance === null ? {} : { inheritance: inheritanceOf(inheritance) }),
   };
+}
+
+async function withPhraseCheck(
+  { rng }: ClientContext,
+  paths: Partial<Record<Path, PathToSeal>>,
+  owner: DeviceOwnerKey,
+  backupId: BackupId,
+): Promise<Partial<Record<Path, PathToSeal>>> {
+  const { inheritance } = paths;
+  if (inheritance?.unlock !== 'phrase') return paths;
+  const planKey = planKeyOf(owner.key, backupId);
+  const salt = await buildCheckedSalt(planKey, inheritance.memorable, rng).finally(() => planKey.wipe());
+  return { ...paths, inheritance: { ...inheritance, salt } };
 }
 
 function inheritanceOf({ phrase }: InheritanceToEnrol): PathToSeal {
