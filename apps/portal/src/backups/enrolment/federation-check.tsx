@@ -1,53 +1,67 @@
-import { Alert, Anchor, Checkbox, Stack, Text } from '@mantine/core';
+import { Anchor, Checkbox, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { Icon, PublicWords, SectionCard } from '@wardkeep/ui';
+import { PublicWords, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 
-interface FederationCheckProps {
+interface FingerprintCheckProps {
   readonly federation: FederationView;
   /** True if only the fingerprint authenticates the federation. */
   readonly mustCompare: boolean;
+  readonly checked: boolean;
+  readonly onChange: (checked: boolean) => void;
+}
+
+/** A federation's name, guardians and fingerprint, with the box that confirms the comparison. */
+export function FingerprintCheck({
+  federation,
+  mustCompare,
+  checked,
+  onChange,
+}: FingerprintCheckProps): React.JSX.Element {
+  const { t } = useTranslation();
+  const { guardians, approvalThreshold: approvals } = federation.size;
+  const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
+  const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
+  const known = hasEarlierWords ? 'federation.comparedKnownOrPrinted' : 'federation.comparedOrKnown';
+  return (
+    <>
+      <WindingDownNotice federation={federation} />
+      <SectionCard title={federation.name} text={t('federation.rule', { guardians, approvals })}>
+        <GuardianContacts federation={federation} />
+        <Text>{t('federation.fingerprintText')}</Text>
+        <PublicWords kind="fingerprint" words={federation.fingerprint} label={t('federation.fingerprint')} />
+        <EarlierWords federation={federation} />
+        <Checkbox
+          size="md"
+          label={t(mustCompare ? compared : known)}
+          checked={checked}
+          onChange={(event) => onChange(event.currentTarget.checked)}
+        />
+      </SectionCard>
+    </>
+  );
+}
+
+interface FederationCheckProps extends Pick<FingerprintCheckProps, 'federation' | 'mustCompare'> {
   readonly onBack: () => void;
   readonly onDone: () => void;
   readonly loading?: boolean;
 }
 
-/** A federation's name, guardians and fingerprint, to compare by phone. */
-export function FederationCheck(props: FederationCheckProps): React.JSX.Element {
-  const { t } = useTranslation();
-  const { federation, mustCompare, onBack, onDone, loading = false } = props;
+/** {@link FingerprintCheck} as a step of its own. */
+export function FederationCheck({
+  onBack,
+  onDone,
+  loading = false,
+  ...check
+}: FederationCheckProps): React.JSX.Element {
   const [isCompared, setCompared] = useState(false);
-  const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
-  const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
-  const known = hasEarlierWords ? 'federation.comparedKnownOrPrinted' : 'federation.comparedOrKnown';
   return (
     <Stack gap="lg">
-      <WindingDownNotice federation={federation} />
-      <SectionCard
-        title={federation.name}
-        text={t('federation.rule', {
-          guardians: federation.size.guardians,
-          approvals: federation.size.approvalThreshold,
-        })}
-      >
-        <GuardianContacts federation={federation} />
-      </SectionCard>
-      <SectionCard title={t('federation.fingerprint')} text={t('federation.fingerprintText')}>
-        <PublicWords kind="fingerprint" words={federation.fingerprint} label={t('federation.fingerprint')} />
-        <EarlierWords federation={federation} />
-        <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
-          {t('federation.otherWords')}
-        </Alert>
-        <Checkbox
-          size="md"
-          label={t(mustCompare ? compared : known)}
-          checked={isCompared}
-          onChange={(event) => setCompared(event.currentTarget.checked)}
-        />
-      </SectionCard>
+      <FingerprintCheck {...check} checked={isCompared} onChange={setCompared} />
       <BackAndNext onBack={onBack} onNext={onDone} disabled={!isCompared} loading={loading} />
     </Stack>
   );

@@ -8,6 +8,8 @@ import type { Person } from './draft.js';
 
 interface IdentityFormProps {
   readonly initial: Person;
+  /** Whose name the labels ask for. Defaults to `own`, or to `owner` in a form without a contact field. */
+  readonly whose?: 'own' | 'owner' | 'beneficiary';
   /** Omit to hide the contact field. */
   readonly contactHint?: string;
   /** Alternative labels for a form about another person. */
@@ -19,6 +21,8 @@ interface IdentityFormProps {
   /** Accepts a name that the current rules reject. */
   readonly alsoAccepts?: (identity: Person['identity'], now: number) => boolean;
   readonly next?: string | undefined;
+  /** Blocks submitting. */
+  readonly disabled?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -46,12 +50,14 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
   };
   const [isSent, setSent] = useState(false);
   const isReached = props.contactHint !== undefined;
+  const { whose = isReached ? 'own' : 'owner', disabled = false } = props;
+  const isOwn = whose === 'own';
   const now = useNow();
   const { normalized, error } = readIdentity(identity, now);
   const isTyped = identity.dateOfBirth !== '' && `${identity.surname}${identity.givenNames}`.trim() !== '';
   const isCyrillic = CYRILLIC.test(`${identity.surname}${identity.givenNames}`);
   const field = (name: 'surname' | 'givenNames') => ({
-    label: t(`identity.${name}`),
+    label: t(`identity.${whose}.${name}`),
     value: identity[name],
     onChange: (event: React.ChangeEvent<HTMLInputElement>) => {
       change({ identity: { ...identity, [name]: event.currentTarget.value } });
@@ -61,6 +67,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
     <Form
       noValidate
       onSubmit={() => {
+        if (disabled) return;
         setSent(true);
         if (normalized !== null || props.alsoAccepts?.(identity, now) === true)
           props.onDone({ identity, contact: contact.trim() });
@@ -68,21 +75,16 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
     >
       <Stack gap="lg">
         <TextInput
-          {...field('surname')}
-          {...AS_TYPED}
-          description={t('identity.surnameHint')}
-          autoComplete={isReached ? 'family-name' : 'off'}
-        />
-        <TextInput
           {...field('givenNames')}
           {...AS_TYPED}
           description={t('identity.givenNamesHint')}
-          autoComplete={isReached ? 'given-name' : 'off'}
+          autoComplete={isOwn ? 'given-name' : 'off'}
         />
+        <TextInput {...field('surname')} {...AS_TYPED} autoComplete={isOwn ? 'family-name' : 'off'} />
         <BirthDateInput
-          label={t('identity.dateOfBirth')}
+          label={t(`identity.${whose}.dateOfBirth`)}
           value={identity.dateOfBirth}
-          autoComplete={isReached ? 'bday' : 'off'}
+          autoComplete={isOwn ? 'bday' : 'off'}
           onChange={(dateOfBirth) => change({ identity: { ...identity, dateOfBirth } })}
         />
         {isCyrillic ? (
@@ -113,6 +115,10 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
             </section>
           )}
         </div>
+        <details className="ward-details">
+          <summary>{t('identity.help')}</summary>
+          <Text size="sm">{t('identity.surnameHint')}</Text>
+        </details>
         {(isTyped || isSent) && normalized === null ? <ErrorNotice error={error} /> : null}
         {isReached ? (
           <TextInput
@@ -124,7 +130,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
           />
         ) : null}
         {props.children}
-        <BackAndNext onBack={props.onBack} next={props.next} />
+        <BackAndNext onBack={props.onBack} next={props.next} disabled={disabled} />
       </Stack>
     </Form>
   );

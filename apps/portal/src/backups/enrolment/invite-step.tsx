@@ -1,8 +1,8 @@
-import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { type DeviceOverview, type FederationView, inviteVia } from '@wardkeep/client/browser';
 import { looksLikeAddress } from '@wardkeep/protocol';
-import { AS_TYPED, errorCode, ErrorNotice, Hint, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
-import { useState } from 'react';
+import { AS_TYPED, errorCode, ErrorNotice, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useTask } from '../../device/use-task.js';
@@ -37,12 +37,13 @@ function CurrentAddress({ onAddress }: { readonly onAddress: (address: string) =
 
 interface InviteStepProps {
   readonly overview: DeviceOverview;
-  readonly onJoined: (federation: FederationView, isKnown: boolean) => void;
+  /** `code` is the text that was typed, scanned or opened; it is empty for a known federation. */
+  readonly onJoined: (federation: FederationView, isKnown: boolean, code: string) => void;
   /** If set, a guardian's URL is accepted too, and its federation is looked up. */
   readonly onFound?: (federation: FederationView, invite: string) => void;
 }
 
-/** Asks for an invite, or for a federation that this device already knows. */
+/** Asks for an invite, or for a federation that this device already knows. An opened link is used at once. */
 export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
@@ -53,7 +54,7 @@ export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): Re
       try {
         const joined = await client.join(address === undefined ? invite : inviteVia(invite, address), options);
         forgetOpenedCode();
-        onJoined(joined, false);
+        onJoined(joined, false, invite);
       } catch (error) {
         if (OUTDATED_ADDRESSES.has(errorCode(error))) setUnanswered(invite);
         throw error;
@@ -74,9 +75,17 @@ export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): Re
     void task.run(async (client, options) => {
       // The federation may have changed or started winding down. Falls back to the stored view if the refresh fails.
       const now = await client.refreshFederation(known.federationId, options).catch(() => known);
-      if (options.signal?.aborted !== true) onJoined(now, true);
+      if (options.signal?.aborted !== true) onJoined(now, true, '');
     });
   };
+  const [opened] = useState(openedCode);
+  const takeOpened = useEffectEvent(() => take(opened));
+  useEffect(() => {
+    if (opened === '') return undefined;
+    // Deferred, because a development build mounts twice and would abort the first request.
+    const timer = setTimeout(takeOpened);
+    return () => clearTimeout(timer);
+  }, [opened]);
   const what = onFound === undefined ? 'invite' : 'inviteOrUrl';
   const form = (
     // Hidden rather than unmounted, so that the input survives a failure.
@@ -101,10 +110,14 @@ export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): Re
           </Stack>
         </SectionCard>
       )}
-      <SectionCard title={t(`join.${what}Title`)} text={t(`join.${what}Text`)}>
-        <QrScanner label={t(`join.${what}Label`)} initial={openedCode()} action={t('shell.next')} onText={take} />
-      </SectionCard>
-      <Hint>{t('join.ownCopy')}</Hint>
+      <QrScanner label={t(`join.${what}Label`)} initial={opened} action={t('shell.next')} onText={take} />
+      <details className="ward-details">
+        <summary>{t('join.help')}</summary>
+        <Stack gap="sm">
+          <Text size="sm">{t(`join.${what}Text`)}</Text>
+          <Text size="sm">{t('join.ownCopy')}</Text>
+        </Stack>
+      </details>
     </Stack>
   );
   return (

@@ -1,0 +1,26 @@
+/**
+ * The name and date of birth that each backup was enrolled under, for letters and further items (ADR 40).
+ *
+ * They are kept beside the device state, which earlier releases must still read. Callers ask the owner if they are missing.
+ */
+import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } from '@wardkeep/protocol';
+
+const PREFIX = 'wardkeep-identity-';
+
+export function keepEnrolledIdentity(backupId: string, identity: IdentityInput): void {
+  localStorage.setItem(`${PREFIX}${backupId}`, JSON.stringify(plainIdentity(identity)));
+}
+
+/** @returns the identity of the first of these backups that has one; null for older or transferred backups */
+export function findEnrolledIdentity(...backupIds: readonly string[]): IdentityInput | null {
+  for (const backupId of backupIds) {
+    const kept = typedIdentity.safeParse(JSON.parse(localStorage.getItem(`${PREFIX}${backupId}`) ?? 'null'));
+    if (kept.success) return identityInputOf(kept.data);
+  }
+  return null;
+}
+
+/** Forgets one backup's identity, or all of them. */
+export function forgetEnrolledIdentity(backupId = ''): void {
+  for (const key of Object.keys(localStorage)) if (key.startsWith(`${PREFIX}${backupId}`)) localStorage.removeItem(key);
+}

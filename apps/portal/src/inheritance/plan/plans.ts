@@ -1,0 +1,67 @@
+/** Derives inheritance plans from the policies of the owner's backups (ADR 40). */
+import type { OwnPolicy } from '@wardkeep/client';
+import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
+import { normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
+import { draftOf, type ExecutorDraft, unreadableExecutors } from './family-draft.js';
+
+export interface PlanItem {
+  readonly backup: BackupOverview;
+  readonly policy: OwnPolicy;
+}
+
+/** The backups that go to the same people through the same guardians, and so share a secret phrase. */
+export interface InheritancePlan {
+  readonly federation: FederationView;
+  readonly unlock: 'phrase' | 'quorum';
+  /** Empty if anyone with the secret phrase may claim. */
+  readonly people: readonly ExecutorDraft[];
+  /** Oldest first. */
+  readonly items: readonly [PlanItem, ...PlanItem[]];
+}
+
+const unlockOf = ({ backup }: PlanItem): InheritancePlan['unlock'] =>
+  backup.heirs?.unlock === 'quorum' ? 'quorum' : 'phrase';
+
+/** Equal for all spellings of one person. */
+export const personKey = (identity: IdentityInput, now: number): string => normalizeIdentity(identity, now).canonical;
+
+/** Compares people by name, because each policy has its own digests. A backup that names nobody is a plan by itself. */
+function planKey(item: PlanItem, now: number): string {
+  const { backup, policy } = item;
+  const people = [
+    ...draftOf(policy).executors.map(({ identity }) => personKey(identity, now)),
+    ...unreadableExecutors(policy).map(({ digest }) => digest),
+  ];
+  return people.length === 0 ? backup.backupId : JSON.stringify([backup.federationId, unlockOf(item), people.sort()]);
+}
+
+/** Whether a backup belongs in a plan: it has an inheritance path, and the owner has not deleted it. */
+export const isInherited = ({ heirs, endsAt }: BackupOverview): boolean => heirs !== null && endsAt === null;
+
+export function plansOf(
+  items: readonly PlanItem[],
+  federations: readonly FederationView[],
+  now: number,
+): readonly InheritancePlan[] {
+  const groups = new Map<string, InheritancePlan['items']>();
+  for (const item of [...items].sort((a, b) => a.backup.committedAt - b.backup.committedAt)) {
+    const key = planKey(item, now);
+    const group = groups.get(key);
+    groups.set(key, group === undefined ? [item] : [...group, item]);
+  }
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group;
+    const federation = federations.find(({ federationId }) => federationId === first.backup.federationId);
+    if (federation === undefined) return [];
+    return { federation, unlock: unlockOf(first), people: draftOf(first.policy).executors, items: group };
+  });
+}
+
+/** Routes name a plan by any of its backups. */
+export const idOf = ({ items: [first] }: InheritancePlan): BackupOverview['backupId'] => first.backup.backupId;
+
+export const backupIdsOf = ({ items }: InheritancePlan): readonly BackupOverview['backupId'][] =>
+  items.map(({ backup }) => backup.backupId);
+
+export const findPlan = (plans: readonly InheritancePlan[], backupId: string | undefined): InheritancePlan | null =>
+  plans.find(({ items }) => items.some(({ backup }) => backup.backupId === backupId)) ?? null;
