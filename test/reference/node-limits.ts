@@ -18,8 +18,9 @@ export const HTTP: Constants = {
   },
   'body-stream.ts': {
     GRACE_MS: 'Time to send a body before the minimum rate applies',
-    MIN_BYTES_PER_SECOND: 'Minimum average rate of a body, per second',
-    MAX_BODY_MS: 'Time to send a body',
+    MIN_BYTES_PER_SECOND: 'Minimum rate of a body, per second',
+    STALL_MS: 'Longest pause within a body',
+    MAX_BODY_MS: 'Time to send the largest body at the minimum rate',
   },
   'body-budget.service.ts': {
     ADDRESS_BYTES: 'Bodies in memory per unauthenticated client',

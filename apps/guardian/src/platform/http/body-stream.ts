@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { LIMITS } from '@wardkeep/protocol';
 import type { Request } from 'express';
 import { problem } from '../problem/index.js';
 import type { Charge } from './body-budget.service.js';
@@ -6,10 +7,12 @@ import { GrowingBuffer } from './growing-buffer.js';
 
 /** Time before the minimum transfer rate applies. */
 const GRACE_MS = 10_000;
-/** Minimum average rate after the grace period. */
+/** Each byte postpones the deadline by its time at this rate. */
 const MIN_BYTES_PER_SECOND = 16 * 1024;
-/** Below the server's request timeout, so that the client gets an error response instead of a closed connection. */
-export const MAX_BODY_MS = 110_000;
+/** The deadline is never further away than this, so a fast start does not excuse a later stall. */
+const STALL_MS = 30_000;
+/** The largest payload at the minimum rate, and a minute for the JSON before it. */
+export const MAX_BODY_MS = 60_000 + (1000 * LIMITS.payloadBytes) / MIN_BYTES_PER_SECOND;
 const CHECK_EVERY_MS = 500;
 
 /** Reads one request body, enforcing a maximum size and a minimum rate. */
@@ -39,7 +42,7 @@ export class BodyStream {
     const { request } = this;
     const gathered = new GrowingBuffer(Math.min(maxBytes, this.limit));
     let size = 0;
-    const begun = performance.now();
+    let deadline = performance.now() + GRACE_MS;
     return new Promise((resolve, reject) => {
       const finish = (outcome: () => void): void => {
         clearInterval(watch);
@@ -53,6 +56,7 @@ export class BodyStream {
         const wanted = cutAt < 0 ? chunk : chunk.subarray(0, cutAt);
         size += wanted.length;
         this.#received += wanted.length;
+        deadline = Math.min(deadline + (1000 * wanted.length) / MIN_BYTES_PER_SECOND, performance.now() + STALL_MS);
         if (size > maxBytes || this.#received > this.limit) {
           fail(this.#tooLarge(Math.min(maxBytes, this.limit)));
           return;
@@ -73,9 +77,7 @@ export class BodyStream {
       const end = (): void => finish(() => resolve(gathered.bytes));
       const cut = (): void => fail(problem('REQUEST_INVALID', 'request ended before its body was complete'));
       const watch = setInterval(() => {
-        const elapsed = performance.now() - begun;
-        const isSlow = size < ((elapsed - GRACE_MS) / 1000) * MIN_BYTES_PER_SECOND;
-        if (isSlow || elapsed > MAX_BODY_MS) fail(problem('BODY_TOO_SLOW', 'body is arriving too slowly'));
+        if (performance.now() > deadline) fail(problem('BODY_TOO_SLOW', 'body is arriving too slowly'));
       }, CHECK_EVERY_MS);
       if (request.readableEnded) {
         end();

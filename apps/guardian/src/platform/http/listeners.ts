@@ -7,11 +7,13 @@ import { withPrivateFiles } from '../files/private-files.js';
 import { loadCertificate } from '../config/tls-files.js';
 import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';
+import { MAX_BODY_MS } from './body-stream.js';
 import type { ConnectionLimits } from './connection-limits.js';
 import { type ListenerName, tagRequest } from './request-context.js';
 
 const SERVER_OPTIONS: ServerOptions = {
-  requestTimeout: 120_000,
+  // Above the limits of `BodyStream`, so that a slow client gets an error response instead of a closed connection.
+  requestTimeout: MAX_BODY_MS + 10_000,
   headersTimeout: 15_000,
   keepAliveTimeout: 30_000,
   connectionsCheckingInterval: 5000,
