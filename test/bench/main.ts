@@ -19,6 +19,7 @@ import {
   wideReshare,
 } from './reshare/section.js';
 import { millionShares, shares } from './shares/section.js';
+import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
 import { throughput } from './throughput/section.js';
 
@@ -37,6 +38,7 @@ const ALL_SECTIONS = [
   reshareBesideRelease,
   wideReshare,
   millionShares,
+  slowLine,
 ];
 const NAMES = ALL_SECTIONS.map(({ name }) => name).join(', ');
 const USAGE = `usage: npm run bench -- [NAME]… [--quick] [--check] [--json FILE]

@@ -164,3 +164,25 @@ describe('when somebody uses real guardians from two browsers', () => {
     expect(left).toEqual([0, 0]);
   });
 });
+
+describe('when a browser enrols a large backup', () => {
+  it('reports the progress of the uploads', async () => {
+    const page = await newDevice();
+    const { code } = await federation.createInvite();
+    const { holders, shares } = await page.evaluate(
+      async ([invite, identity, memorable]) => {
+        const seen: number[] = [];
+        const secrets = [{ label: 'archive', kind: 'file', bytes: Secret.from(new Uint8Array(200_000)) }];
+        const enrolled = await client.joinAndEnrol(
+          { invite, identity, memorable, secrets },
+          { onProgress: (event) => event.state === 'transferring' && seen.push(event.doneBytes / event.totalBytes) },
+        );
+        return { holders: enrolled.holders, shares: seen };
+      },
+      [code, { ...IDENTITY, surname: 'Large' }, MEMORABLE] as const,
+    );
+    expect(holders).toEqual([1, 2, 3, 4, 5]);
+    expect(shares.length).toBeGreaterThanOrEqual(5);
+    expect(shares.at(-1)).toBe(1);
+  });
+});

@@ -7,6 +7,7 @@ export {
   fetchTransport,
   TransportError,
   type GuardianTransport,
+  type TransferWatch,
   type TransportRequest,
   type TransportResponse,
 } from './internal/transport.js';

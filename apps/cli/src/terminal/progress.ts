@@ -33,14 +33,18 @@ interface ProgressLine {
 export function progressOn(terminal: Terminal): ProgressLine {
   if (!terminal.showsProgress) return { listener: undefined, end: () => undefined };
   let marks = new Map<number, string>();
+  let transferred = '';
   let isOpen = false;
   const draw = (step: ProgressStep, end: string): void => {
     const drawn = [...marks].sort(([a], [b]) => a - b).map(([index, mark]) => `${nameOf(index)}${mark}`);
-    terminal.err(`\r\u001B[2K  ${WORDS[step] ?? step} … ${drawn.join(' ')}${end}`);
+    terminal.err(`\r\u001B[2K  ${WORDS[step] ?? step} … ${transferred}${drawn.join(' ')}${end}`);
     isOpen = end === '';
   };
   const listener = (event: ProgressEvent): void => {
     if (event.state === 'begun') marks = new Map();
+    if (event.state === 'begun' || event.state === 'done') transferred = '';
+    if (event.state === 'transferring')
+      transferred = `${String(Math.floor((100 * event.doneBytes) / event.totalBytes))} % `;
     if (event.state === 'answered') marks.set(event.index, MARKS[event.outcome]);
     if (event.state === 'renewing') marks.set(event.index, ' is resharing, waiting');
     draw(event.step, event.state === 'done' ? '\n' : '');

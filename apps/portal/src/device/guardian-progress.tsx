@@ -1,4 +1,4 @@
-import { Loader, Text } from '@mantine/core';
+import { Loader, Progress as ProgressBar, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -10,10 +10,24 @@ interface GuardianProgressProps {
   readonly federation?: FederationView | undefined;
 }
 
+function TransferProgress({ doneBytes, totalBytes }: NonNullable<Progress['transfer']>): React.JSX.Element {
+  const { t, i18n } = useTranslation();
+  const megabytes = new Intl.NumberFormat(i18n.language, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
+  const [done, total] = [doneBytes, totalBytes].map((bytes) => megabytes.format(bytes / 1e6));
+  return (
+    <>
+      <ProgressBar mt="sm" value={Math.floor((100 * doneBytes) / totalBytes)} aria-label={t('progress.transfer')} />
+      <Text size="sm" c="dimmed" mt={4}>
+        {t('progress.transferred', { done, total })}
+      </Text>
+    </>
+  );
+}
+
 /** The current step of an operation, and each guardian's response so far. */
 export function GuardianProgress({ progress, federation }: GuardianProgressProps): React.JSX.Element {
   const { t } = useTranslation();
-  const { step, answers } = progress;
+  const { step, answers, transfer } = progress;
   const isRenewing = [...answers.values()].includes('renewing');
   return (
     <section className="ward-card" aria-label={t('progress.title')}>
@@ -23,6 +37,7 @@ export function GuardianProgress({ progress, federation }: GuardianProgressProps
           {t(`progress.steps.${step ?? 'start'}`)}
         </Text>
       </div>
+      {transfer === undefined ? null : <TransferProgress {...transfer} />}
       {federation === undefined ? null : (
         <ul className="portal-rows">
           {federation.guardians.map(({ index, name }) => {

@@ -6,6 +6,8 @@ export interface Progress {
   readonly step: ProgressStep | null;
   /** Outcomes of the current step by guardian index. Omits an invite's nodes, whose index is not known yet. */
   readonly answers: ReadonlyMap<number, Answer>;
+  /** Set while the current step sends or receives a large payload. */
+  readonly transfer?: { readonly doneBytes: number; readonly totalBytes: number };
 }
 
 export const NO_PROGRESS: Progress = Object.freeze({ step: null, answers: new Map<number, Answer>() });
@@ -28,6 +30,7 @@ export function advance(progress: Progress, event: ProgressEvent): Progress {
   if (event.state === 'begun') {
     return { step: event.step, answers: ASKING.has(event.step) ? new Map() : progress.answers };
   }
+  if (event.state === 'transferring' && event.step === progress.step) return { ...progress, transfer: event };
   if ('index' in event && event.index > 0 && event.step === progress.step) {
     const answer = event.state === 'renewing' ? event.state : event.outcome;
     return { ...progress, answers: new Map(progress.answers).set(event.index, answer) };

@@ -2,6 +2,7 @@
 import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
 import {
   collect,
+  Transfer,
   withProgress,
   hasEpochMismatch,
   type ClientContext,
@@ -22,9 +23,6 @@ import {
 } from './claim/documents.js';
 import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
-
-/** The slowest supported uplink; it determines the upload timeout. */
-const MIN_UPLOAD_BYTES_PER_MS = 16;
 
 /**
  * Sends each reachable guardian the evidence lists that it lacks, and the files once it knows that the claim is
@@ -92,8 +90,8 @@ async function send(
     const { digest, size } = document.item;
     const request = { claimId, digest, payload: decodeBase64url(document.content) };
     const call = (guardian: GuardianApi, options: RequestOptions) => guardian.evidence(request, options);
-    const timeoutMs = context.patience.timeoutMs + Math.ceil((size * guardians.length) / MIN_UPLOAD_BYTES_PER_MS);
-    all.push(...(await collect(context, guardians, call, { step: 'send-evidence', timeoutMs })).outcomes);
+    const transfer = Transfer.of(context, { step: 'send-evidence', bytes: size, copies: guardians.length });
+    all.push(...(await collect(context, guardians, call, { step: 'send-evidence', transfer })).outcomes);
   }
   return all;
 }

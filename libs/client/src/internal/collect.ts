@@ -1,14 +1,16 @@
 /** Sends one request to several guardians concurrently. */
 import { type ClientContext, type RetryPolicy, reportProgress } from './context.js';
-import type { GuardianApi } from './guardian-api.js';
+import type { GuardianApi, RequestOptions } from './guardian-api.js';
 import { MovedError, UnreachableError } from './guardian-errors.js';
 import { outcomeOfError, type OkOutcome, type Outcome } from './outcome.js';
 import type { ProgressStep } from './progress.js';
+import { transferTimeMs } from './stall-timer.js';
+import type { Transfer } from './transfer.js';
 
 /** Calls one guardian once. Throws like GuardianApi, or ProtocolError if the response fails verification. */
 export type GuardianCall<T> = (
   api: GuardianApi,
-  options: { readonly timeoutMs: number; readonly signal: AbortSignal },
+  options: RequestOptions & { readonly timeoutMs: number; readonly signal: AbortSignal },
 ) => Promise<T>;
 
 /** Options of {@link collect}. */
@@ -23,6 +25,8 @@ export interface CollectOptions<T> extends Partial<RetryPolicy> {
   readonly firstWave?: number;
   /** Milliseconds to keep waiting for the others once there are enough responses. */
   readonly graceMs?: number;
+  /** Set if the requests or responses carry a large payload. */
+  readonly transfer?: Transfer | undefined;
   /** Called as each outcome becomes final. */
   readonly onOutcome?: (outcome: Outcome<T>) => void;
 }
@@ -166,17 +170,25 @@ class FanOut<T> {
     }
   }
 
+  #askOnce(guardian: GuardianApi): Promise<T> {
+    const { transfer } = this.#options;
+    if (transfer === undefined) return this.#askInTime(guardian, {});
+    const { bytes } = transfer;
+    return transfer.run(guardian.index, (onBytes) => this.#askInTime(guardian, { payload: { bytes, onBytes } }));
+  }
+
   /** Races against a timer, so that a transport that ignores its signal cannot block the fan-out. */
-  async #askOnce(guardian: GuardianApi): Promise<T> {
+  async #askInTime(guardian: GuardianApi, options: Pick<RequestOptions, 'payload'>): Promise<T> {
     if (this.#signal.aborted) throw new UnreachableError(guardian.index, 'GUARDIAN_TIMEOUT');
     const { timeoutMs } = this.#retryPolicy;
     const over = new AbortController();
     const signal = AbortSignal.any([this.#signal, over.signal]);
-    const tooLate = this.#context.clock.sleep(timeoutMs, signal).then(() => {
+    const limitMs = timeoutMs + guardian.urls.length * transferTimeMs(options.payload?.bytes ?? 0);
+    const tooLate = this.#context.clock.sleep(limitMs, signal).then(() => {
       throw new UnreachableError(guardian.index, 'GUARDIAN_TIMEOUT');
     });
     try {
-      return await Promise.race([this.#call(guardian, { timeoutMs, signal }), tooLate]);
+      return await Promise.race([this.#call(guardian, { ...options, timeoutMs, signal }), tooLate]);
     } finally {
       tooLate.catch(() => undefined);
       over.abort();

@@ -34,7 +34,7 @@ export const systemClock: Clock = Object.freeze({
 
 /** Timeouts, retries and hedging for requests to guardians. */
 export interface RetryPolicy {
-  /** Timeout of one request, in milliseconds. */
+  /** Timeout of one request, in milliseconds. For a large payload, it limits the time without progress. */
   readonly timeoutMs: number;
   /** Number of retries for an unreachable guardian. */
   readonly retries: number;

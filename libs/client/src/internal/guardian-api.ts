@@ -4,6 +4,7 @@ import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
 import type * as z from 'zod';
 import type { ClientContext } from './context.js';
 import { InvalidAnswerError, RefusedError, UnreachableError } from './guardian-errors.js';
+import { transferTimeMs } from './stall-timer.js';
 import { TransportError, type GuardianTransport, type TransportResponse } from './transport.js';
 
 const RESPONSE_SCHEMAS = {
@@ -29,6 +30,8 @@ type ResponseOf<R extends PublicRoute> = z.infer<(typeof RESPONSE_SCHEMAS)[R]>;
 export interface RequestOptions {
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal | undefined;
+  /** Size and progress listener of a large payload. With it, `timeoutMs` limits the time without progress. */
+  readonly payload?: { readonly bytes: number; readonly onBytes: (bytes: number) => void };
 }
 
 /** Finds guardians whose address has changed. */
@@ -178,16 +181,24 @@ export class GuardianApi {
   async #send(route: PublicRoute, body: unknown, options: RequestOptions): Promise<TransportResponse> {
     const { method, path } = protocol.PUBLIC_ROUTES[route];
     const timeoutMs = Math.ceil((options.timeoutMs ?? DEFAULT_TIMEOUT_MS) / Math.max(1, this.#urls.length));
+    const { payload, signal } = options;
+    const timing =
+      payload === undefined
+        ? { timeoutMs }
+        : {
+            timeoutMs: timeoutMs + transferTimeMs(payload.bytes),
+            transfer: { stallMs: timeoutMs, onBytes: payload.onBytes },
+          };
     let last: unknown;
     for (const [at, base] of this.#urlsInOrder()) {
       const url = `${base.replace(/\/+$/, '')}${path}`;
       try {
-        const response = await this.transport.send({ url, method, path, body, timeoutMs, signal: options.signal });
+        const response = await this.transport.send({ url, method, path, body, signal, ...timing });
         this.#preferred = at;
         return response;
       } catch (error) {
         last = error;
-        if (options.signal?.aborted === true) break;
+        if (signal?.aborted === true) break;
       }
     }
     const timedOut = last instanceof TransportError && last.kind === 'timeout';

@@ -45,4 +45,5 @@ export {
   type StoredVaultShare,
 } from './state/enrolment-state.js';
 export { changeState, memoryStore, readState, withEntry, type DeviceStore } from './state/store.js';
+export { Transfer } from './transfer.js';
 export { type GuardianTransport } from './transport.js';

@@ -25,6 +25,13 @@ export type ProgressEvent =
   | { readonly step: ProgressStep; readonly state: 'begun' | 'done' }
   /** A request to one guardian has finished, successfully or not. */
   | { readonly step: ProgressStep; readonly state: 'answered'; readonly index: number; readonly outcome: OutcomeKind }
+  /** A large payload is being sent or received. The figures cover all guardians, and fall when a request fails. */
+  | {
+      readonly step: ProgressStep;
+      readonly state: 'transferring';
+      readonly doneBytes: number;
+      readonly totalBytes: number;
+    }
   /** One guardian is in an epoch transition and is retried until it ends, which can take minutes. */
   | { readonly step: ProgressStep; readonly state: 'renewing'; readonly index: number };
 

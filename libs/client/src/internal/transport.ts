@@ -1,5 +1,7 @@
 /** HTTP transport to guardian nodes. */
 import { decodeFrame, encodeBody, FRAME_TYPE, JSON_TYPE, LIMITS, type WireBody } from '@wardkeep/protocol';
+import { StallTimer } from './stall-timer.js';
+import { findUpload, type UploadInit } from './upload.js';
 
 /** One HTTP request to one node. */
 export interface TransportRequest {
@@ -10,8 +12,19 @@ export interface TransportRequest {
   readonly path: string;
   /** Sent as JSON. A `payload` member of bytes is appended as raw bytes. */
   readonly body?: unknown;
+  /** Limit for the whole exchange. It grows with the size of a large payload. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
+  /** Set if the request or its response has a large payload. A transport may ignore it. */
+  readonly transfer?: TransferWatch | undefined;
+}
+
+/** Lets a transport report the progress of a large payload, and give up early when there is none. */
+export interface TransferWatch {
+  /** Milliseconds without progress after which the request should time out. */
+  readonly stallMs: number;
+  /** Receives the total bytes sent so far, or those received if the request has no payload. */
+  readonly onBytes: (bytes: number) => void;
 }
 
 /** A node's response, with any status. */
@@ -49,40 +62,63 @@ const MAX_RESPONSE_BYTES = LIMITS.payloadBytes + 8 * 1024 * 1024;
 /** Large enough for most responses. */
 const INITIAL_BUFFER_BYTES = 64 * 1024;
 
-/** The default transport in browsers and Node: `fetch` without redirects, cookies or cache. */
-export function fetchTransport(fetcher: typeof fetch = globalThis.fetch): GuardianTransport {
+/** Operating systems and local proxies accept several megabytes at once, and a slow line takes this long to drain them. */
+const SEND_BUFFER_MS = 120_000;
+
+/**
+ * The default transport in browsers and Node: `fetch` without redirects, cookies or cache. Browsers send large payloads
+ * with `XMLHttpRequest`, which reports their progress, unless a `fetcher` is given.
+ */
+export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
+  const upload = fetcher === undefined ? findUpload() : undefined;
+  const request = fetcher ?? globalThis.fetch;
   return {
-    async send({ url, method, body, timeoutMs, signal }) {
-      const timeout = AbortSignal.timeout(timeoutMs);
+    async send({ url, method, body, timeoutMs, signal, transfer }) {
+      const stall = transfer && new StallTimer(transfer.stallMs);
+      const timeouts = [AbortSignal.timeout(timeoutMs), ...(stall ? [stall.signal] : [])];
       const sent = body === undefined ? undefined : encodeBody(body);
+      const content = sent === undefined ? null : contentOf(body, sent);
+      const init: UploadInit = {
+        method,
+        redirect: 'error',
+        credentials: 'omit',
+        cache: 'no-store',
+        headers: sent === undefined ? { accept: ACCEPTED } : { accept: ACCEPTED, 'content-type': sent.type },
+        signal: AbortSignal.any(signal === undefined ? timeouts : [...timeouts, signal]),
+      };
+      const isUpload = content instanceof Blob;
+      let moved = 0;
+      const onBytes = (total: number): void => {
+        stall?.advance(total - moved, isUpload ? SEND_BUFFER_MS : 0);
+        moved = total;
+        transfer?.onBytes(total);
+      };
       try {
-        const response = await fetcher(url, {
-          method,
-          redirect: 'error',
-          credentials: 'omit',
-          cache: 'no-store',
-          headers: sent === undefined ? { accept: ACCEPTED } : { accept: ACCEPTED, 'content-type': sent.type },
-          body: sent === undefined ? null : contentOf(body, sent),
-          signal: signal === undefined ? timeout : AbortSignal.any([timeout, signal]),
-        });
-        const bytes = await readBytes(response);
+        // An upload whose progress is invisible has only the overall timeout.
+        if (!isUpload || upload) stall?.start();
+        const response = await (isUpload && upload && transfer
+          ? upload(url, init, content, onBytes)
+          : request(url, { ...init, body: content }));
+        const bytes = await readBytes(response, isUpload ? undefined : onBytes);
         const isFrame = response.headers.get('content-type') === FRAME_TYPE;
         const decoded = isFrame ? decodeFrame(bytes) : parseJson(bytes);
         return { status: response.status, body: decoded, retryAfterMs: retryAfter(response.headers) };
       } catch (cause) {
-        throw new TransportError(timeout.aborted ? 'timeout' : 'failed', { cause });
+        throw new TransportError(timeouts.some(({ aborted }) => aborted) ? 'timeout' : 'failed', { cause });
+      } finally {
+        stall?.stop();
       }
     },
   };
 }
 
 /** A frame is sent as a Blob, because `fetch` cannot stream a request over HTTP/1.1. */
-const contentOf = (body: unknown, { type, parts }: WireBody): BodyInit =>
+const contentOf = (body: unknown, { type, parts }: WireBody): Blob | string =>
   type === FRAME_TYPE ? new Blob([...parts] as BlobPart[]) : JSON.stringify(body);
 
 const ACCEPTED = `${JSON_TYPE}, ${FRAME_TYPE}`;
 
-async function readBytes(response: Response): Promise<Uint8Array> {
+async function readBytes(response: Response, onBytes?: (total: number) => void): Promise<Uint8Array> {
   if (response.body === null) return new Uint8Array();
   const reader = (response.body as ReadableStream<Uint8Array>).getReader();
   // One growing buffer: a node that sends one-byte chunks would make a list of chunks far larger than its content.
@@ -103,6 +139,7 @@ async function readBytes(response: Response): Promise<Uint8Array> {
     }
     buffer.set(value, length);
     length = needed;
+    onBytes?.(length);
   }
 }
 

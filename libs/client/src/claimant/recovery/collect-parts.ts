@@ -13,9 +13,11 @@ import {
   collect,
   InputError,
   quorumError,
+  Transfer,
   type ClientContext,
   type GuardianApi,
   type Outcome,
+  type RequestOptions,
 } from '../../internal/index.js';
 import { respondersFirst } from './collect-tickets.js';
 import type { CorrectGuess } from './evaluate-guess.js';
@@ -37,7 +39,9 @@ export interface OpenedBackup {
 export async function collectParts(context: ClientContext, correct: CorrectGuess): Promise<OpenedBackup> {
   const { guess, keys, rwd } = correct;
   const { size } = guess.claim.federation.config;
-  const payload = new PayloadScheduler(context.patience.hedgeAfterMs / 2);
+  const transfer = downloadOf(context, correct, Infinity);
+  // Two downloads of a large payload would only halve each other's speed. A stalled one times out.
+  const payload = new PayloadScheduler(transfer === undefined ? context.patience.hedgeAfterMs / 2 : Infinity);
   // Verified parts of guardians whose payload is damaged. They count as failed, but their parts still open the backup.
   const spare: ReleasedParts[] = [];
   const hasQuorum = (found: readonly { readonly value: ReleasedParts }[]): boolean =>
@@ -50,12 +54,13 @@ export async function collectParts(context: ClientContext, correct: CorrectGuess
     {
       step: 'release',
       firstWave: size.recoverThreshold,
+      transfer,
       isEnough: (found) => hasQuorum(found) && payload.bytes !== null,
     },
   );
   if (!hasQuorum(ok)) throw quorumError('release', size.recoverThreshold, outcomes);
   const parts = [...new Map([...spare, ...ok.map(({ value }) => value)].map((each) => [each.guardian, each])).values()];
-  const holders = ok.map(({ index }) => index);
+  const holders = ok.map(({ index }) => index).filter((index) => !payload.failed.has(index));
   const { bytes, outcomes: again } =
     payload.bytes === null ? await collectPayload(context, correct, holders) : { bytes: payload.bytes, outcomes: [] };
   if (bytes === null) throw quorumError('release', 1, again.length === 0 ? outcomes : again);
@@ -90,10 +95,15 @@ async function collectPayload(
     context,
     respondersFirst(correct.guess, holders),
     (guardian, options) => askOne(context, correct, guardian, { payload, spare }, options),
-    { step: 'release', need: 1, firstWave: 1 },
+    { step: 'release', need: 1, firstWave: 1, transfer: downloadOf(context, correct, 1) },
   );
   for (const each of [...ok.map(({ value }) => value), ...spare]) wipeParts(each);
   return { bytes: payload.bytes, outcomes };
+}
+
+function downloadOf(context: ClientContext, { guess }: CorrectGuess, concurrency: number): Transfer | undefined {
+  const bytes = guess.backup.manifest.body.payload.length;
+  return Transfer.of(context, { step: 'release', bytes, copies: 1, concurrency });
 }
 
 function wipeParts({ shard, releasePart }: ReleasedParts): void {
@@ -106,7 +116,7 @@ async function askOne(
   correct: CorrectGuess,
   guardian: GuardianApi,
   { payload, spare }: { readonly payload: PayloadScheduler; readonly spare: ReleasedParts[] },
-  options: { readonly timeoutMs: number; readonly signal: AbortSignal },
+  options: RequestOptions,
 ): Promise<ReleasedParts> {
   const { guess, attempt, keys } = correct;
   const { claim, backup, path, commitments } = guess;
@@ -116,7 +126,7 @@ async function askOne(
   const wanted = { claimId: claim.claimId, manifestId: manifest.id, path, attempt, guardianIndex: index };
   const signers = { session: claim.session.signing, claimKey: keys.claimKey };
   const request = buildReleaseRequest(wanted, config, signers, context.clock.now(), context.rng);
-  const turn = payload.claim();
+  const turn = payload.claim(index);
   const withPayload = turn !== null;
   try {
     const response = await guardian.release({ request: request.text, withPayload }, options);
@@ -139,7 +149,7 @@ async function askOne(
     }
     return parts;
   } finally {
-    if (turn !== null) payload.giveUp(turn);
+    if (turn !== null) payload.giveUp(turn, index);
   }
 }
 
@@ -155,6 +165,8 @@ function checkedPayload(bytes: Uint8Array = new Uint8Array(), { guess }: Correct
 class PayloadScheduler {
   /** The verified payload, once received. */
   bytes: Uint8Array | null = null;
+  /** Guardians that were asked for the payload and did not deliver it. */
+  readonly failed = new Set<number>();
   #askedAt: number | null = null;
   #turn = 0;
 
@@ -162,7 +174,9 @@ class PayloadScheduler {
   constructor(private readonly hedgeAfterMs: number) {}
 
   /** @returns a turn number if the caller should request the payload; otherwise null */
-  claim(): number | null {
+  claim(index: number): number | null {
+    // Without hedging, the retries of one guardian would keep the others waiting.
+    if (this.hedgeAfterMs === Infinity && this.failed.has(index)) return null;
     const now = performance.now();
     if (this.bytes !== null || (this.#askedAt !== null && now - this.#askedAt < this.hedgeAfterMs)) return null;
     this.#askedAt = now;
@@ -170,7 +184,8 @@ class PayloadScheduler {
   }
 
   /** Ends a turn, so that the next caller may request the payload. */
-  giveUp(turn: number): void {
+  giveUp(turn: number, index: number): void {
+    if (this.bytes === null) this.failed.add(index);
     if (turn === this.#turn) this.#askedAt = null;
   }
 }

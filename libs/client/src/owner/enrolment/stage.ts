@@ -6,6 +6,7 @@ import {
   getFederationState,
   readState,
   TooFewGuardiansError,
+  Transfer,
   quorumError,
   type ClientContext,
   type StoredEnrolment,
@@ -55,6 +56,7 @@ export async function stage(
   };
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
   const policyId = parseEnvelopeOf(stored.policy, 'policy').id;
+  const arrived = new Map(known.map((receipt) => [receipt.body.signer.index, receipt]));
   const ask = (guardians: typeof federation.guardians, proof: readonly Receipt[]) =>
     collect(
       context,
@@ -68,9 +70,18 @@ export async function stage(
         if (receipt.body.policyId !== policyId) {
           throw new ProtocolError('RECEIPT_INVALID', 'receipt names an unexpected policyId');
         }
+        arrived.set(guardian.index, receipt);
+        // An interrupted enrolment must not repeat a long upload. Once aborted, a save could overwrite the commit.
+        if (callOptions.payload !== undefined && !callOptions.signal.aborted)
+          await saveReceipts(context, stored, [...arrived.values()]);
         return receipt;
       },
-      { step: 'stage', need: need - held.size, graceMs: GRACE_MS },
+      {
+        step: 'stage',
+        need: need - held.size,
+        graceMs: GRACE_MS,
+        transfer: Transfer.of(context, { step: 'stage', bytes: common.payload.length, copies: guardians.length }),
+      },
     );
   const first = await ask(
     federation.guardians.filter(({ index }) => !held.has(index)),
