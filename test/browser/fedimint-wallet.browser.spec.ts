@@ -2,16 +2,21 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { recover } from '@wardkeep/client';
+import { fromUtf8 } from '@wardkeep/crypto';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
+import { claimAs, untilReleasable } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { ROOT, runTool } from '#scripts/processes.mjs';
 import { launchFullChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
 import { qrFilm } from './harness/qr-film.js';
+import { useRealArgon2 } from './harness/real-argon2.js';
 import { serveFolder, type ServedFolder } from './harness/serve-folder.js';
 import { Person, SIZES } from './harness/tab.js';
 
+const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
 const founded = { federation_name: 'Harbour' };
 const running: RunningFedimint[] = [];
 let folder = '';
@@ -29,6 +34,8 @@ async function fedimint(...setting: Parameters<typeof serveFedimint>): Promise<R
   return started;
 }
 
+// The example is built with the real cost, and the test recovers its backup.
+useRealArgon2();
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-example-'));
   const [built, film] = [join(folder, 'built'), join(folder, 'invite.y4m')];
@@ -36,7 +43,7 @@ beforeAll(async () => {
   const options = ['--outDir', built, '--emptyOutDir', '--logLevel', 'warn'];
   expect(await runTool('vite/bin/vite.js', ['build', example, ...options], { stdio: ['ignore', 2, 2] })).toBe(0);
   site = await serveFolder(built, ['ws://127.0.0.1:*']);
-  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 1 } });
   ({ code } = await federation.createInvite({ uses: 100 }));
   const agreed = { ...founded, 'wardkeep:invite': code };
   filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
@@ -59,7 +66,7 @@ const guardians = () => page.getByText(/^Valley mint: Guardian 1, Guardian 2, Gu
 
 async function paste(text: string): Promise<void> {
   await page.getByLabel('paste its text').fill(text);
-  await page.getByRole('button', { name: 'Go on' }).click();
+  await page.getByRole('button', { name: 'Continue' }).click();
 }
 
 describe('when a new user shows the camera the invite of a Fedimint federation', () => {
@@ -67,14 +74,22 @@ describe('when a new user shows the camera the invite of a Fedimint federation',
     person = await Person.with(browser, { viewport: SIZES.phone, permissions: ['camera'] });
     page = await person.open(site.url);
     await expect(guardians()).toBeVisible();
-    await page.getByLabel('Seed').fill('legal winner thank year wave sausage worth useful legal winner thank yellow');
+    await page.getByLabel('Seed').fill(SEED);
     await page.getByLabel('Surname').fill('Eriksson');
     await page.getByLabel('Given names').fill('Anna Maria');
     await page.getByLabel('Date of birth').fill('1974-08-12');
-    await page.getByLabel('only you remember').fill('the boat we called Margit');
+    await page.getByLabel('Memorable information').fill('the boat we called Margit');
     await page.getByRole('button', { name: 'Protect' }).click();
     await expect(result().getByText('3 guardians hold their parts.')).toBeVisible();
     expect(person.complaints).toEqual([]);
+  });
+
+  it('backs up the Fedimint invite with the seed', async () => {
+    const identity = { surname: 'Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1974-08-12' };
+    const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilReleasable(claim);
+    const { secrets } = await recover(claim.device, { memorable: 'the boat we called Margit', afterwards: 'nothing' });
+    expect(secrets.map(({ bytes }) => fromUtf8(bytes.reveal()))).toEqual([SEED, filmed.invite]);
   });
 });
 
@@ -108,7 +123,7 @@ describe('when the user has no camera, or refuses it', () => {
 
   it('says so where the federation names no guardians of secrets', async () => {
     await paste((await fedimint({ founded, since: [founded, founded, founded, founded] })).invite);
-    await expect(result().getByText('names no guardians')).toBeVisible();
+    await expect(result().getByText('names no Wardkeep guardians')).toBeVisible();
   });
 
   it('believes no meta of which two of four guardians say something else', async () => {

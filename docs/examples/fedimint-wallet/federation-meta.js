@@ -1,33 +1,33 @@
-/** The meta that a Fedimint federation agrees on, by nothing but its invite. */
+/** Fetches a Fedimint federation's consensus meta, given only its invite. */
 import { WalletDirector } from '@fedimint/core';
 import { WasmWorkerTransport } from '@fedimint/transport-web';
 
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 const fedimint = new WalletDirector(new WasmWorkerTransport(), true);
 fedimint.setLogLevel('warn');
 
-/** Asks one guardian, by its own API. */
+/** Calls one guardian's JSON-RPC API. */
 function ask(url, method, params) {
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(url);
-    const timer = setTimeout(() => socket.close(), PATIENCE_MS);
+    const timer = setTimeout(() => socket.close(), TIMEOUT_MS);
     socket.onopen = () => {
       socket.send(JSON.stringify({ jsonrpc: '2.0', id: 0, method, params: [{ auth: null, params }] }));
     };
     socket.onmessage = ({ data }) => {
       const { result } = JSON.parse(data);
-      // Null is an answer as well: nothing was submitted yet.
+      // A null result means that no meta was submitted yet.
       if (result !== undefined) resolve(result);
       socket.close();
     };
     socket.onclose = () => {
       clearTimeout(timer);
-      reject(new Error(`no answer from ${url}`));
+      reject(new Error(`no response from ${url}`));
     };
   });
 }
 
-/** What enough guardians say alike: with fewer, those who are false could choose it. */
+/** The value that a threshold of guardians returns, so that a dishonest minority cannot choose it. */
 function agreed(answers) {
   const enough = answers.length - Math.floor((answers.length - 1) / 3);
   const votes = new Map();
@@ -42,7 +42,7 @@ function agreed(answers) {
   });
 }
 
-/** Fields of the meta. Fedimint's client has checked by then that the guardians are those whom the invite names. */
+/** Returns the meta fields. Fedimint's client verifies the list of guardians against the invite. */
 export async function federationMeta(invite) {
   const { config } = await fedimint.previewFederation(invite).catch((reason) => {
     throw new Error(`Fedimint: ${reason}`);
@@ -55,7 +55,7 @@ export async function federationMeta(invite) {
     return consensus?.value ?? null;
   });
   const hex = await agreed(asked);
-  // Until guardians submit another, it is what they founded the federation with.
+  // The config's meta applies until guardians submit another.
   if (hex === null) return meta;
   return JSON.parse(decodeURIComponent(hex.replace(/../g, '%$&')));
 }
