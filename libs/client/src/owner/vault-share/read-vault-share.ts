@@ -40,6 +40,9 @@ export interface VaultOfShare {
 
 /** Far above any real vault. Larger files are not parsed. */
 const MAX_FILE_BYTES = 4 * 1024 * 1024;
+const MAX_FIELDS = 2000;
+const MAX_SIGNERS = 999;
+const MAX_NAME_LENGTH = 1000;
 
 /** Fields of `VaultContainer` and `Vault` in vultisig/commondata. */
 const CONTAINER = { version: 1, vault: 2, isEncrypted: 3 } as const;
@@ -75,7 +78,10 @@ export async function readVaultShare(file: Uint8Array, password?: string): Promi
 }
 
 function findContainer(file: Uint8Array): { readonly content: Bytes; readonly isEncrypted: boolean } | null {
-  const bytes = decodeBase64(asText(file));
+  // Editors and mail programs add a byte order mark, wrap lines, or save UTF-16.
+  const text = asText(file).replace(/^(?:ï»¿|ÿþ|þÿ)|[\s\0]+/g, '');
+  // Every container starts with its version field.
+  const bytes = text.startsWith('C') ? decodeBase64(text) : null;
   const fields = bytes === null ? null : findFields(bytes);
   const vault = fields?.find(([field]) => field === CONTAINER.vault)?.[1];
   if (!(vault instanceof Uint8Array) || numberIn(fields, CONTAINER.version) < 1) return null;
@@ -115,6 +121,9 @@ function describe(vault: Uint8Array): VaultOfShare {
   if (!/^[0-9a-f]{66}$/.test(id) || !signers.includes(device) || keyShares.length === 0) {
     throw damaged('vault must have a public key, its own device among the signers, and key shares');
   }
+  if (signers.length > MAX_SIGNERS || [name, ...signers].some(({ length }) => length > MAX_NAME_LENGTH)) {
+    throw damaged('vault has too many signers or an overlong name');
+  }
   const digests = keyShares.map((share) => encodeBase64url(sha256(share))).toSorted();
   const word = numberIn(fields, VAULT.protocol) === 0 ? 'part' : 'share';
   return {
@@ -135,6 +144,7 @@ function findFields(message: Uint8Array): Fields | null {
   const fields: [number, Uint8Array | number][] = [];
   try {
     while (reader.pos < reader.len) {
+      if (fields.length === MAX_FIELDS) return null;
       const [field, type] = reader.tag();
       if (type === WireType.LengthDelimited) fields.push([field, reader.bytes()]);
       else if (type === WireType.Varint) fields.push([field, Number(reader.uint64())]);
