@@ -93,6 +93,7 @@ export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from 
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';
+export { toLabel } from './owner/secret-label.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
@@ -105,6 +106,7 @@ export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summ
 export type { DocumentInput, DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
 export type { HeirsBackupStatus, JoinedHeir } from './claimant/claim/heirs-status.js';
 export { dropClaim } from './claimant/drop-claim.js';
+export { withoutMetadata } from './claimant/image-metadata.js';
 export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/open-claim.js';
 export { recover, type Recovered, type RecoverInput } from './claimant/recover.js';
 export type { Ownership } from './claimant/recovery/take-over.js';

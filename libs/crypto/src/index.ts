@@ -23,6 +23,7 @@ export {
 export { noteKeyHash, signatureLine, signCheckpoint, verifyCheckpoint, type Checkpoint } from './checkpoint.js';
 export { generateSigningKeyPair, signingKeyPairFromSeed, verifyEd25519 } from '#ed25519';
 export type { SigningKey } from './ed25519/types.js';
+export { isElectrumSeed } from './electrum-seed.js';
 export { CryptoError, type CryptoErrorCode } from './errors.js';
 export {
   combineCommitments,

@@ -89,7 +89,7 @@ export async function nameVaultShares(
   return {
     secrets: secrets.map((secret) => {
       const { label, kind, bytes, fileName = '' } = secret;
-      const share = shares.find((each) => each.secret === secret && !each.inspection.isArchived);
+      const share = shares.find((each) => each.secret === secret && each.inspection.isArchived !== true);
       return share === undefined
         ? { label: withExtension(label, fileName), kind, bytes }
         : { label: share.stored.fileName, kind: 'vault-share', bytes };

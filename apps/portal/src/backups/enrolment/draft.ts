@@ -3,19 +3,34 @@ import type { SecretBytes } from '@wardkeep/crypto';
 import { normalizeMemorableText, type IdentityInput } from '@wardkeep/protocol';
 
 export interface DraftSecret {
-  readonly kind: 'bip39' | 'file' | 'note';
+  /** `bip39` is a checked seed in its standard form; `seed` is any other kind, as typed. */
+  readonly kind: 'bip39' | 'seed' | 'file' | 'note';
   readonly label: string;
   readonly bytes: SecretBytes;
-  /** File name of a Vultisig vault share, restored on recovery. */
+  /** The seed passphrase, exactly as typed. */
+  readonly passphrase?: { readonly label: string; readonly bytes: SecretBytes } | undefined;
   readonly fileName?: string | undefined;
-  /** Password of the vault share, used only to inspect it. */
+  /** Password of a vault share, used only to inspect it. */
   readonly password?: string | undefined;
   readonly despite?: readonly VaultShareConflict[] | undefined;
 }
 
-export function secretOf({ kind, label, bytes, fileName, password }: DraftSecret): SecretToEnrol {
-  return { kind, label: fileName ?? label, bytes, password };
+/** The passphrase is a secret of its own, so that every release shows it unchanged and apart from the words. */
+export function secretsOf({ kind, label, bytes, passphrase, fileName, password }: DraftSecret): SecretToEnrol[] {
+  const secret = { kind, label, bytes, fileName, password };
+  return passphrase === undefined ? [secret] : [secret, { kind: 'bip39-passphrase', ...passphrase }];
 }
+
+export function sizeOf(secret: DraftSecret | null): number {
+  return (secret?.bytes.length ?? 0) + (secret?.passphrase?.bytes.length ?? 0);
+}
+
+export function wipeSecret(secret: DraftSecret | null): void {
+  secret?.bytes.wipe();
+  secret?.passphrase?.bytes.wipe();
+}
+
+export { MAX_LABEL_LENGTH as LABEL_LENGTH } from '@wardkeep/client/browser';
 
 export interface Person {
   readonly identity: IdentityInput;
@@ -26,15 +41,6 @@ export const NOBODY: Person = Object.freeze({
   identity: Object.freeze({ surname: '', givenNames: '', dateOfBirth: '' }),
   contact: '',
 });
-
-/** Characters that a label may not contain. Left in, they would fail the enrolment after the last step. */
-const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu;
-export const LABEL_LENGTH = 80;
-
-/** Turns typed text or a file name into a valid label. File names may be too long, or in decomposed Unicode. */
-export function labelOf(text: string): string {
-  return text.normalize('NFC').slice(0, LABEL_LENGTH).replace(UNSEEN, '').trim();
-}
 
 export function isSameMemorable(first: string, second: string): boolean {
   try {

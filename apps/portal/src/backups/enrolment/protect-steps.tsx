@@ -13,7 +13,7 @@ import { firstChoice, forHeirs, type HeirsChoice, messageIn } from '../../inheri
 import { HeirsStep } from '../../inheritance/plan/heirs-step.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
-import { type DraftSecret, secretOf } from './draft.js';
+import { type DraftSecret, secretsOf, sizeOf, wipeSecret } from './draft.js';
 import { IdentityForm } from './identity-form.js';
 import { useSessionPerson, useSessionState } from './session-state.js';
 import { MemorableStep, RehearsalStep } from './memorable-step.js';
@@ -110,9 +110,9 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
   const [choice, setChoice] = useState<HeirsChoice | null>(() => firstChoice(replaces));
   const [isWill, setWill] = useState(replaces?.isWill === true);
   const held = useRef<DraftSecret | null>(null);
-  useEffect(() => () => held.current?.bytes.wipe(), []);
+  useEffect(() => () => wipeSecret(held.current), []);
   const keep = (next: DraftSecret): void => {
-    held.current?.bytes.wipe();
+    wipeSecret(held.current);
     held.current = next;
     setSecret(next);
     goTo('identity');
@@ -134,7 +134,7 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
         federationId,
         identity: person.identity,
         memorable: isWill ? null : memorable,
-        secrets: [secretOf(secret), ...messageIn(choice, t('family.way.messageLabel'))],
+        secrets: [...secretsOf(secret), ...messageIn(choice, t('family.way.messageLabel'))],
         label: secret.label,
         despite: secret.despite,
         ...(person.contact === '' ? {} : { contact: person.contact }),
@@ -145,7 +145,7 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
         const result = await (replaces === undefined
           ? client.enrol(request, options)
           : client.rotate({ ...request, backupId: replaces.backupId }, options));
-        secret.bytes.wipe();
+        wipeSecret(secret);
         setMemorable('');
         setChoice(null);
         forgetPerson();
@@ -226,7 +226,7 @@ export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps
             identity={person.identity}
             heirs={replaces?.heirs ?? null}
             initial={choice}
-            room={federation.mostSecretBytes - (secret?.bytes.length ?? 0)}
+            room={federation.mostSecretBytes - sizeOf(secret)}
             isWill={shown === 'will'}
             onBack={back}
             onDone={(done) => {

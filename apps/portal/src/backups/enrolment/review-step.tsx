@@ -36,7 +36,10 @@ export function ReviewStep(props: ReviewStepProps): React.JSX.Element {
         <Facts
           facts={[
             [t('review.secret'), secret.label],
-            [t('review.kind'), t(`secret.names.${secret.kind}`)],
+            [
+              t('review.kind'),
+              t(secret.passphrase === undefined ? `secret.names.${secret.kind}` : 'secret.withPassphrase'),
+            ],
             [t('review.size'), format.bytes(secret.bytes.length)],
           ]}
         />

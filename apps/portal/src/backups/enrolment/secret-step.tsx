@@ -1,197 +1,149 @@
-import { Button, FileButton, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
+import { Group, Radio, Stack, Textarea, TextInput } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';
+import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/browser';
 import { otherMnemonicLists, SecretBytes } from '@wardkeep/crypto';
-import { AS_TYPED, ErrorText, Form, Icon, SecretWords, useFormat } from '@wardkeep/ui';
-import { useState } from 'react';
+import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
-import { type DraftSecret, LABEL_LENGTH, labelOf } from './draft.js';
-import { checkSeedPhrase, mayBeForeign, type SeedPhraseCheck } from './seed-phrase.js';
+import type { DraftSecret } from './draft.js';
+import { fileFault, FileField } from './file-field.js';
+import { SeedNotice } from './seed-notice.js';
+import { checkSeedPhrase, mayBeForeign } from './seed-phrase.js';
 import { type SecretPlace, type ShareChoice, VaultShareNotice } from './vault-share.js';
-
-interface SeedPhraseNoticeProps {
-  readonly check: SeedPhraseCheck;
-  /** For phrases from other word lists, which cannot be checked. */
-  readonly onKeepAsNote: () => void;
-}
-
-/** Shows a seed phrase as it was parsed, and any errors in it. */
-function SeedPhraseNotice({ check, onKeepAsNote }: SeedPhraseNoticeProps): React.JSX.Element {
-  const { t } = useTranslation('later');
-  const { words } = check;
-  const isWrong = check.status === 'unknown-words' || check.status === 'wrong-checksum';
-  return (
-    <Stack gap="xs">
-      <Stack gap="xs" aria-live="polite">
-        {check.status === 'unknown-words' ? (
-          <Text c="var(--mantine-color-error)">
-            {t('seed.unknownWords', {
-              words: check.unknown.map(({ place, word }) => t('seed.word', { place, word })).join(', '),
-            })}
-          </Text>
-        ) : null}
-        {check.status === 'wrong-count' ? (
-          <Text c="dimmed">{t('seed.wrongCount', { count: words.length })}</Text>
-        ) : null}
-        {check.status === 'wrong-checksum' ? (
-          <Text c="var(--mantine-color-error)">{t('seed.wrongChecksum')}</Text>
-        ) : null}
-        {check.status === 'valid' ? (
-          <Text fw={600} c="var(--mantine-color-ward-light-color)">
-            {t('seed.valid', { count: words.length })}
-          </Text>
-        ) : null}
-      </Stack>
-      {words.length === 0 ? null : <SecretWords kind="seed" words={words} label={t('seed.grid')} />}
-      {isWrong ? (
-        <div>
-          <Button variant="subtle" onClick={onKeepAsNote}>
-            {t('seed.keepAsNote')}
-          </Button>
-        </div>
-      ) : null}
-    </Stack>
-  );
-}
-
-interface SecretStepProps {
-  /** Maximum file size in bytes. */
-  readonly limit: number;
-  readonly place: SecretPlace;
-  readonly initial: DraftSecret | null;
-  /** The label of the previous version. */
-  readonly label?: string | undefined;
-  readonly onBack?: (() => void) | undefined;
-  readonly onDone: (secret: DraftSecret) => void;
-}
 
 const KINDS = ['bip39', 'file', 'note'] as const;
 type Kind = (typeof KINDS)[number];
 
-/** Separate chunks, which are not loaded for an English phrase. */
+interface SecretStepProps {
+  /** Maximum size in bytes. */
+  readonly limit: number;
+  readonly place: SecretPlace;
+  readonly initial: DraftSecret | null;
+  /** The kind that is selected at first. Defaults to a seed. */
+  readonly kind?: Kind | undefined;
+  /** The label of the submit button. */
+  readonly next?: string | undefined;
+  /** The name that is filled in at first. */
+  readonly label?: string | undefined;
+  /** Shown above the buttons. */
+  readonly children?: ReactNode;
+  readonly onBack?: (() => void) | undefined;
+  readonly onDone: (secret: DraftSecret) => void;
+}
+
+/** Separate chunks, which are not loaded for an English seed. */
 const mnemonicLists = queryOptions({ queryKey: ['mnemonic-lists'], queryFn: otherMnemonicLists, staleTime: Infinity });
 
-const encode = (text: string): SecretBytes => SecretBytes.from(new TextEncoder().encode(text));
+/** White space that is easily overlooked, and that makes a different wallet. */
+const HIDDEN_SPACE = /^\s|\s$|\s\s|[^\S ]|\p{Cf}/u;
 
-const textOf = (secret: DraftSecret | null): string =>
-  secret === null || secret.kind === 'file' ? '' : new TextDecoder().decode(secret.bytes.reveal());
+function secretBytes(bytes: Uint8Array): SecretBytes {
+  const secret = SecretBytes.from(bytes);
+  bytes.fill(0);
+  return secret;
+}
+
+const encode = (text: string): SecretBytes => secretBytes(new TextEncoder().encode(text));
+const decode = (bytes: SecretBytes | undefined): string =>
+  new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes?.reveal());
 const fileOf = (secret: DraftSecret | null): File | null =>
   secret?.kind === 'file' ? new File([new Uint8Array(secret.bytes.reveal())], secret.fileName ?? secret.label) : null;
 
-function faultOf(file: File | null, limit: number): 'empty' | 'large' | null {
-  if (file === null) return null;
-  return file.size === 0 ? 'empty' : file.size > limit ? 'large' : null;
-}
-
-/** Asks for a seed phrase, a file or a note. */
+/** Asks for a wallet seed, a file or a note. No secret field has a `maxLength`, which would silently cut a paste. */
 export function SecretStep(props: SecretStepProps): React.JSX.Element {
-  const { limit, place, initial, onBack, onDone } = props;
+  const { limit, place, initial, children, next, onBack, onDone } = props;
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
-  const [kind, setKind] = useState<Kind>(initial?.kind ?? 'bip39');
-  const [text, setText] = useState(() => textOf(initial));
+  const [kind, setKind] = useState<Kind>(initial?.kind === 'seed' ? 'bip39' : (initial?.kind ?? props.kind ?? 'bip39'));
+  const [text, setText] = useState(() => (initial?.kind === 'file' ? '' : decode(initial?.bytes)));
+  const [passphrase, setPassphrase] = useState(() => decode(initial?.passphrase?.bytes));
+  const [isAsTyped, setAsTyped] = useState(initial?.kind === 'seed');
   const [label, setLabel] = useState(initial?.label ?? props.label ?? '');
   const [file, setFile] = useState(() => fileOf(initial));
   // Null until the file has been inspected.
   const [share, setShare] = useState<ShareChoice | null>(null);
-  const [isOver, setOver] = useState(false);
+  const [isUnfolded, setUnfolded] = useState(passphrase !== '');
   const [wasSent, setSent] = useState(false);
-  const lists = useQuery({ ...mnemonicLists, enabled: kind === 'bip39' && mayBeForeign(text) });
-  const check = checkSeedPhrase(text, lists.data);
-  const fault = kind === 'file' ? faultOf(file, limit) : null;
-  const isReady =
-    kind === 'bip39'
-      ? check.status === 'valid'
-      : kind === 'note'
-        ? text.trim() !== ''
-        : file !== null && fault === null && share?.isFit === true;
+  const isSeed = kind === 'bip39';
+  const lists = useQuery({ ...mnemonicLists, enabled: isSeed && mayBeForeign(text) });
+  const check = checkSeedPhrase(isSeed ? text : '', lists.data);
+  const isFileFit = file !== null && fileFault(file, limit) === null;
+  const findFault = (): string | null => {
+    if (kind === 'file') return file === null ? t('secret.missing.file') : null;
+    if (text.trim() === '') return t(isSeed ? 'secret.missing.phrase' : 'secret.missing.note');
+    if (new Blob([text, isSeed ? passphrase : '']).size > limit) {
+      return t('secret.faults.long', { limit: format.mostBytes(limit) });
+    }
+    return isSeed && check.status !== 'valid' && !isAsTyped ? t('secret.missing.bip39') : null;
+  };
+  const fault = findFault();
+  const isBeingTyped = !wasSent && (check.status === 'empty' || (check.status === 'wrong-count' && !isAsTyped));
+  const type = (typed: string): void => {
+    setText(typed);
+    setAsTyped(false);
+  };
   const choose = (chosen: File | null): void => {
     // Clears a label that was the previous file's name.
-    if (file !== null && label === labelOf(file.name)) setLabel('');
+    if (file !== null && label === toLabel(file.name)) setLabel('');
     setFile(chosen);
     setShare(null);
   };
+  const textSecret = (named: string): DraftSecret => {
+    if (!isSeed) return { kind: 'note', label: named || t('secret.names.note'), bytes: encode(text) };
+    const isStandard = check.status === 'valid';
+    return {
+      kind: isStandard ? 'bip39' : 'seed',
+      label: named || t(check.status === 'electrum' ? 'secret.names.electrum' : 'secret.names.bip39'),
+      bytes: encode(isStandard ? check.words.join(' ') : text),
+      passphrase: passphrase === '' ? undefined : { label: t('secret.passphrase'), bytes: encode(passphrase) },
+    };
+  };
   const send = async (): Promise<void> => {
     setSent(true);
-    if (!isReady) return;
-    const named = labelOf(label);
-    if (kind === 'file') {
-      if (file === null) return;
-      const bytes = new Uint8Array(await file.arrayBuffer());
-      const secret = SecretBytes.from(bytes);
-      bytes.fill(0);
-      const fileName = labelOf(file.name) || t('secret.names.file');
-      const { isShare = false, password, despite } = share ?? {};
-      onDone({ kind, label: named || fileName, bytes: secret, ...(isShare ? { fileName, password, despite } : {}) });
-      return;
+    if (fault !== null) return;
+    const named = toLabel(label);
+    if (kind !== 'file') onDone(textSecret(named));
+    else if (isFileFit && share?.isFit === true) {
+      const bytes = secretBytes(new Uint8Array(await file.arrayBuffer()));
+      const { password, despite } = share;
+      const fileLabel = named || toLabel(file.name) || t('secret.names.file');
+      onDone({ kind, label: fileLabel, bytes, fileName: file.name, password, despite });
     }
-    const kept = kind === 'bip39' ? check.words.join(' ') : text;
-    setText('');
-    onDone({ kind, label: named === '' ? t(`secret.names.${kind}`) : named, bytes: encode(kept) });
   };
   return (
     <Form noValidate onSubmit={() => void send()}>
-      <Stack gap="lg">
-        <Radio.Group label={t('secret.kind')} value={kind} onChange={(value) => setKind(value)}>
-          <Stack gap="xs" mt="xs">
+      <Stack gap="md">
+        <Radio.Group
+          label={t('secret.kind')}
+          value={kind}
+          onChange={(value) => {
+            setKind(value);
+            setSent(false);
+          }}
+        >
+          <Group gap="lg" mt="xs">
             {KINDS.map((each) => (
-              <Radio
-                key={each}
-                size="md"
-                value={each}
-                label={t(`secret.kinds.${each}`)}
-                description={t(`secret.kindHints.${each}`)}
-              />
+              <Radio key={each} size="md" value={each} label={t(`secret.kinds.${each}`)} />
             ))}
-          </Stack>
+          </Group>
         </Radio.Group>
         {kind === 'file' ? (
-          <div
-            className="portal-drop"
-            data-over={isOver}
-            onDragOver={(event) => {
-              event.preventDefault();
-              setOver(true);
-            }}
-            onDragLeave={() => setOver(false)}
-            onDrop={(event) => {
-              event.preventDefault();
-              setOver(false);
-              choose(event.dataTransfer.files[0] ?? null);
-            }}
-          >
-            <Icon name="upload" size={28} />
-            <FileButton onChange={choose}>
-              {(button) => (
-                <Button {...button} variant="light" size="lg">
-                  {t('secret.chooseFile')}
-                </Button>
-              )}
-            </FileButton>
-            <Text role="status" fw={file === null ? 400 : 600} style={{ overflowWrap: 'anywhere' }}>
-              {file === null
-                ? t('secret.noFile', { limit: format.mostBytes(limit) })
-                : t('secret.chosenFile', { name: file.name, size: format.bytes(file.size) })}
-            </Text>
-            {fault === null ? null : (
-              <ErrorText>{t(`secret.faults.${fault}`, { limit: format.mostBytes(limit) })}</ErrorText>
-            )}
-          </div>
+          <FileField file={file} limit={limit} onChange={choose} />
         ) : (
           <Textarea
-            label={t(`secret.texts.${kind}`)}
+            label={t(`secret.names.${kind}`)}
             description={t(`secret.textHints.${kind}`)}
             autosize
-            minRows={4}
+            minRows={3}
             maxRows={12}
             {...AS_TYPED}
             autoComplete="off"
-            maxLength={100_000}
             value={text}
-            onChange={(event) => setText(event.currentTarget.value)}
+            onChange={(event) => type(event.currentTarget.value)}
           />
         )}
-        {kind === 'file' && file !== null && fault === null ? (
+        {kind === 'file' && isFileFit ? (
           <VaultShareNotice
             key={`${file.name} ${String(file.size)} ${String(file.lastModified)}`}
             file={file}
@@ -199,19 +151,53 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
             onChange={setShare}
           />
         ) : null}
-        {kind === 'bip39' ? <SeedPhraseNotice check={check} onKeepAsNote={() => setKind('note')} /> : null}
-        <TextInput
-          label={t('secret.label')}
-          description={t('secret.labelHint')}
-          value={label}
-          maxLength={LABEL_LENGTH}
-          autoComplete="off"
-          onChange={(event) => setLabel(event.currentTarget.value)}
-        />
-        {wasSent && !isReady && !(kind === 'file' && file !== null) ? (
-          <ErrorText>{t(`secret.missing.${kind === 'bip39' && check.status === 'empty' ? 'phrase' : kind}`)}</ErrorText>
+        {isSeed ? (
+          <SeedNotice
+            check={check}
+            offersAsTyped={check.status !== 'valid' && text.trim() !== '' && !isBeingTyped}
+            isAsTyped={isAsTyped && check.status !== 'valid'}
+            onAsTyped={setAsTyped}
+            onPassphrase={
+              passphrase === ''
+                ? (seed, extra) => {
+                    type(seed);
+                    setPassphrase(extra);
+                    setUnfolded(true);
+                  }
+                : undefined
+            }
+          />
         ) : null}
-        <BackAndNext onBack={onBack} />
+        <details className="ward-details" open={isUnfolded} onToggle={(event) => setUnfolded(event.currentTarget.open)}>
+          <summary>{t(isSeed ? 'secret.moreForSeed' : 'secret.more')}</summary>
+          <Stack gap="md">
+            {isSeed ? (
+              <div>
+                <Textarea
+                  label={t('secret.passphrase')}
+                  description={t('secret.passphraseHint')}
+                  autosize
+                  {...AS_TYPED}
+                  autoComplete="off"
+                  value={passphrase}
+                  onChange={(event) => setPassphrase(event.currentTarget.value)}
+                />
+                {HIDDEN_SPACE.test(passphrase) ? <ErrorText>{t('secret.passphraseSpace')}</ErrorText> : null}
+              </div>
+            ) : null}
+            <TextInput
+              label={t('secret.label')}
+              description={t('secret.labelHint')}
+              value={label}
+              maxLength={MAX_LABEL_LENGTH}
+              autoComplete="off"
+              onChange={(event) => setLabel(event.currentTarget.value)}
+            />
+          </Stack>
+        </details>
+        {children}
+        {wasSent && fault !== null ? <ErrorText>{fault}</ErrorText> : null}
+        <BackAndNext onBack={onBack} {...(next === undefined ? {} : { next })} />
       </Stack>
     </Form>
   );

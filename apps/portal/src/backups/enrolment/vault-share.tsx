@@ -1,4 +1,4 @@
-/** Detects and inspects a Vultisig vault share when a file is chosen. */
+/** Detects and inspects Vultisig vault shares when a file is chosen. */
 import { Alert, Button, Checkbox, Group, PasswordInput, Stack, Text } from '@mantine/core';
 import type { VaultShareConflict, VaultShareInspection } from '@wardkeep/client';
 import { SecretBytes } from '@wardkeep/crypto';
@@ -18,7 +18,6 @@ export interface SecretPlace {
 export interface ShareChoice {
   /** Whether enrolment may proceed with this file. */
   readonly isFit: boolean;
-  readonly isShare: boolean;
   readonly password?: string;
   /** Conflicts that the owner has chosen to accept. */
   readonly despite?: readonly VaultShareConflict[];
@@ -30,44 +29,44 @@ interface VaultShareNoticeProps {
   readonly onChange: (choice: ShareChoice) => void;
 }
 
-/** Inspects the file on mount. Shows nothing unless it is a vault share. */
+/** Inspects the file on mount. Shows nothing unless it is a vault share or an archive with some. */
 export function VaultShareNotice({ file, place, onChange }: VaultShareNoticeProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const { run, isRunning, error } = useTask();
-  const [look, setLook] = useState<VaultShareInspection | null>(null);
+  const [shares, setShares] = useState<readonly VaultShareInspection[]>([]);
   const [typed, setTyped] = useState('');
   const [opened, setOpened] = useState('');
-  const [isInsisting, setInsisting] = useState(false);
+  const [accepted, setAccepted] = useState<readonly VaultShareConflict[]>([]);
+  const report = (
+    found: readonly VaultShareInspection[],
+    password: string,
+    despite: readonly VaultShareConflict[],
+  ): void => {
+    setAccepted(despite);
+    const isFit = found.every(({ doubt }) => doubt === null || despite.includes(doubt));
+    onChange({ isFit, despite, ...(password === '' ? {} : { password }) });
+  };
   const lookWith = (password: string): void => {
     void run(async (client, options) => {
       const bytes = SecretBytes.from(new Uint8Array(await file.arrayBuffer()));
       const secret = { kind: 'file', label: file.name, bytes, ...(password === '' ? {} : { password }) };
       try {
-        const [found = null] = await client.lookAtVaultShares({ ...place, secrets: [secret] }, options);
-        setLook(found);
+        const found = await client.lookAtVaultShares({ ...place, secrets: [secret] }, options);
+        setShares(found);
         setOpened(password);
-        tell(found, password, isInsisting);
+        report(found, password, []);
       } finally {
         bytes.wipe();
       }
     });
   };
-  const tell = (found: VaultShareInspection | null, password: string, insists: boolean): void => {
-    const doubt = found?.doubt ?? null;
-    onChange({
-      isFit: doubt === null || insists,
-      isShare: found !== null,
-      ...(password === '' ? {} : { password }),
-      ...(doubt === null || !insists ? {} : { despite: [doubt] }),
-    });
-  };
-  const doubt = look?.doubt ?? null;
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- once for each file: another one is another notice
+  const conflicts = new Map(shares.flatMap(({ doubt, otherDevice }) => (doubt === null ? [] : [[doubt, otherDevice]])));
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- once per file: another file mounts another notice
   useEffect(() => lookWith(''), []);
   return (
     <Stack gap="sm" aria-live="polite">
-      {look === null ? null : <WhoseShare look={look} />}
-      {look?.isEncrypted === true && look.vault === null ? (
+      {shares.length === 0 ? null : <ShareFacts shares={shares} />}
+      {shares.some(({ vault }) => vault === null) ? (
         <Stack gap="xs">
           <PasswordInput
             label={t('vault.password')}
@@ -84,40 +83,48 @@ export function VaultShareNotice({ file, place, onChange }: VaultShareNoticeProp
         </Stack>
       ) : null}
       <ErrorNotice error={error} />
-      {doubt === null ? null : (
+      {[...conflicts].map(([doubt, otherDevice]) => (
         <Doubt
+          key={doubt}
           doubt={doubt}
-          otherDevice={look?.otherDevice ?? null}
-          isInsisting={isInsisting}
-          onChange={(insists) => {
-            setInsisting(insists);
-            tell(look, opened, insists);
-          }}
+          otherDevice={otherDevice}
+          isInsisting={accepted.includes(doubt)}
+          onChange={(insists) =>
+            report(shares, opened, insists ? [...accepted, doubt] : accepted.filter((each) => each !== doubt))
+          }
         />
-      )}
+      ))}
     </Stack>
   );
 }
 
-function WhoseShare({ look }: { readonly look: VaultShareInspection }): React.JSX.Element {
+function ShareFacts({ shares }: { readonly shares: readonly VaultShareInspection[] }): React.JSX.Element {
   const { t } = useTranslation('later');
-  const { vault, isEncrypted, isOtherRound } = look;
+  const isArchive = shares.some(({ isArchived }) => isArchived === true);
+  const isLocked = shares.some(({ vault }) => vault === null);
   return (
     <>
-      <Text fw={600}>{t('vault.title')}</Text>
-      {vault === null ? (
-        <Text size="sm">{t('vault.locked')}</Text>
-      ) : (
-        <Facts
-          facts={[
-            [t('vault.name'), vault.name],
-            [t('vault.device'), vault.device],
-            [t('vault.signers'), vault.signers.filter((each) => each !== vault.device).join(', ')],
-          ]}
-        />
+      <Text fw={600}>{isArchive ? t('vault.archive', { count: shares.length }) : t('vault.title')}</Text>
+      {shares.map(({ vault, fileName }, at) =>
+        vault !== null ? (
+          <Facts
+            key={at}
+            facts={[
+              [t('vault.name'), vault.name],
+              [t('vault.device'), vault.device],
+              [t('vault.signers'), vault.signers.filter((each) => each !== vault.device).join(', ')],
+            ]}
+          />
+        ) : isArchive ? (
+          <Text key={at} size="sm" className="ward-mono">
+            {fileName}
+          </Text>
+        ) : null,
       )}
-      {vault !== null && isEncrypted ? <Text size="sm">{t('vault.opens')}</Text> : null}
-      {isOtherRound ? (
+      {shares.some(({ isEncrypted }) => isEncrypted) ? (
+        <Text size="sm">{t(isLocked ? 'vault.locked' : 'vault.opens')}</Text>
+      ) : null}
+      {shares.some(({ isOtherRound }) => isOtherRound) ? (
         <Alert color="yellow" variant="light" icon={<Icon name="info" />}>
           {t('vault.otherRound')}
         </Alert>

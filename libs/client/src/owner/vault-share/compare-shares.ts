@@ -27,7 +27,7 @@ export interface VaultShareInspection extends VaultShare {
   /** The file name under which the share will be recovered, unless it is archived. */
   readonly fileName: string;
   /** True if the share is inside a zip, tar or gzip archive, which is stored unchanged. */
-  readonly isArchived: boolean;
+  readonly isArchived?: boolean;
   readonly doubt: VaultShareConflict | null;
   /** The device of the conflicting share; null if there is no conflict or a password hides one of the two. */
   readonly otherDevice: string | null;

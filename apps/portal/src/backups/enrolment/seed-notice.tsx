@@ -1,0 +1,87 @@
+import { Button, Checkbox, Stack, Text } from '@mantine/core';
+import { SecretWords } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import type { SeedPhraseCheck } from './seed-phrase.js';
+
+interface SeedNoticeProps {
+  readonly check: SeedPhraseCheck;
+  /** Whether to offer storing text that is not a BIP-39 seed. */
+  readonly offersAsTyped: boolean;
+  readonly isAsTyped: boolean;
+  readonly onAsTyped: (isAsTyped: boolean) => void;
+  /** Moves the text after the seed to the passphrase field. Omit if that field is taken. */
+  readonly onPassphrase?: ((seed: string, passphrase: string) => void) | undefined;
+}
+
+/** More would fill the screen for a seed from another word list. */
+const MAX_NAMED_WORDS = 3;
+
+function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  const count = check.words.length;
+  const warn = (text: string): React.JSX.Element => (
+    <Text fw={600} style={{ overflowWrap: 'anywhere' }}>
+      {text}
+    </Text>
+  );
+  switch (check.status) {
+    case 'empty':
+      return null;
+    case 'valid':
+      return (
+        <Text fw={600} c="var(--mantine-color-ward-light-color)">
+          {t('seed.valid')}
+        </Text>
+      );
+    case 'wrong-count':
+      return <Text c="dimmed">{t('seed.wrongCount', { count })}</Text>;
+    case 'electrum':
+      return warn(t('seed.electrum'));
+    case 'extra':
+      return warn(t('seed.extra', { count, text: check.extra }));
+    case 'stray':
+      return warn(t('seed.stray', { text: check.stray }));
+    case 'too-long':
+      return warn(t('seed.tooLong'));
+    case 'wrong-checksum':
+      return warn(t('seed.wrongChecksum'));
+    case 'unknown-words': {
+      if (check.unknown.length > MAX_NAMED_WORDS) return warn(t('seed.otherList'));
+      const words = check.unknown.map(({ place, word }) => t('seed.word', { place, word })).join(', ');
+      return warn(t('seed.unknownWords', { words }));
+    }
+  }
+}
+
+/** Shows a seed as it will be stored, or what keeps it from being stored. */
+export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
+  const { check, offersAsTyped, isAsTyped, onAsTyped, onPassphrase } = props;
+  const { t } = useTranslation('later');
+  const isElectrum = check.status === 'electrum';
+  return (
+    <Stack gap="sm">
+      <div aria-live="polite">
+        <Verdict check={check} />
+      </div>
+      {check.status === 'extra' && onPassphrase !== undefined ? (
+        <div>
+          <Button variant="light" onClick={() => onPassphrase(check.seed, check.extra)}>
+            {t('seed.useAsPassphrase')}
+          </Button>
+        </div>
+      ) : null}
+      {offersAsTyped ? (
+        <Checkbox
+          size="md"
+          label={t(isElectrum ? 'seed.isElectrum' : 'seed.asTyped')}
+          description={t(isElectrum ? 'seed.isElectrumHint' : 'seed.asTypedHint')}
+          checked={isAsTyped}
+          onChange={(event) => onAsTyped(event.currentTarget.checked)}
+        />
+      ) : null}
+      {check.words.length === 0 || isAsTyped ? null : (
+        <SecretWords kind="seed" words={check.words} label={t('seed.grid')} />
+      )}
+    </Stack>
+  );
+}
