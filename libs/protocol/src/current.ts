@@ -314,6 +314,18 @@ export {
   type KnownVote,
 } from './claims/backup-state.js';
 export { findQuorumCertificate, type QuorumCertificate } from './claims/certificate.js';
+export type { CaseFacts } from './cases/case-facts.js';
+export { caseProgress, undecidedProgress } from './cases/case-progress.js';
+export {
+  CASE_GROUPS,
+  CASE_STAGES,
+  CASE_TASKS,
+  isInCaseGroup,
+  type CaseGroup,
+  type CaseProgress,
+  type CaseStage,
+  type CaseTaskKind,
+} from './cases/case-task.js';
 export { encodeClaimCode, findClaimCode } from './claims/claim-code.js';
 export {
   claimantDetails,
@@ -584,6 +596,7 @@ export {
   casesResponse,
   caseView,
   openedEvidence,
+  progressOfCase,
   type CaseBackup,
   type CasesQuery,
   type CasesResponse,

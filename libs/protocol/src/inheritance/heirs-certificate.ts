@@ -139,16 +139,17 @@ function matchedApprovalOf(
 }
 
 /** Proof of death and of the heirs' identity is always required. */
-function hasSeen({ body: { seen } }: Match, { papers, isThroughRecovery }: HeirsTerms): boolean {
+export function hasSeen({ body: { seen } }: Match, { papers, isThroughRecovery }: HeirsTerms): boolean {
   const kinds = new Set<string>(seen.map(({ kind }) => kind));
   return (
     ['death', 'identity', ...papers].every((kind) => kinds.has(kind)) && (!isThroughRecovery || isAppointed(kinds))
   );
 }
 
-const isAppointed = (kinds: ReadonlySet<string>): boolean => kinds.has('appointment') || kinds.has('court-order');
+export const isAppointed = (kinds: ReadonlySet<string>): boolean =>
+  kinds.has('appointment') || kinds.has('court-order');
 
-const isMoreThanCopy = ({ statement }: Approval): boolean => statement.body.death?.check !== 'copy';
+export const isMoreThanCopy = ({ statement }: Approval): boolean => statement.body.death?.check !== 'copy';
 
 /**
  * Returns the participants on whose identity enough guardians agree. A stand-in counts only with proof of appointment.

@@ -1,10 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, parseEnvelopeOf, type CasesResponse } from '@wardkeep/protocol';
+import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol';
 import { Database } from '../../platform/database/index.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
 import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
-import { ClaimCountsRepository } from './claim-counts.repository.js';
 
 const MAX_ENTRIES = 500;
 
@@ -16,7 +15,6 @@ export class CaseRecordsService {
     private readonly statements: StatementRepository,
     private readonly equivocations: EquivocationRepository,
     private readonly evidence: EvidenceRepository,
-    private readonly counts: ClaimCountsRepository,
   ) {}
 
   /** Lists the statements about a claim in order of arrival. */
@@ -52,13 +50,6 @@ export class CaseRecordsService {
       }
     }
     return [...views.values()];
-  }
-
-  /** @param keys - This guardian's signing keys in the current epoch, or null if it is not a guardian. */
-  async count(keys: readonly string[] | null): Promise<Omit<CasesResponse, 'cases'>> {
-    const waiting = keys === null ? 0 : await this.counts.countWaiting(this.db, ...keys);
-    const unadmitted = await this.counts.countUnadmitted(this.db);
-    return { counts: await this.counts.countByStatus(this.db), waiting, unadmitted };
   }
 }
 

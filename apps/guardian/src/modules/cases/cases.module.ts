@@ -11,7 +11,9 @@ import { CaseBackupService } from './case-backup.service.js';
 import { CaseNoteRepository } from './case-note.repository.js';
 import { CaseNotesController } from './case-notes.controller.js';
 import { CaseNotesService } from './case-notes.service.js';
+import { CaseProgressService } from './case-progress.service.js';
 import { CaseRecordsService } from './case-records.service.js';
+import { CaseTasksService } from './case-tasks.service.js';
 import { CasesController } from './cases.controller.js';
 import { CasesService } from './cases.service.js';
 import { ChecklistsController } from './checklists.controller.js';
@@ -36,13 +38,15 @@ import { InheritanceCaseService } from './inheritance-case.service.js';
     CaseBackupService,
     CaseNoteRepository,
     CaseNotesService,
+    CaseProgressService,
     CaseRecordsService,
+    CaseTasksService,
     CasesService,
     ChecklistsService,
     ClaimCountsRepository,
     DeathNoticeViewService,
     InheritanceCaseService,
   ],
-  exports: [ClaimCountsRepository],
+  exports: [CaseTasksService, ClaimCountsRepository],
 })
 export class CasesModule {}

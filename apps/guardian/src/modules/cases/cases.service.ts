@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
   CLAIM_STATUSES,
-  claimRules,
   CLOSED_STATUSES,
   unlockOf,
   verificationWords,
@@ -17,14 +16,22 @@ import { Database } from '../../platform/database/index.js';
 import { LIVE } from '../claims/claim-queries.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
-import { type ClaimSnapshot, findApproval } from '../claims/status/claim-snapshot.js';
+import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import { FederationService } from '../membership/federation.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { CaseBackupService } from './case-backup.service.js';
 import { CaseNotesService } from './case-notes.service.js';
 import { CaseRecordsService, entryOf } from './case-records.service.js';
-import { admissionViews, overrideViews, unlockViews, vetoViews, voteViews } from './decision-views.js';
+import { CaseTasksService } from './case-tasks.service.js';
+import {
+  admissionViews,
+  decisionOf,
+  overrideViews,
+  shownStatusOf,
+  unlockViews,
+  vetoViews,
+  voteViews,
+} from './decision-views.js';
 import { identityView } from './identity-view.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
 
@@ -36,7 +43,7 @@ export class CasesService {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
-    private readonly federation: FederationService,
+    private readonly tasks: CaseTasksService,
     private readonly claims: ClaimRepository,
     private readonly records: CaseRecordsService,
     private readonly identities: ClaimIdentityService,
@@ -48,18 +55,19 @@ export class CasesService {
 
   /** Newest first. */
   async list(query: CasesQuery): Promise<CasesResponse> {
-    const rows = await this.claims.list(this.db, statusesOf(query.status), query);
+    const { todo, totals } = await this.tasks.overview(query);
+    const rows =
+      query.status === 'todo'
+        ? await Promise.all(todo.map((claimId) => this.claimStatus.getClaim(claimId)))
+        : await this.claims.list(this.db, statusesOf(query.status), query);
     const summaries: CaseSummary[] = [];
     for (const row of rows) {
       const snapshot = await this.claimStatus.snapshotOf(this.db, row);
       const details = await this.identities.findDetails(row);
       const lastNote = await this.notes.findLast(row.claim_id);
-      summaries.push({ ...this.summarize(snapshot, this.identityViewOf(details)), lastNote });
+      summaries.push({ ...(await this.summarize(snapshot, this.identityViewOf(details))), lastNote });
     }
-    const membership = await this.federation.find();
-    const self = membership === null ? null : this.federation.findSelf(membership.current);
-    const keys = self && membership?.keysOf(membership.current, self);
-    return { cases: summaries, ...(await this.records.count(keys ?? null)) };
+    return { cases: summaries, ...totals };
   }
 
   /** @throws ProblemError CLAIM_NOT_FOUND */
@@ -73,7 +81,7 @@ export class CasesService {
     const notes = await this.notes.list(claimId);
     const people = await this.heirs.openPeople(snapshot);
     return {
-      ...this.summarize(snapshot, identity),
+      ...(await this.summarize(snapshot, identity)),
       lastNote: notes.at(-1)?.text ?? null,
       notes,
       identity,
@@ -93,7 +101,7 @@ export class CasesService {
       overrides: overrideViews(snapshot),
       vetoes: vetoViews(snapshot.facts.vetoes),
       equivocations: await this.records.equivocationsOn(claimId),
-      ...admissionViews(snapshot, this.federation.findSelf(membership.current)?.index),
+      ...admissionViews(snapshot, this.tasks.findOwnIndex(membership)),
       evidence: await this.records.evidenceOf(claimId),
       heirs: await this.heirs.describe(snapshot, people),
       ...(claim.erased_at === null ? {} : { erasedAt: claim.erased_at }),
@@ -101,15 +109,14 @@ export class CasesService {
     };
   }
 
-  private summarize(snapshot: ClaimSnapshot, identity: IdentityView | null): Omit<CaseSummary, 'lastNote'> {
+  private async summarize(
+    snapshot: ClaimSnapshot,
+    identity: IdentityView | null,
+  ): Promise<Omit<CaseSummary, 'lastNote'>> {
     const { claim, state, ballot, tally, membership } = snapshot;
     const { approvals, rejecters } = tally;
-    const self = this.federation.findSelf(membership.current);
-    const status = isClosed(claim.status) ? claim.status : state.status;
-    const has = (decided: Iterable<number>): boolean => [...decided].some((index) => index === self?.index);
-    const approves = self !== null && findApproval(snapshot, self.index) !== undefined;
-    const ownDecision = has(rejecters) ? 'reject' : approves ? 'approve' : null;
-    const isUnadmitted = status === 'open' && claimRules(claim.kind).isForHeirs && claim.admitted_at === null;
+    const status = shownStatusOf(snapshot);
+    const { tasks, ...progress } = await this.tasks.progressOf(snapshot);
     return {
       claimId: claim.claim_id,
       kind: claim.kind,
@@ -123,9 +130,10 @@ export class CasesService {
       approvals: approvals.size,
       rejections: rejecters.size,
       approvalsNeeded: ballot.config.size.approvalThreshold,
-      ownDecision,
-      needsVote: status === 'open' && ownDecision === null && !isUnadmitted,
-      isUnadmitted,
+      ownDecision: decisionOf(snapshot, this.tasks.findOwnIndex(membership)),
+      needsVote: tasks.some(({ kind }) => kind === 'vote' || kind === 'check-death'),
+      isUnadmitted: progress.stage === 'unadmitted',
+      progress: { ...progress, tasks: tasks.map(({ kind, backupIds }) => ({ kind, backupIds })) },
       delayEndsAt: state.delayEndsAt,
       assignedTo: claim.assigned_to,
     };
@@ -136,10 +144,8 @@ export class CasesService {
   }
 }
 
-function statusesOf(asked: CasesQuery['status']): readonly ClaimStatus[] {
+function statusesOf(asked: Exclude<CasesQuery['status'], 'todo'>): readonly ClaimStatus[] {
   if (asked === 'all') return CLAIM_STATUSES;
   if (asked === 'live') return LIVE;
   return asked === 'closed' ? CLOSED_STATUSES : [asked];
 }
-
-const isClosed = (status: ClaimStatus): boolean => !LIVE.includes(status);

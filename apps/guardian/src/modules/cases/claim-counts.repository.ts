@@ -1,9 +1,30 @@
 import { Injectable } from '@nestjs/common';
 import { CLAIM_STATUSES, type ClaimStatus } from '@wardkeep/protocol';
-import { assertRows, countRows, type Database, type Reads } from '../../platform/database/index.js';
-import { lacksVoteBy } from '../claims/claim-queries.js';
+import type { ExpressionBuilder } from 'kysely';
+import { assertRows, countRows, kysely } from '../../platform/database/index.js';
+import type { Database, Reads, RowOf, Tables } from '../../platform/database/index.js';
+import { lacksVoteBy, LIVE } from '../claims/claim-queries.js';
 
 const COUNT = { status: CLAIM_STATUSES, many: 'integer' } as const;
+const ACTIVE = {
+  claim_id: 'text',
+  kind: ['recovery', 'inheritance'],
+  status: CLAIM_STATUSES,
+  opened_at: 'integer',
+  admitted_at: 'integer?',
+  expires_at: 'integer',
+  vetoes: 'integer',
+  overrides: 'integer',
+  own_votes: 'integer',
+} as const;
+export type ActiveClaim = RowOf<typeof ACTIVE>;
+
+const countStatements = (eb: ExpressionBuilder<Tables, 'claims'>, types: readonly string[]) =>
+  eb
+    .selectFrom('statements as s')
+    .select(({ fn }) => fn.countAll<number>().as('n'))
+    .whereRef('s.claim_id', '=', 'claims.claim_id')
+    .where('s.type', 'in', types);
 
 /** Counts of claims, for the operators' inbox and reminders. */
 @Injectable()
@@ -30,8 +51,23 @@ export class ClaimCountsRepository {
     return reader.scalar(query);
   }
 
-  /** Counts the open claims of heirs that no guardian has admitted. */
-  async countUnadmitted(database: Database): Promise<number> {
-    return (await database.prisma()).claim.count({ where: { status: 'open', kind: 'inheritance', admittedAt: null } });
+  /**
+   * Lists the claims that can still change, with enough facts to tell which of them need a full evaluation.
+   *
+   * @param signingKeys - The guardian's keys of all generations in the current epoch.
+   */
+  listActive(reader: Reads, signingKeys: readonly string[], now: number): Promise<ActiveClaim[]> {
+    const query = kysely
+      .selectFrom('claims')
+      .select(['claim_id', 'kind', 'status', 'opened_at', 'admitted_at', 'expires_at'])
+      .select((eb) => [
+        countStatements(eb, ['veto']).as('vetoes'),
+        countStatements(eb, ['override']).as('overrides'),
+        countStatements(eb, ['vote', 'vouch'])
+          .where('s.signer_key', 'in', ['', ...signingKeys])
+          .as('own_votes'),
+      ])
+      .where((eb) => eb.or([eb('status', 'in', LIVE), eb('status', '=', 'released').and('expires_at', '>=', now)]));
+    return reader.all(query, ACTIVE);
   }
 }

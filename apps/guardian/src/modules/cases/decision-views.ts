@@ -1,11 +1,30 @@
-import { parseEnvelopeOf, type CaseView, type Membership, type SignedBy, type Unlock } from '@wardkeep/protocol';
-import { type ClaimSnapshot, admittingGuardians } from '../claims/status/claim-snapshot.js';
+import {
+  type ClaimStatus,
+  isFinalClaimStatus,
+  parseEnvelopeOf,
+  type CaseView,
+  type Membership,
+  type SignedBy,
+  type Unlock,
+} from '@wardkeep/protocol';
+import { type ClaimSnapshot, admittingGuardians, findApproval } from '../claims/status/claim-snapshot.js';
 import type { StatementRow } from '../statements/statement.repository.js';
 
 /** Names a signer as in the config that it signed under, or as in the current one if that has left the chain. */
 export function signerOf({ configId, index }: SignedBy, membership: Membership): { guardian: number; name: string } {
   const { guardians } = membership.findConfig(configId)?.config ?? membership.current;
   return { guardian: index, name: guardians.find((guardian) => guardian.index === index)?.name ?? '' };
+}
+
+/** The stored status once that is final, and otherwise the present one, which may not be stored yet. */
+export const shownStatusOf = ({ claim, state }: ClaimSnapshot): ClaimStatus =>
+  isFinalClaimStatus(claim.status) ? claim.status : state.status;
+
+/** A guardian's vote in force. A rejection is final, in whichever epoch it was signed. */
+export function decisionOf(snapshot: ClaimSnapshot, index: number | undefined): CaseView['ownDecision'] {
+  if (index === undefined) return null;
+  if (snapshot.facts.votes.some(({ vote }) => vote.guardian === index && vote.decision === 'reject')) return 'reject';
+  return findApproval(snapshot, index) === undefined ? null : 'approve';
 }
 
 export function voteViews({ facts, ballot, tally, membership }: ClaimSnapshot): CaseView['votes'] {

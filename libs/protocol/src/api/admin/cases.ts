@@ -1,5 +1,6 @@
 /** Admin API schemas for cases, the operators' view of claims. */
 import * as z from 'zod';
+import { CASE_GROUPS, CASE_STAGES, CASE_TASKS } from '../../cases/case-task.js';
 import { DOUBLING_REASONS } from '../../inheritance/heirs-progress.js';
 import { DEATH_CHECKS, evidenceItem, VOTE_METHODS, voteReason } from '../../statements/claims.js';
 import { indexField, pathField, statementIdField, timestampField } from '../../statements/fields.js';
@@ -8,8 +9,11 @@ import { idText, type ReadonlyView } from './view.js';
 
 const status = z.enum(CLAIM_STATUSES);
 
-/** `live` cases can still be decided; `closed` ones are rejected, vetoed, withdrawn or expired. */
-export const CASE_FILTERS = ['live', 'closed', 'all', ...CLAIM_STATUSES] as const;
+/**
+ * `live` cases can still be decided, `closed` ones are rejected, vetoed, withdrawn or expired, and `todo` ones wait for
+ * this guardian.
+ */
+export const CASE_FILTERS = ['live', 'closed', 'all', ...CLAIM_STATUSES, 'todo'] as const;
 
 /** GET /admin/v1/cases, newest first. */
 export const casesQuery = z.strictObject({
@@ -21,6 +25,16 @@ export const casesQuery = z.strictObject({
   limit: z.coerce.number().int().min(1).max(100).default(50),
 });
 export type CasesQuery = z.infer<typeof casesQuery>;
+
+const progressView = z.object({
+  stage: z.enum(CASE_STAGES),
+  /** What waits for this guardian, in the order in which to do it. */
+  tasks: z.array(z.object({ kind: z.enum(CASE_TASKS), backupIds: z.array(idText) })),
+  /** End of the next waiting period, as the owner set it; null unless one is running. */
+  waitEndsAt: timestampField.nullable(),
+  /** Whether an owner's veto holds on any backup. Other backups may be unaffected. */
+  hasVeto: z.boolean(),
+});
 
 const caseSummary = z.object({
   claimId: idText,
@@ -42,13 +56,29 @@ const caseSummary = z.object({
   needsVote: z.boolean(),
   /** Whether it is an inheritance claim that cannot be decided until a guardian talks to the heirs and admits it. */
   isUnadmitted: z.boolean(),
+  /** End of the federation's default waiting period. The owner's may differ: see `progress`. */
   delayEndsAt: timestampField.nullable(),
+  /** Absent if the node runs an earlier release. */
+  progress: progressView.optional(),
   /** The assigned operator of this guardian. */
   assignedTo: z.string().nullable(),
   /** Text of the newest note. */
   lastNote: z.string().nullable(),
 });
 export type CaseSummary = ReadonlyView<z.infer<typeof caseSummary>>;
+
+/** The progress of a case. For a node of an earlier release, it is derived from the fields that such a node sends. */
+export function progressOfCase(one: CaseSummary): NonNullable<CaseSummary['progress']> {
+  if (one.progress !== undefined) return one.progress;
+  const kinds = one.isUnadmitted ? (['admit'] as const) : one.needsVote ? (['vote'] as const) : [];
+  return {
+    stage: one.status === 'open' ? (one.isUnadmitted ? 'unadmitted' : 'voting') : one.status,
+    tasks: kinds.map((kind) => ({ kind, backupIds: [] })),
+    waitEndsAt: null,
+    hasVeto: one.status === 'vetoed',
+  };
+}
+
 export const casesResponse = z.object({
   cases: z.array(caseSummary),
   /** The number of cases per status, regardless of the filter. Expiry shows here within 30 seconds. */
@@ -57,6 +87,8 @@ export const casesResponse = z.object({
   waiting: z.int(),
   /** Number of open inheritance cases that no guardian has admitted. */
   unadmitted: z.int(),
+  /** The number of cases in each of the inbox's groups, regardless of the filter. Absent as `progress` is. */
+  groups: z.record(z.enum(CASE_GROUPS), z.int()).optional(),
 });
 export type CasesResponse = ReadonlyView<z.infer<typeof casesResponse>>;
 

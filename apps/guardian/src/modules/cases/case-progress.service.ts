@@ -1,0 +1,108 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type CaseFacts,
+  type CaseProgress,
+  caseProgress,
+  claimRules,
+  guessesLeft,
+  heirsTermsOn,
+  unlockOf,
+} from '@wardkeep/protocol';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database } from '../../platform/database/index.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { ClaimKindRegistry } from '../claims/claim-kind.registry.js';
+import { ClaimNameRepository } from '../claims/claim-name.repository.js';
+import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
+import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
+import { acceptedOf } from '../statements/accepted-statements.js';
+import { CaseRecordsService } from './case-records.service.js';
+import { decisionOf, shownStatusOf } from './decision-views.js';
+
+type BackupFacts = CaseFacts['backups'][number];
+
+/** Gathers the inputs for the protocol's `caseProgress`. */
+@Injectable()
+export class CaseProgressService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly backups: BackupRepository,
+    private readonly names: ClaimNameRepository,
+    private readonly kinds: ClaimKindRegistry,
+    private readonly counters: GuessCounterService,
+    private readonly records: CaseRecordsService,
+  ) {}
+
+  /** @param self - This guardian's index, unless it has left the federation. */
+  async of(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseProgress> {
+    const { claim, facts, ballots, state } = snapshot;
+    const { matches, joins } = inheritanceFactsOf(facts);
+    const claimable = snapshot.backups.filter(({ isClaimable }) => isClaimable);
+    return caseProgress({
+      ...state,
+      status: shownStatusOf(snapshot),
+      claimId: claim.claim_id,
+      kind: claim.kind,
+      isPractice: claim.practice === 1,
+      isAdmitted: facts.admittedAt !== null,
+      self: self ?? null,
+      ownDecision: decisionOf(snapshot, self),
+      ballots,
+      matches,
+      joins: joins.map(({ id, received_at: knownAt }) => ({ id, knownAt })),
+      backups: await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot))),
+      earlyVetoes: await this.earlyVetoesOf(snapshot),
+      now: this.clock.now(),
+    });
+  }
+
+  private async backupFactsOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts> {
+    const { row, on, path, state, policies } = backup;
+    const { claim, facts, membership } = snapshot;
+    const versions = snapshot.backups.filter((other) => other.row.backup_id === row.backup_id);
+    const overrides = facts.overrides.filter(
+      ({ by, backupId, ownerKey }) =>
+        membership.countsNow(by) && backupId === row.backup_id && ownerKey === row.owner_key,
+    );
+    const rules = { membership, unlock: path.unlock };
+    return {
+      backupId: row.backup_id,
+      state,
+      heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
+      terms: state.heirs === undefined ? null : heirsTermsOn(on, policies, rules, claim.opened_at),
+      overriders: overrides.map(({ guardian }) => guardian),
+      isOverridden: backup.overriddenAt !== null,
+      guesses: ['waiting', 'releasable'].includes(state.status) ? await this.guessesOf(backup, snapshot) : null,
+    };
+  }
+
+  private async guessesOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts['guesses']> {
+    const { claim, membership, state } = snapshot;
+    if (state.approvedAt === null) return null;
+    const { limit, last, successes, elsewhere } = await this.counters.readOf(this.db, backup);
+    // Unlocks name no claim. One that got no quorum under an earlier claim asks nothing of this one.
+    const unlocks = (await this.records.unlocksOf([backup.row.manifest_id]))
+      .filter((row) => row.received_at >= claim.opened_at)
+      .map((row) => unlockOf(acceptedOf(row, 'unlock')))
+      .filter(({ by, path }) => path === backup.on && membership.countsNow(by));
+    return { limit, left: guessesLeft(limit, last - successes + elsewhere), unlocks };
+  }
+
+  /**
+   * An owner can veto heirs before their backups are evaluated. Anyone can enrol under any name, so the claim counts as
+   * stopped only if every backup under its names is vetoed.
+   */
+  private async earlyVetoesOf({ claim, facts, state }: ClaimSnapshot): Promise<CaseFacts['earlyVetoes']> {
+    if (!claimRules(claim.kind).isForHeirs || state.approvedAt !== null || facts.vetoes.length === 0) return 'none';
+    const names = await this.names.list(this.db, claim.claim_id);
+    const found = await Promise.all(names.map(({ lookup_tag: tag }) => this.backups.listByIdentity(this.db, tag)));
+    const rows = found.flat().filter((row) => this.kinds.get(claim.kind).mayClaim(row));
+    const vetoed = rows.filter((row) =>
+      facts.vetoes.some((veto) => veto.backup_id === row.backup_id && veto.signer_key === row.owner_key),
+    );
+    if (vetoed.length === 0) return 'none';
+    return vetoed.length === rows.length ? 'all' : 'some';
+  }
+}

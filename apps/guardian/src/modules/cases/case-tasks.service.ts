@@ -1,0 +1,142 @@
+import { Injectable } from '@nestjs/common';
+import { sha256, utf8 } from '@wardkeep/crypto';
+import {
+  type CaseGroup,
+  type CaseProgress,
+  type CasesQuery,
+  type CasesResponse,
+  type CaseTaskKind,
+  isInCaseGroup,
+  type Membership,
+  undecidedProgress,
+} from '@wardkeep/protocol';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database, type Tx } from '../../platform/database/index.js';
+import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
+import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { ClaimStatusService } from '../claims/status/claim-status.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { CaseProgressService } from './case-progress.service.js';
+import { type ActiveClaim, ClaimCountsRepository } from './claim-counts.repository.js';
+
+/** How long a task is remembered as announced: twice as long as an undecided claim lives. */
+const ANNOUNCED_MS = 366 * 86_400_000;
+
+export interface WaitingTask {
+  readonly claimId: string;
+  readonly kind: CaseTaskKind;
+  /** The same for as long as this task waits, and different for every other task. */
+  readonly key: string;
+}
+
+interface ActiveCase extends Omit<CaseProgress, 'waitEndsAt'> {
+  readonly claim: ActiveClaim;
+}
+
+/** Finds what waits for this guardian across all cases. */
+@Injectable()
+export class CaseTasksService {
+  /** Keys that this process has seen marked. It only saves writes; the database decides. */
+  #announced: ReadonlySet<string> = new Set();
+
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly counts: ClaimCountsRepository,
+    private readonly claimStatus: ClaimStatusService,
+    private readonly progress: CaseProgressService,
+    private readonly nonces: NonceRepository,
+  ) {}
+
+  /** @returns Undefined if this guardian has left the federation. */
+  findOwnIndex(membership: Membership): number | undefined {
+    return this.federation.findSelf(membership.current)?.index;
+  }
+
+  progressOf(snapshot: ClaimSnapshot): Promise<CaseProgress> {
+    return this.progress.of(snapshot, this.findOwnIndex(snapshot.membership));
+  }
+
+  /** Returns the inbox's counts, and one page of the ids of cases with a task, newest first. */
+  async overview({ before = Infinity, beforeId, limit }: CasesQuery) {
+    const active = await this.listActive();
+    const count = (fits: (one: ActiveCase) => boolean): number => active.filter(fits).length;
+    const inGroup = (group: CaseGroup): number => count((one) => isInCaseGroup(group, one));
+    const totals: Omit<CasesResponse, 'cases'> = {
+      counts: await this.counts.countByStatus(this.db),
+      waiting: count(({ claim, tasks }) => claim.status === 'open' && tasks.some(({ kind }) => kind === 'vote')),
+      unadmitted: count(({ stage }) => stage === 'unadmitted'),
+      groups: {
+        todo: inGroup('todo'),
+        others: inGroup('others'),
+        waiting: inGroup('waiting'),
+        ready: inGroup('ready'),
+        vetoed: inGroup('vetoed'),
+      },
+    };
+    const todo = active
+      .flatMap(({ claim, tasks }) => (tasks.length === 0 ? [] : [claim]))
+      .filter(({ opened_at: at, claim_id: id }) => at < before || (at === before && id < (beforeId ?? '')))
+      .sort((a, b) => b.opened_at - a.opened_at || (a.claim_id < b.claim_id ? 1 : -1));
+    return { totals, todo: todo.slice(0, limit).map(({ claim_id: id }) => id) };
+  }
+
+  async listWaiting(): Promise<readonly WaitingTask[]> {
+    // A reshare after a theft voids all approvals, so every task after it is a new one.
+    const chain = (await this.federation.find())?.chain ?? [];
+    const since = chain.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 0;
+    return (await this.listActive()).flatMap(({ claim: { claim_id: claimId }, tasks }) =>
+      tasks.map(({ kind, occasion }) => ({ claimId, kind, key: [claimId, since, kind, occasion].join('/') })),
+    );
+  }
+
+  /**
+   * Calls `notify` once if any task is new, in the transaction that marks the tasks as announced. Neither a restart nor
+   * another process announces a task again.
+   */
+  async announce(notify: (tx: Tx) => Promise<void>): Promise<void> {
+    const keys = (await this.listWaiting()).map(({ key }) => key);
+    const unknown = keys.filter((key) => !this.#announced.has(key));
+    const until = this.clock.now() + ANNOUNCED_MS;
+    if (unknown.length > 0) {
+      await this.db.write(async (tx) => {
+        let isNew = false;
+        for (const key of unknown)
+          if (await this.nonces.useWithin(tx, 'case-task', sha256(utf8(key)), until)) isNew = true;
+        if (isNew) await notify(tx);
+      });
+    }
+    this.#announced = new Set(keys);
+  }
+
+  /** Anyone can open claims, so only those on which a guardian has acted cost more than their share of one query. */
+  private async listActive(): Promise<ActiveCase[]> {
+    const membership = await this.federation.find();
+    if (membership === null) return [];
+    const self = this.federation.findSelf(membership.current);
+    const keys = self === null ? [] : membership.keysOf(membership.current, self);
+    const now = this.clock.now();
+    const cases: ActiveCase[] = [];
+    for (const claim of await this.counts.listActive(this.db, keys, now)) {
+      if (needsEvaluation(claim)) {
+        cases.push({ claim, ...(await this.progressOf(await this.claimStatus.get(this.db, claim.claim_id))) });
+      } else if (now <= claim.expires_at) {
+        const progress = undecidedProgress({
+          kind: claim.kind,
+          isAdmitted: claim.admitted_at !== null,
+          isVetoed: claim.status === 'vetoed',
+          mayVote: self !== null && claim.own_votes === 0,
+        });
+        cases.push({ claim, ...progress, hasVeto: claim.vetoes > 0 });
+      }
+    }
+    return cases;
+  }
+}
+
+function needsEvaluation({ status, admitted_at: admittedAt, vetoes, overrides }: ActiveClaim): boolean {
+  if (status === 'approved' || status === 'released' || overrides > 0) return true;
+  // A veto may have lapsed or, for heirs, not show in the stored status.
+  return admittedAt !== null && vetoes > 0;
+}

@@ -1,0 +1,45 @@
+/** The inputs from which a case's stage and tasks are derived. Times are milliseconds since 1970, by this node's clock. */
+import type { BackupState, KnownVote } from '../claims/backup-state.js';
+import type { ClaimKind } from '../claims/claim-rules.js';
+import type { ClaimState } from '../claims/claim-state.js';
+import type { Ballot } from '../claims/vote.js';
+import type { Match } from '../inheritance/heirs-certificate.js';
+import type { HeirsTerms } from '../inheritance/heirs-terms.js';
+
+/** A claimable version of a backup. */
+export interface CaseBackupFacts {
+  readonly backupId: string;
+  readonly state: BackupState;
+  /** When this node first held a version of the backup. */
+  readonly heldSince: number;
+  /** Null for a recovery. */
+  readonly terms: HeirsTerms | null;
+  /** Guardians whose override of the present owner key counts in the current config. */
+  readonly overriders: readonly number[];
+  /** Whether a quorum has overridden the owner key, even if that has not taken effect yet. */
+  readonly isOverridden: boolean;
+  /** Null unless the claim is approved and the backup neither vetoed nor released. `unlocks` count in the current config. */
+  readonly guesses: {
+    readonly limit: number;
+    readonly left: number;
+    readonly unlocks: readonly { readonly guardian: number; readonly limit: number }[];
+  } | null;
+}
+
+export interface CaseFacts extends Pick<ClaimState, 'status' | 'approvedAt' | 'delayEndsAt' | 'expiresAt'> {
+  readonly claimId: string;
+  readonly kind: ClaimKind;
+  readonly isPractice: boolean;
+  readonly isAdmitted: boolean;
+  /** This guardian's index; null if it has left the federation. */
+  readonly self: number | null;
+  readonly ownDecision: 'approve' | 'reject' | null;
+  /** From `ballotsOf`. */
+  readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
+  readonly matches: readonly Match[];
+  readonly joins: readonly { readonly id: string; readonly knownAt: number }[];
+  readonly backups: readonly CaseBackupFacts[];
+  /** How many backups owners have vetoed before the votes that let heirs' backups be evaluated. */
+  readonly earlyVetoes: 'none' | 'some' | 'all';
+  readonly now: number;
+}

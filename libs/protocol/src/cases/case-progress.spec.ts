@@ -1,0 +1,163 @@
+import { describe, expect, it } from '@jest/globals';
+import { backupState, type KnownVote } from '../claims/backup-state.js';
+import { CLAIM_ID, NOW } from '../claims/claims.fixture.js';
+import type { Match } from '../inheritance/heirs-certificate.js';
+import { heirsBackupState } from '../inheritance/heirs-state.js';
+import type { HeirsTerms } from '../inheritance/heirs-terms.js';
+import {
+  approvalBy,
+  BACKUP,
+  ballotsWith,
+  DAY,
+  JOIN,
+  matchBy,
+  NAME,
+  NOTARY,
+  SPOUSE,
+  TERMS,
+} from '../inheritance/heirs.fixture.js';
+import { FIRST } from '../membership/members.fixture.js';
+import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
+import { caseProgress } from './case-progress.js';
+import { CASE_GROUPS, isInCaseGroup } from './case-task.js';
+
+const { approvalThreshold: Q, guardians: N } = FIRST.config.size;
+/** Guardian 1 approves, and the last guardian has not voted. */
+const QUORUM = Array.from({ length: Q }, (_, at) => at + 1);
+const SIGNED_AT = matchBy(1).body.issuedAt;
+const LATER = { issuedAt: SIGNED_AT + 1 };
+const papers = (...kinds: string[]) => ({ seen: kinds.map((kind) => ({ kind, digest: null })) });
+const naming = (...persons: [string, string | null][]) => ({
+  backups: [{ backupId: BACKUP, persons: persons.map(([personId, executorDigest]) => ({ personId, executorDigest })) }],
+});
+
+interface Story extends Partial<CaseFacts> {
+  readonly votes?: readonly KnownVote[];
+  readonly terms?: Partial<HeirsTerms>;
+  readonly vetoed?: boolean;
+  readonly backup?: Partial<CaseBackupFacts>;
+}
+
+function factsOf({ votes = QUORUM.map((index) => approvalBy(index, {}, FIRST, 0)), self = 1, ...story }: Story) {
+  const { matches = [], vetoed = false, kind = 'inheritance', now = NOW } = story;
+  const terms = { ...TERMS, ...story.terms };
+  const common = { claimId: CLAIM_ID, ballots: ballotsWith(votes), now };
+  const state =
+    kind === 'recovery'
+      ? backupState({ ...common, vetoed, released: false, terms: { ...terms, delaySeconds: NOW / 1000 + 60 } })
+      : heirsBackupState({
+          ...common,
+          ...{ backupId: BACKUP, matches, terms, vetoed, released: false, self: null, certified: [], holds: [] },
+          ...{ isOwnerTold: true, signedBefore: NOW, signedLast: NOW, openedAt: NOW, earlier: null },
+          ...{ decidedBy: NOW + DAY, overriddenAt: null },
+        });
+  const backup = { backupId: BACKUP, state, heldSince: 0, overriders: [], isOverridden: false, guesses: null };
+  return {
+    ...common,
+    ...{ kind, status: vetoed ? 'vetoed' : 'approved', approvedAt: 0, delayEndsAt: null, expiresAt: NOW + DAY },
+    ...{ isPractice: false, isAdmitted: true, matches, joins: [], earlyVetoes: 'none', self },
+    ownDecision: votes.some(({ vote }) => vote.guardian === self) ? 'approve' : null,
+    backups: [{ ...backup, terms: kind === 'recovery' ? null : terms, ...story.backup }],
+    ...story,
+  } satisfies CaseFacts;
+}
+
+function seen(story: Story): string {
+  const { stage, tasks } = caseProgress(factsOf(story));
+  return [stage, ...tasks.map(({ kind }) => kind)].join(' ');
+}
+
+const OPEN: Story = { status: 'open', approvedAt: null, votes: [], backups: [] };
+const MATCHED = QUORUM.map((index) => matchBy(index));
+const COPIES = QUORUM.map((index) => approvalBy(index, { check: 'copy' }));
+const own = (changes: object, ...others: Match[]): Story => ({ matches: [matchBy(1, changes), ...others] });
+const BOTH = naming([CLAIM_ID, NOTARY], [JOIN, SPOUSE]);
+const guesses = (left: number, ...unlocks: [number, number][]) => ({
+  guesses: { limit: 10, left, unlocks: unlocks.map(([guardian, limit]) => ({ guardian, limit })) },
+});
+const READY: Story = { kind: 'recovery', now: NOW + 60_000 };
+
+describe('when a guardian looks at a case', () => {
+  it.each<[string, Story, string]>([
+    ['heirs whom nobody has admitted', { ...OPEN, isAdmitted: false }, 'unadmitted admit'],
+    ['a recovery, which needs no admission', { ...OPEN, kind: 'recovery', isAdmitted: false }, 'voting vote'],
+    ['its own rejection', { ...OPEN, ownDecision: 'reject' }, 'voting'],
+    ['having left the federation', { ...OPEN, self: null }, 'voting'],
+    ['an early veto of every backup', { ...OPEN, earlyVetoes: 'all' }, 'vetoed'],
+    ['an early veto of some backups', { ...OPEN, earlyVetoes: 'some' }, 'voting vote'],
+    ['a quorum that it is part of', {}, 'matching match'],
+    ['a quorum that suffices without it', { self: N }, 'matching'],
+    ['an owner who wants more approvals', { self: N, terms: { approvals: Q + 1 } }, 'matching vote'],
+    ['the same in a recovery', { self: N, kind: 'recovery', terms: { approvals: Q + 1 } }, 'voting vote'],
+    ['being an executor itself', { terms: { named: [{ digest: NOTARY, guardianIndex: 1 }] } }, 'matching'],
+    [
+      'an approver who is an executor',
+      { self: N, terms: { named: [{ digest: NOTARY, guardianIndex: 1 }] } },
+      'matching vote',
+    ],
+    ['approvers who disagree on a backup', { self: N, ...own({ backups: [] }, matchBy(2)) }, 'matching vote'],
+    ["a namesake's backup", { self: N, ...own({ backups: [] }) }, 'matching'],
+    ['a death seen only in copies', { self: N, votes: COPIES, matches: MATCHED }, 'matching check-death'],
+    ['the same, when its own vote is final', { votes: COPIES, matches: MATCHED }, 'matching'],
+    ['its own match', own({}), 'matching'],
+    ['a join after its match', { ...own({}), joins: [{ id: JOIN, knownAt: SIGNED_AT + 1 }] }, 'matching rematch'],
+    ['a join that it left out', { ...own({}), joins: [{ id: JOIN, knownAt: SIGNED_AT }] }, 'matching'],
+    ['a join that another guardian identified later', own({}, matchBy(2, { ...BOTH, ...LATER })), 'matching rematch'],
+    ['a match dated in the future', own({}, matchBy(2, { ...BOTH, issuedAt: NOW + 1 })), 'matching'],
+    ['a backup after its match', { ...own({ backups: [] }), backup: { heldSince: SIGNED_AT + 1 } }, 'matching rematch'],
+    ['a backup that it left out', own({ backups: [] }, matchBy(2)), 'matching'],
+    ['a backup that another guardian matched later', own({ backups: [] }, matchBy(2, LATER)), 'matching rematch'],
+    ['a document that it has not seen', { ...own({}), terms: { papers: ['court-order'] } }, 'matching documents'],
+    ['a stand-in without an appointment', own(naming([CLAIM_ID, null])), 'matching documents'],
+    [
+      'a stand-in with one',
+      own({ ...naming([CLAIM_ID, null]), ...papers('death', 'identity', 'appointment') }),
+      'matching',
+    ],
+    ['a complete certificate', { matches: MATCHED, joins: [{ id: JOIN, knownAt: NOW }] }, 'waiting'],
+    ['no backup', { backups: [] }, 'approved'],
+    ['no backup in a recovery', { kind: 'recovery', backups: [], delayEndsAt: NOW + 1 }, 'approved'],
+    ['a practice claim', { kind: 'recovery', backups: [], delayEndsAt: NOW + 1, isPractice: true }, 'waiting'],
+    ['a veto', { vetoed: true }, 'vetoed'],
+    ["another guardian's override", { vetoed: true, backup: { overriders: [2] } }, 'vetoed override'],
+    ['an override by a guardian that does not approve', { vetoed: true, backup: { overriders: [N] } }, 'vetoed'],
+    ['an override that needs no more approvers', { self: N, vetoed: true, backup: { overriders: [2] } }, 'vetoed'],
+    ['its own override', { vetoed: true, backup: { overriders: [1, 2] } }, 'vetoed'],
+    ['a pending override', { vetoed: true, backup: { overriders: [2], isOverridden: true } }, 'vetoed match'],
+    ['a wait that is over', { ...READY, backup: guesses(1) }, 'ready'],
+    ['no guess left', { ...READY, backup: guesses(0) }, 'locked'],
+    ["another guardian's unlock", { ...READY, backup: guesses(0, [2, 15]) }, 'locked unlock'],
+    ['its own unlock', { ...READY, backup: guesses(0, [2, 15], [1, 12]) }, 'locked'],
+    ['an unlock that is in force', { ...READY, backup: guesses(1, [2, 10]) }, 'ready'],
+    ['a backup that is left after a release', { status: 'released' }, 'released match'],
+    ['the same, when it can no longer vote', { status: 'released', self: N, votes: COPIES }, 'released'],
+    ['the same, after the deadline', { status: 'released', expiresAt: NOW - 1 }, 'released'],
+    ['a rejected claim', { status: 'rejected' }, 'rejected'],
+    ['a withdrawn claim', { status: 'withdrawn' }, 'withdrawn'],
+    ['an expired claim', { status: 'expired' }, 'expired'],
+  ])('finds the stage and tasks for %s', (_, story, expected) => {
+    expect(seen(story)).toBe(expected);
+  });
+
+  it('asks for a new match when a later vote confirms another name', () => {
+    const names = { names: [NAME, SPOUSE] };
+    const early = QUORUM.map((index) => approvalBy(index, index === 1 ? {} : names, FIRST, 0));
+    const story = own({ backups: [] });
+    expect(seen({ ...story, votes: early })).toBe('matching');
+    expect(seen({ ...story, votes: [...early, approvalBy(N, names, FIRST, SIGNED_AT + 1)] })).toBe('matching rematch');
+  });
+
+  it("reports a waiting period only while one runs, and then the owner's", () => {
+    const endOf = (story: Story) =>
+      caseProgress(factsOf({ kind: 'recovery', delayEndsAt: NOW + 1, ...story })).waitEndsAt;
+    expect(endOf({})).toBe(NOW + 60_000);
+    for (const story of [{ vetoed: true }, { status: 'withdrawn' }, READY, { terms: { approvals: N } }] as const)
+      expect(endOf(story)).toBeNull();
+  });
+
+  it('lists an unmatched inheritance as a task, and not as waiting', () => {
+    const groupsOf = (story: Story) => CASE_GROUPS.filter((name) => isInCaseGroup(name, caseProgress(factsOf(story))));
+    const stories = [{}, own({}), { matches: MATCHED }, READY, { vetoed: true }];
+    expect(stories.map(groupsOf)).toEqual([['todo'], ['others'], ['waiting'], ['ready'], ['vetoed']]);
+  });
+});

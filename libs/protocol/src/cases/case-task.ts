@@ -1,0 +1,69 @@
+/** The vocabulary in which operators see a claim: its stage, and the tasks that wait for their guardian. */
+
+/** In the order in which to do them. docs/operations/cases.md says when each one arises. */
+export const CASE_TASKS = [
+  'admit',
+  'vote',
+  'check-death',
+  'override',
+  'match',
+  'rematch',
+  'documents',
+  'unlock',
+] as const;
+export type CaseTaskKind = (typeof CASE_TASKS)[number];
+
+/**
+ * What a claim is waiting for, by its most advanced backup. `approved` means that it has the votes, but this node has
+ * no backup that it could release. `locked` means that the wait is over and no guess is left.
+ */
+export const CASE_STAGES = [
+  'unadmitted',
+  'voting',
+  'approved',
+  'matching',
+  'waiting',
+  'locked',
+  'ready',
+  'released',
+  'rejected',
+  'vetoed',
+  'withdrawn',
+  'expired',
+] as const;
+export type CaseStage = (typeof CASE_STAGES)[number];
+
+export interface CaseTask {
+  readonly kind: CaseTaskKind;
+  /** The backups that need it; empty if it concerns the whole claim. */
+  readonly backupIds: readonly string[];
+  /** Distinguishes this task from an earlier one of the same kind on the same claim. */
+  readonly occasion: string;
+}
+
+/** A claim as one guardian sees it. */
+export interface CaseProgress {
+  readonly stage: CaseStage;
+  readonly tasks: readonly CaseTask[];
+  /** End of the next waiting period, in milliseconds since 1970; null unless one is running. */
+  readonly waitEndsAt: number | null;
+  /** Whether an owner's veto holds on any backup. */
+  readonly hasVeto: boolean;
+}
+
+/** The inbox's groups of cases that are neither closed nor released, except that `todo` includes released ones. */
+export const CASE_GROUPS = ['todo', 'others', 'waiting', 'ready', 'vetoed'] as const;
+export type CaseGroup = (typeof CASE_GROUPS)[number];
+
+const WITH_OTHERS: readonly CaseStage[] = ['unadmitted', 'voting', 'approved', 'matching', 'locked'];
+
+/** A case can be in several groups, because each of its backups progresses separately. */
+export function isInCaseGroup(
+  group: CaseGroup,
+  { stage, tasks, hasVeto }: Pick<CaseProgress, 'stage' | 'hasVeto'> & { readonly tasks: readonly unknown[] },
+): boolean {
+  if (group === 'todo') return tasks.length > 0;
+  if (group === 'others') return tasks.length === 0 && WITH_OTHERS.includes(stage);
+  if (group === 'vetoed') return hasVeto && stage !== 'released';
+  return stage === group;
+}

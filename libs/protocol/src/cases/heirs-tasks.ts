@@ -1,0 +1,74 @@
+/** What one guardian can do for a backup that lacks the heirs' certificate. */
+import { tallyBallot } from '../claims/vote.js';
+import {
+  agreedNames,
+  approvalsForHeirs,
+  effectiveMatches,
+  hasSeen,
+  isAppointed,
+  isMoreThanCopy,
+  type Match,
+} from '../inheritance/heirs-certificate.js';
+import type { HeirsTerms } from '../inheritance/heirs-terms.js';
+import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
+import type { CaseTask } from './case-task.js';
+
+type Task = Omit<CaseTask, 'backupIds'>;
+
+const personsIn = ({ body }: Match, backupId: string) => body.backups.find((one) => one.backupId === backupId)?.persons;
+
+export function findHeirsTask(facts: CaseFacts, backup: CaseBackupFacts, terms: HeirsTerms): Task | null {
+  const { self, ballots, claimId } = facts;
+  const ballot = ballots.at(-1) ?? ballots[0];
+  const { needed, barred } = approvalsForHeirs(terms, ballot.config);
+  if (self === null || barred.has(self)) return null;
+  const matches = [...effectiveMatches(facts.matches).values()];
+  if (facts.ownDecision === 'approve') {
+    const own = matches.find(({ by }) => by.index === self);
+    return own === undefined ? { kind: 'match', occasion: '' } : findRepeat(facts, backup, terms, own, matches);
+  }
+  const declined = matches.filter((match) => personsIn(match, backup.backupId) === undefined);
+  // Everyone who has looked at it takes it for a namesake's, so it is no reason to call in more guardians.
+  if (matches.length > 0 && declined.length === matches.length) return null;
+  const willing = [...tallyBallot(ballot, claimId).approvals.values()].filter(
+    ({ guardian }) => !barred.has(guardian) && !declined.some(({ by }) => by.index === guardian),
+  );
+  // An approval cannot be amended, so only a guardian that has not voted can add a better check of the death.
+  if (willing.length > 0 && !willing.some(isMoreThanCopy)) return { kind: 'check-death', occasion: '' };
+  return willing.length < needed ? { kind: 'vote', occasion: 'more' } : null;
+}
+
+/** Asks for a new match if something has changed since this guardian's last one, or that one lacks a document. */
+function findRepeat(
+  facts: CaseFacts,
+  { backupId, heldSince }: CaseBackupFacts,
+  terms: HeirsTerms,
+  own: Match,
+  matches: readonly Match[],
+): Task | null {
+  const signedAt = own.body.issuedAt;
+  const again = { kind: 'rematch', occasion: own.id } as const;
+  // Clamped, so that a guardian with a fast clock cannot keep the task open whatever this one signs.
+  const later = matches.filter(({ body }) => body.issuedAt > signedAt && body.issuedAt <= facts.now);
+  const matchedLater = later.flatMap((match) => personsIn(match, backupId) ?? []);
+  const persons = personsIn(own, backupId);
+  if (persons === undefined)
+    return heldSince > signedAt || matchedLater.length > 0 || hasNewName(facts, signedAt) ? again : null;
+  if (terms.asksNamed) {
+    const joined = facts.joins.filter(({ knownAt }) => knownAt > signedAt).map(({ id }) => id);
+    const newcomers = [...joined, ...matchedLater.map(({ personId }) => personId)];
+    if (newcomers.some((id) => !persons.some(({ personId }) => personId === id))) return again;
+  }
+  const hasStandIn = terms.asksNamed && terms.standIn && persons.some(({ executorDigest }) => executorDigest === null);
+  const lacksAppointment = hasStandIn && !isAppointed(new Set(own.body.seen.map(({ kind }) => kind)));
+  return !hasSeen(own, terms) || lacksAppointment ? { kind: 'documents', occasion: '' } : null;
+}
+
+/** Whether later votes have confirmed another name of the deceased, under which further backups may have been found. */
+function hasNewName({ ballots, claimId }: CaseFacts, since: number): boolean {
+  const before = ballots.map(({ config, votes }) => ({
+    config,
+    votes: votes.filter(({ knownAt }) => knownAt <= since),
+  }));
+  return agreedNames(ballots, claimId).size > agreedNames(before, claimId).size;
+}
