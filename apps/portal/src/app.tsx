@@ -4,6 +4,8 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Outlet, Route, Routes } from 'react-router';
 import { Frame } from './shell/frame.js';
+import { isInstalled } from './shell/installed.js';
+import { isIos } from './shell/platform.js';
 import { Waiting } from './shell/waiting.js';
 import { StartPage } from './start/start-page.js';
 
@@ -27,6 +29,7 @@ const RecoverPage = lazy(() => import('./recovery/recover-page.js'));
 const ClaimPage = lazy(() => import('./recovery/claim-page.js'));
 const CorrectPage = lazy(() => import('./recovery/correct-page.js'));
 const HeirsPages = lazy(() => import('./inheritance/claim/heirs-pages.js'));
+const InstallFirst = lazy(() => import('./shell/install-first.js'));
 
 const { problem } = browserSupport();
 
@@ -40,10 +43,15 @@ function Unsupported({ code }: { readonly code: BrowserError['code'] }): React.J
   );
 }
 
-/** Suspends until the messages of the screens after the start page have loaded. */
+/** Suspends until the messages of the screens after the start page have loaded. On iOS, asks to install first. */
 function WithLaterMessages(): React.JSX.Element {
   useTranslation('later');
-  return <Outlet />;
+  if (isInstalled || !isIos(navigator)) return <Outlet />;
+  return (
+    <InstallFirst>
+      <Outlet />
+    </InstallFirst>
+  );
 }
 
 export function App(): React.JSX.Element {

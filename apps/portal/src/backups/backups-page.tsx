@@ -8,6 +8,7 @@ import { useOverview } from '../device/use-overview.js';
 import { otherAddresses } from '../links/other-addresses.js';
 import { PushNotices } from '../offline-copy/push-notices.js';
 import { Problem } from '../shell/problem.js';
+import { StorageWarning } from '../shell/storage-warning.js';
 import { Waiting } from '../shell/waiting.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { homeQuery } from './enrolment/home-federation.js';
@@ -74,6 +75,7 @@ export default function BackupsPage(): React.JSX.Element {
       {withBackups.map((federation) => (
         <FederationBackups key={federation.federationId} federation={federation} overview={overview.data} />
       ))}
+      {backups.length === 0 ? null : <StorageWarning />}
       {backups.length === 0 && enrolments.length === 0 ? (
         <EmptyState icon="key" title={t('backups.emptyTitle')} text={t('backups.emptyText')}>
           <Button size="lg" component={Link} to="/protect">

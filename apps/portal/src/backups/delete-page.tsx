@@ -8,6 +8,7 @@ import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
+import { forgetEnrolledIdentity } from './enrolment/enrolled-identity.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 export default function DeletePage(): React.JSX.Element {
@@ -36,6 +37,7 @@ export default function DeletePage(): React.JSX.Element {
   const remove = (): void => {
     void task.run(async (client, options) => {
       const result = await client.deleteBackup(backup.backupId, backup.federationId, options);
+      forgetEnrolledIdentity(backup.backupId);
       setEffectiveAt(result.effectiveAt);
     });
   };

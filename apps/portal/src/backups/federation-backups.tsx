@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { BackupHealth, CheckUpResult, EpochTransition } from '@wardkeep/client';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
-import { useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalClient } from '../device/client.js';
@@ -17,6 +17,7 @@ import { CheckInButton } from './check-in-button.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { liveClaims } from './seen-claims.js';
+import { useCheckUp } from './use-check-up.js';
 import { Warnings } from './warnings.js';
 
 /** Reports that guardians joined or left. Those who left are only counted: the device no longer has their names. */
@@ -140,7 +141,6 @@ interface FederationBackupsProps {
   readonly overview: DeviceOverview;
 }
 
-const FRESH_MS = 60_000;
 /** How long a fetched federation config stays fresh. */
 const REFRESH_MS = 10 * 60_000;
 
@@ -149,21 +149,9 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
   const { t } = useTranslation();
   const format = useFormat();
   const { federationId } = federation;
-  // The client reports a transition only once, so it is kept while the page is open.
-  const [moved, setMoved] = useState<EpochTransition | null>(null);
-  const checkUp = useQuery({
-    queryKey: ['check-up', federationId],
-    queryFn: async ({ signal }) => {
-      const found = await portalClient().checkUp(federationId, { signal });
-      if (found.moved !== null) setMoved(found.moved);
-      return found;
-    },
-    staleTime: FRESH_MS,
-    // Never show a cached result: the owner may have vetoed or renewed in the meantime.
-    gcTime: 0,
-    // A claim may be opened while the page is visible.
-    refetchInterval: FRESH_MS,
-  });
+  const { checkUp, moved, forgetMoved } = useCheckUp(federationId);
+  // The notice has been seen once this page is left.
+  useEffect(() => forgetMoved, [forgetMoved]);
   // Fetches new declarations and URLs. The client stores them, which updates the overview.
   useQuery({
     queryKey: ['refresh', federationId],

@@ -1,59 +1,11 @@
-import { Alert, Button, FileButton, Group, Stack, Textarea } from '@mantine/core';
-import { AS_TYPED, ErrorNotice, Form, Icon, Page, saveFile, SectionCard } from '@wardkeep/ui';
+import { Button, FileButton, Group, Textarea } from '@mantine/core';
+import { AS_TYPED, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { useTask } from '../device/use-task.js';
 import { SecretInput } from '../shell/secret-input.js';
+import KeyFileForm from '../transfer/key-file-form.js';
 import { TakenOver, TakeOverForm } from '../transfer/take-over.js';
-
-const SHORTEST_PASSPHRASE = 8;
-
-function Export(): React.JSX.Element {
-  const { t } = useTranslation('later');
-  const task = useTask();
-  const [passphrase, setPassphrase] = useState('');
-  const [isSaved, setSaved] = useState(false);
-  const save = (): void => {
-    void task.run(async (client, options) => {
-      const text = await client.exportState(passphrase, options);
-      saveFile('wardkeep-device.txt', 'text/plain', text);
-      setPassphrase('');
-      setSaved(true);
-    });
-  };
-  return (
-    <SectionCard title={t('move.outTitle')} text={t('move.outText')}>
-      <Form onSubmit={save}>
-        <Stack gap="md">
-          <SecretInput
-            label={t('move.newPassphrase')}
-            description={t('move.newPassphraseHint')}
-            autoComplete="new-password"
-            value={passphrase}
-            onChange={(event) => setPassphrase(event.currentTarget.value)}
-          />
-          <ErrorNotice error={task.error} />
-          {isSaved ? (
-            <Alert variant="light" role="status" icon={<Icon name="check" />}>
-              {t('move.saved')}
-            </Alert>
-          ) : null}
-          <Group>
-            <Button
-              type="submit"
-              loading={task.isRunning}
-              disabled={[...passphrase].length < SHORTEST_PASSPHRASE}
-              leftSection={<Icon name="download" />}
-            >
-              {t('move.save')}
-            </Button>
-          </Group>
-        </Stack>
-      </Form>
-    </SectionCard>
-  );
-}
 
 function Import(): React.JSX.Element {
   const { t } = useTranslation('later');
@@ -118,9 +70,11 @@ export default function MovePage(): React.JSX.Element {
   return (
     <Page title={t('move.title')} text={t('move.text')}>
       <ByCamera />
-      <Export />
+      <SectionCard title={t('move.outTitle')} text={t('move.outText')}>
+        <KeyFileForm />
+      </SectionCard>
       <Import />
-      <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/backups">
+      <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/">
         {t('shell.back')}
       </Button>
     </Page>

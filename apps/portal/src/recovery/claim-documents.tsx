@@ -1,16 +1,17 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { EvidenceReport } from '@wardkeep/client';
 import type { FederationView } from '@wardkeep/client/browser';
-import { ErrorNotice, LeaveQuestion, SectionCard, useFormat } from '@wardkeep/ui';
-import { useEffect, useRef } from 'react';
+import { ErrorNotice, LeaveQuestion } from '@wardkeep/ui';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useTask } from '../device/use-task.js';
+import { documentsStatus } from './document-status.js';
 import { EvidenceField, type ChosenDocument, type DocumentKind } from './evidence-field.js';
 
 /** Delay before retrying an upload that a guardian did not accept. */
 const AGAIN_MS = 60_000;
 
-/** A claim's documents. They can be added at any time, and are uploaded once a guardian asks for copies. */
+/** A claim's documents, folded under their status. They are uploaded once a guardian has admitted the claim. */
 export function ClaimDocuments(props: {
   readonly claimId: string;
   readonly federation: FederationView;
@@ -22,10 +23,12 @@ export function ClaimDocuments(props: {
   readonly onChanged: () => void;
   /** See {@link EvidenceField}. */
   readonly kinds?: ReadonlyMap<DocumentKind, string>;
+  /** Whether the section starts unfolded. */
+  readonly isOpen?: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   const { claimId, federation, report, chosen, onChoose, onChanged, kinds } = props;
+  const [isShown, setShown] = useState(props.isOpen === true || chosen.length > 0);
   const task = useTask();
   const triedAt = useRef(-AGAIN_MS);
   const { run } = task;
@@ -45,45 +48,44 @@ export function ClaimDocuments(props: {
       onChanged();
     });
   };
-  const names = federation.guardians.filter(({ index }) => report?.admittedBy.some((each) => each === index) === true);
   const documents = report?.documents ?? [];
+  const status = report === null ? null : documentsStatus(report);
   return (
-    <SectionCard title={t('evidence.claim.title')}>
-      <Stack gap="md">
-        {names.length > 0 ? (
-          <Text role="status">
-            {t('evidence.claim.asked', { count: names.length, names: format.list(names.map(({ name }) => name)) })}
-          </Text>
-        ) : documents.length > 0 ? (
-          <Text>{t('evidence.claim.wait')}</Text>
-        ) : null}
-        {documents.length === 0 ? null : (
-          <ul className="portal-rows">
-            {documents.map(({ digest, name, kind, heldBy }) => (
-              <li key={digest}>
-                <span>
-                  {kinds === undefined ? null : <strong>{kinds.get(kind)}: </strong>}
-                  {name}
-                </span>
-                <span className="portal-mark" data-mark={heldBy.length === 0 ? 'open' : 'ok'}>
-                  {heldBy.length === 0
-                    ? t('evidence.claim.none')
-                    : t('evidence.claim.held', { count: heldBy.length, all: federation.guardians.length })}
-                </span>
-              </li>
-            ))}
-          </ul>
-        )}
-        <EvidenceField documents={chosen} already={documents.length} kinds={kinds} onChange={onChoose} />
-        <ErrorNotice error={task.error} />
-        {task.isRunning ? <Text role="status">{t('evidence.claim.sending')}</Text> : null}
-        {chosen.length === 0 ? null : (
-          <Button loading={task.isRunning} onClick={add}>
-            {t('evidence.claim.send')}
-          </Button>
-        )}
-      </Stack>
+    <div>
+      <details className="ward-details" open={isShown} onToggle={({ currentTarget }) => setShown(currentTarget.open)}>
+        <summary>{status === null ? t('evidence.title') : t(`evidence.claim.status.${status}`)}</summary>
+        <Stack gap="md">
+          {report === null ? null : (
+            <Text size="sm">{t(report.admittedBy.length > 0 ? 'evidence.claim.admitted' : 'evidence.claim.wait')}</Text>
+          )}
+          {documents.length === 0 ? null : (
+            <ul className="portal-rows">
+              {documents.map(({ digest, name, kind, heldBy }) => (
+                <li key={digest}>
+                  <span>
+                    {kinds === undefined ? null : <strong>{kinds.get(kind)}: </strong>}
+                    {name}
+                  </span>
+                  <span className="portal-mark" data-mark={heldBy.length === 0 ? 'open' : 'ok'}>
+                    {heldBy.length === 0
+                      ? t('evidence.claim.none')
+                      : t('evidence.claim.held', { count: heldBy.length, all: federation.guardians.length })}
+                  </span>
+                </li>
+              ))}
+            </ul>
+          )}
+          <EvidenceField documents={chosen} already={documents.length} kinds={kinds} onChange={onChoose} />
+          {chosen.length === 0 ? null : (
+            <Button loading={task.isRunning} onClick={add}>
+              {t('evidence.claim.send')}
+            </Button>
+          )}
+        </Stack>
+      </details>
+      <ErrorNotice error={task.error} />
+      {task.isRunning ? <Text role="status">{t('evidence.claim.working')}</Text> : null}
       <LeaveQuestion what="documents" isNeeded={chosen.length > 0} />
-    </SectionCard>
+    </div>
   );
 }

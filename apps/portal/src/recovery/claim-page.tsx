@@ -1,20 +1,24 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { ClaimStatusReport } from '@wardkeep/client';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
-import { Countdown, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
+import { parseClaimContact } from '@wardkeep/protocol';
+import { Countdown, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
+import { GuardianContacts } from '../backups/enrolment/federation-check.js';
 import { useOverview } from '../device/use-overview.js';
 import { Facts } from '../shell/facts.js';
 import { Problem } from '../shell/problem.js';
+import { StorageWarning } from '../shell/storage-warning.js';
 import { Waiting } from '../shell/waiting.js';
 import { ClaimDocuments } from './claim-documents.js';
-import { claimStage, type ClaimStage, waitEndsAt } from './claim-stage.js';
+import { claimStage, type ClaimStage, lastKnownStage, waitEndsAt } from './claim-stage.js';
 import { type ClaimStep, claimTimeline } from './claim-timeline.js';
 import { EndClaim } from './end-claim.js';
 import type { ChosenDocument } from './evidence-field.js';
 import { GuessForm } from './guess-form.js';
+import { InheritanceHint } from './inheritance-hint.js';
 import { isOfHeirs } from './of-heirs.js';
 import { Reason } from './reason.js';
 import { type Opened, RecoveredPage } from './recovered-page.js';
@@ -74,26 +78,30 @@ function SentClaim({ claim, mayCorrect }: SentClaimProps): React.JSX.Element | n
   const { claimId, sent } = claim;
   if (sent === null) return null;
   return (
-    <SectionCard title={t('sent.title')} text={t('sent.text')}>
-      <Facts
-        facts={[
-          [
-            t('sent.letters'),
-            <span key="person" translate="no">
-              {sent.display}
-            </span>,
-          ],
-          [t('identity.contact'), sent.contact === '' ? t('sent.noContact') : sent.contact],
-        ]}
-      />
-      {mayCorrect ? (
-        <Button variant="default" component={Link} to={`/claims/${claimId}/correct`}>
-          {t('sent.correct')}
-        </Button>
-      ) : (
-        <Hint>{t('sent.late')}</Hint>
-      )}
-    </SectionCard>
+    <details className="ward-details">
+      <summary>{t('sent.title')}</summary>
+      <Stack gap="md">
+        <Text size="sm">{t('sent.text')}</Text>
+        <Facts
+          facts={[
+            [
+              t('sent.letters'),
+              <span key="person" translate="no">
+                {sent.display}
+              </span>,
+            ],
+            [t('sent.contact'), sent.contact === '' ? t('sent.noContact') : parseClaimContact(sent.contact).text],
+          ]}
+        />
+        {mayCorrect ? (
+          <Button variant="default" component={Link} to={`/claims/${claimId}/correct`}>
+            {t('sent.correct')}
+          </Button>
+        ) : (
+          <Hint>{t('sent.late')}</Hint>
+        )}
+      </Stack>
+    </details>
   );
 }
 
@@ -113,17 +121,17 @@ export default function ClaimPage(): React.JSX.Element {
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
   const report = status.data;
   const stage =
-    report === undefined ? 'votes' : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
+    report === undefined
+      ? lastKnownStage(claim.status)
+      : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
   const endsAt = report === undefined ? null : waitEndsAt(report);
+  const isLive = !ENDED.has(stage) && claim.guesses.every((guess) => guess.status !== 'right');
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
       <ReplacedNotice claims={overview.data.claims} />
       <StaleStatusNotice status={status} onRetry={refresh} />
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report} />
-      ) : null}
-      {stage === 'votes' && report !== undefined ? (
-        <SentClaim claim={claim} mayCorrect={report.decisions.length === 0} />
       ) : null}
       {stage === 'rejected' ? <VoteList federation={federation} report={report} /> : null}
       {stage === 'delay' ? (
@@ -139,16 +147,6 @@ export default function ClaimPage(): React.JSX.Element {
           </Stack>
         </section>
       ) : null}
-      {stage === 'votes' || stage === 'delay' ? (
-        <ClaimDocuments
-          claimId={claimId}
-          federation={federation}
-          report={report?.evidence ?? null}
-          chosen={documents}
-          onChoose={setDocuments}
-          onChanged={refresh}
-        />
-      ) : null}
       {stage === 'memorable' && report !== undefined ? (
         <GuessForm
           claim={claim}
@@ -159,17 +157,36 @@ export default function ClaimPage(): React.JSX.Element {
           onCounted={refresh}
         />
       ) : null}
+      {stage === 'nothing-found' ? <InheritanceHint /> : null}
       {ENDED.has(stage) ? (
         <Button size="lg" component={Link} to="/recover">
           {t('claim.openAnother')}
         </Button>
       ) : null}
-      {report === undefined ? null : <StoryDetails claim={claim} federation={federation} report={report} />}
-      <EndClaim
-        claimId={claimId}
-        federation={federation}
-        isLive={!ENDED.has(stage) && claim.guesses.every((guess) => guess.status !== 'right')}
-      />
+      {isLive ? <StorageWarning /> : null}
+      <div>
+        {stage === 'votes' && report !== undefined ? (
+          <SentClaim claim={claim} mayCorrect={report.decisions.length === 0} />
+        ) : null}
+        {stage === 'votes' || stage === 'delay' ? (
+          <ClaimDocuments
+            claimId={claimId}
+            federation={federation}
+            report={report?.evidence ?? null}
+            chosen={documents}
+            onChoose={setDocuments}
+            onChanged={refresh}
+          />
+        ) : null}
+        {stage === 'votes' || stage === 'rejected' ? null : (
+          <details className="ward-details">
+            <summary>{t('votes.title')}</summary>
+            <GuardianContacts federation={federation} />
+          </details>
+        )}
+        {report === undefined ? null : <StoryDetails claim={claim} federation={federation} report={report} />}
+        <EndClaim claimId={claimId} federation={federation} isLive={isLive} />
+      </div>
     </Page>
   );
 }

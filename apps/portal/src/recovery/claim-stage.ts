@@ -1,8 +1,9 @@
 import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client';
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
+import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
 
-export type ClaimStage = 'votes' | 'delay' | 'memorable' | 'nothing-found' | ClosedStatus;
+/** `unknown`: the claim was approved, and the guardians have not yet said where it stands now. */
+export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'nothing-found' | ClosedStatus;
 
 const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
@@ -26,6 +27,12 @@ export function claimStage(report: ClaimStatusReport, now: number, quorum = repo
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
   if (status === 'open') return 'votes';
   return isKnownEmpty(report, now, quorum) ? 'nothing-found' : 'delay';
+}
+
+/** The stage to show until guardians respond, from the status that they reported last. */
+export function lastKnownStage(status: ClaimStatus): ClaimStage {
+  if (isClosedStatus(status)) return status;
+  return status === 'open' ? 'votes' : 'unknown';
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { ClaimStatusReport, GuardianDecision } from '@wardkeep/client';
 import type { ClaimOverview } from '@wardkeep/client/browser';
+import { isClosedStatus } from '@wardkeep/protocol';
 import { waitEndsAt } from './claim-stage.js';
 
 /** `at` is null if this device does not know the time. */
@@ -39,7 +40,10 @@ export function claimTimeline(
   report: ClaimStatusReport,
 ): ClaimStep[] {
   const enough = quorumReachedAt(report);
-  const delay = enough === null ? null : waitEndsAt(report);
+  const waitEnd = enough === null ? null : waitEndsAt(report);
+  // A claim that was cut short may never have reached the end of its waiting period.
+  const isCutShort = report.status === 'expired' ? (waitEnd ?? 0) > report.expiresAt : isClosedStatus(report.status);
+  const delay = isCutShort ? null : waitEnd;
   const steps: ClaimStep[] = [
     { kind: 'sent', at: claim.openedAt },
     ...report.decisions.map((decision) => ({ kind: 'decision' as const, at: decision.decidedAt, decision })),

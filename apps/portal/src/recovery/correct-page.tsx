@@ -1,3 +1,4 @@
+import { encodeClaimContact, parseClaimContact } from '@wardkeep/protocol';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { NOBODY } from '../backups/enrolment/draft.js';
@@ -6,10 +7,11 @@ import { useSessionPerson } from '../backups/enrolment/session-state.js';
 import { Correction, FindWrongClaim, type WrongClaim } from './correction.js';
 
 function CorrectPerson({ wrong }: { readonly wrong: WrongClaim }): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
   const navigate = useNavigate();
   const { claim } = wrong;
-  const [person, keepPerson, forgetPerson] = useSessionPerson(claim.sent ?? NOBODY, claim.claimId);
+  const sent = claim.sent === null ? NOBODY : { ...claim.sent, contact: parseClaimContact(claim.sent.contact).text };
+  const [person, keepPerson, forgetPerson] = useSessionPerson(sent, claim.claimId);
   return (
     <Correction wrong={wrong} at="/claims" runText={t('recover.runText')} onOpened={forgetPerson}>
       {(open) => (
@@ -19,7 +21,7 @@ function CorrectPerson({ wrong }: { readonly wrong: WrongClaim }): React.JSX.Ele
           next={t('correct.open')}
           onTyped={keepPerson}
           onBack={() => void navigate(-1)}
-          onDone={open}
+          onDone={({ identity, contact }) => open({ identity, contact: encodeClaimContact(contact, i18n.language) })}
         />
       )}
     </Correction>

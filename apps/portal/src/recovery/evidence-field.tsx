@@ -1,4 +1,4 @@
-import { Button, FileButton, NativeSelect, Stack, Text } from '@mantine/core';
+import { Button, FileButton, NativeSelect, Stack } from '@mantine/core';
 import type { EvidenceInput } from '@wardkeep/protocol';
 import { ErrorText, Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -40,7 +40,6 @@ export function EvidenceField(props: {
   };
   return (
     <Stack gap="xs">
-      <Text fw={600}>{t('evidence.title')}</Text>
       <Hint>{t('evidence.text', { limit })}</Hint>
       <ul className="portal-rows">
         {documents.map(({ name, input }, at) => (

@@ -4,6 +4,7 @@ import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { errorCode, Form, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { BackAndNext } from '../shell/back-and-next.js';
@@ -98,7 +99,9 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
           },
           options,
         );
-        onOpened({ secrets: recovered.secrets, ownership: isRenewed ? 'rotated' : recovered.ownership.status });
+        if (claim.sent !== null && recovered.ownership.status !== 'unchanged')
+          keepEnrolledIdentity(recovered.backupId, claim.sent.identity);
+        onOpened({ secrets: recovered.secrets, ownership: isRenewed ? 'owned' : recovered.ownership.status });
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
         if (errorCode(error) === 'WRONG_MEMORABLE') tries.noteWrong(backup.manifestId, memorable);
@@ -128,13 +131,16 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
               </Text>
             )}
             {isRenewed ? null : (
-              <Checkbox
-                size="md"
-                label={t('guess.renew')}
-                description={t('guess.renewHint')}
-                checked={renews}
-                onChange={(event) => setRenews(event.currentTarget.checked)}
-              />
+              <details className="ward-details">
+                <summary>{t('guess.options')}</summary>
+                <Checkbox
+                  size="md"
+                  label={t('guess.renew')}
+                  description={t('guess.renewHint')}
+                  checked={renews}
+                  onChange={(event) => setRenews(event.currentTarget.checked)}
+                />
+              </details>
             )}
             <BackAndNext
               next={t('guess.go')}

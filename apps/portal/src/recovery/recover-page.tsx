@@ -1,96 +1,91 @@
-import { Button, Stack, TextInput } from '@mantine/core';
-import { requestPersistence, type FederationView } from '@wardkeep/client/browser';
-import { AS_TYPED, ErrorNotice, Page, UnsavedInputGuard } from '@wardkeep/ui';
+import { Button, Stack, Text, TextInput } from '@mantine/core';
+import type { FederationView } from '@wardkeep/client/browser';
+import { encodeClaimContact } from '@wardkeep/protocol';
+import { AS_TYPED, ErrorNotice, Hint, Page, UnsavedInputGuard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
-import { GuardianProgress } from '../device/guardian-progress.js';
-import { useOverview } from '../device/use-overview.js';
-import { useTask } from '../device/use-task.js';
 import type { Person } from '../backups/enrolment/draft.js';
-import { FederationCheck } from '../backups/enrolment/federation-check.js';
+import { FingerprintCheck } from '../backups/enrolment/federation-check.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 import { InviteStep } from '../backups/enrolment/invite-step.js';
 import { useSessionPerson } from '../backups/enrolment/session-state.js';
+import { GuardianProgress } from '../device/guardian-progress.js';
+import { useOverview } from '../device/use-overview.js';
+import { useTask } from '../device/use-task.js';
+import { openedCode } from '../links/opened-link.js';
+import { divertLetter } from '../links/opened-paper.js';
+import { findPaper } from '../links/scanned-paper.js';
 import { Problem } from '../shell/problem.js';
 import { usePlace } from '../shell/use-place.js';
 import { Waiting } from '../shell/waiting.js';
 import { EvidenceField, type ChosenDocument } from './evidence-field.js';
+import { InheritanceHint } from './inheritance-hint.js';
 
-type Place =
-  | { readonly step: 'find' }
-  /** `invite` is set if only one node vouches for the federation. It is joined after the fingerprint check. */
-  | { readonly step: 'check'; readonly federation: FederationView; readonly invite: string | null }
-  | { readonly step: 'identity'; readonly federation: FederationView };
+interface Found {
+  readonly step: 'claim';
+  readonly federation: FederationView;
+  /** Set if only one node vouches for the federation. It is joined after the fingerprint check. */
+  readonly invite: string | null;
+}
 
 export default function RecoverPage(): React.JSX.Element {
-  const { t } = useTranslation(['app', 'later']);
+  const { t, i18n } = useTranslation(['app', 'later']);
   const navigate = useNavigate();
   const overview = useOverview();
   const task = useTask();
-  const [place, setPlace] = usePlace<Place>('step', { step: 'find' });
+  const [place, setPlace] = usePlace<{ readonly step: 'find' } | Found>('step', { step: 'find' });
+  const [opened] = useState(openedCode);
   const [person, keepPerson, forgetPerson] = useSessionPerson();
+  const [comparedConfig, setComparedConfig] = useState<string | null>(null);
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const [code, setCode] = useState('');
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  const back = (): void => void navigate(-1);
-  const joinFound = (invite: string): void => {
+  if (place.step === 'find') {
+    const onJoined = (federation: FederationView, _isKnown: boolean, scanned: string): void => {
+      // The holder of an opened letter has already been asked which flow they mean.
+      if (scanned !== opened && divertLetter(scanned, 'recover')) return;
+      const identity = findPaper(scanned)?.owner ?? null;
+      if (identity !== null) keepPerson({ ...person, identity });
+      setPlace({ step: 'claim', federation, invite: null });
+    };
+    return (
+      <Page key="find" title={t('recover.findTitle')} text={t('recover.findText')}>
+        <InviteStep
+          overview={overview.data}
+          onJoined={onJoined}
+          onFound={(federation, invite) => setPlace({ step: 'claim', federation, invite })}
+        />
+        <Button variant="subtle" component={Link} to="/sheets">
+          {t('recover.sheets')}
+        </Button>
+        <InheritanceHint />
+      </Page>
+    );
+  }
+  const { federation, invite } = place;
+  const { federationId, configId } = federation;
+  const { backups, claims } = overview.data;
+  // Joining alone proves nothing: an opened link joins before anyone has compared the fingerprint.
+  const isTrusted = invite === null && [...backups, ...claims].some((each) => each.federationId === federationId);
+  const isCompared = comparedConfig === configId;
+  const open = (who: Person): void => {
     void task.run(async (client, options) => {
-      setPlace({ step: 'identity', federation: await client.join(invite, options) });
-    });
-  };
-  const open = (federation: FederationView, who: Person): void => {
-    void task.run(async (client, options) => {
+      if (invite !== null) await client.join(invite, options);
       const { claimId } = await client.openClaim(
         {
-          federationId: federation.federationId,
+          federationId,
           identity: who.identity,
-          contact: who.contact,
+          contact: encodeClaimContact(who.contact, i18n.language),
           evidence: documents.map(({ name, input }) => ({ ...input, name })),
           ...(code.trim() === '' ? {} : { admissionCode: code.trim() }),
         },
         options,
       );
-      void requestPersistence();
       forgetPerson();
       await navigate(`/claims/${claimId}`, { replace: true });
     });
   };
-  if (place.step === 'find') {
-    return (
-      <Page key="find" step={[1, 3]} title={t('recover.findTitle')} text={t('recover.findText')}>
-        <InviteStep
-          overview={overview.data}
-          onJoined={(federation, isKnown) =>
-            setPlace(isKnown ? { step: 'identity', federation } : { step: 'check', federation, invite: null })
-          }
-          onFound={(federation, invite) => setPlace({ step: 'check', federation, invite })}
-        />
-        <Button variant="subtle" component={Link} to="/sheets">
-          {t('recover.sheets')}
-        </Button>
-      </Page>
-    );
-  }
-  const { federation } = place;
-  if (place.step === 'check') {
-    const { invite } = place;
-    return (
-      <Page key="check" step={[2, 3]} title={t('join.checkTitle')} text={t('recover.checkText')}>
-        <ErrorNotice error={task.error} />
-        <FederationCheck
-          federation={federation}
-          mustCompare={invite !== null}
-          loading={task.isRunning}
-          onBack={back}
-          onDone={() => {
-            if (invite === null) setPlace({ step: 'identity', federation });
-            else joinFound(invite);
-          }}
-        />
-      </Page>
-    );
-  }
   if (task.isRunning) {
     return (
       <Page key="run" title={t('recover.runTitle')} text={t('recover.runText')}>
@@ -100,15 +95,26 @@ export default function RecoverPage(): React.JSX.Element {
   }
   return (
     <UnsavedInputGuard isStored={false}>
-      <Page key="identity" step={[3, 3]} title={t('recover.identityTitle')} text={t('recover.identityText')}>
+      <Page key="identity" title={t('recover.identityTitle')}>
+        <InheritanceHint />
         <ErrorNotice error={task.error} />
+        {isTrusted ? null : (
+          <FingerprintCheck
+            federation={federation}
+            mustCompare={invite !== null}
+            checked={isCompared}
+            onChange={(checked) => setComparedConfig(checked ? configId : null)}
+          />
+        )}
+        <Text>{t('recover.identityText')}</Text>
         <IdentityForm
           initial={person}
           contactHint={t('recover.contactHint')}
           next={t('recover.open')}
           onTyped={keepPerson}
-          onBack={back}
-          onDone={(who) => open(federation, who)}
+          disabled={!isTrusted && !isCompared}
+          onBack={() => void navigate(-1)}
+          onDone={open}
         >
           <details className="ward-details">
             <summary>{t('recover.more')}</summary>
@@ -124,6 +130,7 @@ export default function RecoverPage(): React.JSX.Element {
               />
             </Stack>
           </details>
+          {isTrusted || isCompared ? null : <Hint>{t('recover.compareFirst')}</Hint>}
         </IdentityForm>
         {task.error === null ? null : (
           <Button variant="subtle" onClick={task.reset}>

@@ -5,13 +5,14 @@ import { Icon, LeaveQuestion, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { StorageWarning } from '../shell/storage-warning.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
 
 /** Result of a correct guess. It is never stored. */
 export interface Opened {
   readonly secrets: readonly BackupSecret[];
-  /** Whether this device now owns the backup. */
-  readonly ownership: Ownership['status'];
+  /** `owned` if this device managed the backup already, so that the recovery changed nothing. */
+  readonly ownership: Ownership['status'] | 'owned';
 }
 
 /** The recovered secrets, hidden until requested. Leaving the page asks for confirmation and then wipes them. */
@@ -25,6 +26,7 @@ export function RecoveredPage(props: {
   const [taken, setTaken] = useState<ReadonlySet<number>>(new Set());
   const [kept, setKept] = useState<ReadonlySet<number>>(new Set());
   const isKept = kept.size === secrets.length;
+  const isSettled = status === 'rotated' || status === 'owned';
   return (
     <Page title={t('recovered.title')} text={t('recovered.text')}>
       {secrets.map((secret, at) => (
@@ -37,12 +39,13 @@ export function RecoveredPage(props: {
       ))}
       <Alert
         variant="light"
-        color={status === 'rotated' ? 'ward' : 'yellow'}
-        icon={<Icon name={status === 'rotated' ? 'check' : 'info'} />}
+        color={isSettled ? 'ward' : 'yellow'}
+        icon={<Icon name={isSettled ? 'check' : 'info'} />}
         title={t(`recovered.ownership.${status}.title`)}
       >
         {t(`recovered.ownership.${status}.text`)}
       </Alert>
+      <StorageWarning />
       <Stack gap="sm">
         {status === 'unchanged' || props.federationId === null ? null : (
           <Button size="lg" variant="default" component={Link} to={`/kit/${props.federationId}`}>

@@ -3,24 +3,15 @@ import type { BackupSecret } from '@wardkeep/protocol';
 import { Hint, Icon, saveFile, SecretWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { asText, fileNameOf, hasHiddenSpace, isFile, seedWordsOf } from './secret-display.js';
+
+export { asText };
 
 /** How long a secret stays on the screen and in the clipboard. */
 const SHOWN_MS = 60_000;
-/** Larger secrets can only be downloaded. */
-const SHOWN_BYTES = 100_000;
 
-/** Kinds that are saved under their original file name. */
-const FILES: ReadonlySet<string> = new Set(['file', 'vault-share']);
-
-/** Returns null if the secret is too large to show or is not UTF-8. */
-export function asText(secret: BackupSecret): string | null {
-  if (secret.bytes.length > SHOWN_BYTES) return null;
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(secret.bytes.reveal());
-  } catch {
-    return null;
-  }
-}
+/** Kinds that need a note on how to use them. */
+const EXPLAINED: ReadonlySet<string> = new Set(['bip39-passphrase', 'seed']);
 
 export function useWipeOnUnmount(secrets: readonly BackupSecret[]): void {
   useEffect(() => () => secrets.forEach(({ bytes }) => bytes.wipe()), [secrets]);
@@ -37,7 +28,7 @@ export function SecretCard(props: {
   const { t } = useTranslation();
   const format = useFormat();
   const [shown, setShown] = useState<string | null>(null);
-  const [isCopied, setCopied] = useState(false);
+  const [copying, setCopying] = useState<'copied' | 'notCopied' | null>(null);
   const timers = useRef<ReturnType<typeof setTimeout>[]>([]);
   useEffect(() => {
     const running = timers.current;
@@ -46,8 +37,8 @@ export function SecretCard(props: {
   const later = (work: () => void): void => {
     timers.current.push(setTimeout(work, SHOWN_MS));
   };
-  const isFile = FILES.has(secret.kind);
-  const isText = !isFile && asText(secret) !== null;
+  const words = shown === null ? null : seedWordsOf(secret.kind, shown);
+  const isText = !isFile(secret) && asText(secret) !== null;
   const show = (): void => {
     setShown(asText(secret));
     onTaken();
@@ -56,31 +47,41 @@ export function SecretCard(props: {
   const copy = async (): Promise<void> => {
     const text = asText(secret);
     if (text === null) return;
-    await navigator.clipboard.writeText(text);
-    setCopied(true);
+    try {
+      await navigator.clipboard.writeText(text);
+    } catch {
+      setCopying('notCopied');
+      return;
+    }
+    setCopying('copied');
     onTaken();
     later(() => {
-      setCopied(false);
+      setCopying(null);
       // Browsers reject this while the page is not focused. The page tells the user to clear the clipboard too.
       navigator.clipboard.writeText('').catch(() => undefined);
     });
   };
   const download = (): void => {
-    const name = isFile ? secret.label : `${secret.label}.txt`;
-    saveFile(name, 'application/octet-stream', new Uint8Array(secret.bytes.reveal()));
+    saveFile(fileNameOf(secret), 'application/octet-stream', new Uint8Array(secret.bytes.reveal()));
     onKept();
   };
   return (
-    <SectionCard title={secret.label} text={format.bytes(secret.bytes.length)}>
+    <SectionCard title={secret.label} text={isText ? undefined : format.bytes(secret.bytes.length)}>
+      {EXPLAINED.has(secret.kind) ? <Text size="sm">{t(`recovered.kinds.${secret.kind}`)}</Text> : null}
       {shown === null ? null : (
         <>
-          {secret.kind === 'bip39' ? (
-            <SecretWords kind="seed" words={shown.trim().split(/\s+/u)} label={secret.label} />
+          {words !== null ? (
+            <SecretWords kind="seed" words={words} label={secret.label} />
           ) : (
             <pre className="portal-secret" translate="no" tabIndex={0} aria-label={secret.label}>
               {shown}
             </pre>
           )}
+          {secret.kind === 'bip39-passphrase' && hasHiddenSpace(shown) ? (
+            <Text size="sm" fw={600}>
+              {t('recovered.spaces')}
+            </Text>
+          ) : null}
           <Hint>{t('recovered.hidesItself')}</Hint>
         </>
       )}
@@ -100,7 +101,7 @@ export function SecretCard(props: {
         ) : null}
       </Group>
       <Text size="sm" role="status">
-        {isCopied ? t('recovered.copied') : ''}
+        {copying === null ? '' : t(copying === 'copied' ? 'recovered.copied' : 'recovered.notCopied')}
       </Text>
     </SectionCard>
   );

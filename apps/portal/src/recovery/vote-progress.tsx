@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { Contact } from '../backups/enrolment/federation-check.js';
 import { portalUrl } from '../links/portal-url.js';
 import { Reason } from './reason.js';
+import { voteStatus, type VoteStatus } from './vote-status.js';
 
 interface VoteProgressProps {
   readonly claimId: string;
@@ -16,9 +17,7 @@ interface VoteProgressProps {
   readonly report: ClaimSummary | undefined;
 }
 
-type VoteState = 'approved' | 'rejected' | 'offline' | 'open' | 'undecided';
-
-const ICONS: Readonly<Record<VoteState, IconName>> = Object.freeze({
+const ICONS: Readonly<Record<VoteStatus, IconName>> = Object.freeze({
   approved: 'check',
   rejected: 'cross',
   offline: 'clock',
@@ -26,41 +25,40 @@ const ICONS: Readonly<Record<VoteState, IconName>> = Object.freeze({
   undecided: 'info',
 });
 
-function voteOf(index: number, report: ClaimSummary | undefined): VoteState {
-  if (report?.approvals.some((each) => each === index) === true) return 'approved';
-  if (report?.rejections.some((each) => each === index) === true) return 'rejected';
-  if (report?.status === 'rejected') return 'undecided';
-  const asked = report?.guardians.find((each) => each.index === index);
-  return asked?.outcome === 'unreachable' ? 'offline' : 'open';
-}
-
 function reasonOf(guardian: number, report: ClaimSummary | undefined): GuardianDecision['reason'] {
   const no = report?.decisions.find((each) => each.decision === 'reject' && each.guardian === guardian);
   return no?.reason ?? null;
 }
 
+/** The guardians with their contacts and, once they have responded, their votes. */
 export function VoteList({ federation, report }: Omit<VoteProgressProps, 'claimId' | 'words'>): React.JSX.Element {
   const { t } = useTranslation();
   const needed = report?.approvalsNeeded ?? federation.size.approvalThreshold;
-  const count = report?.approvals.length ?? 0;
+  const count = Math.min(report?.approvals.length ?? 0, needed);
   return (
     <SectionCard title={t('votes.title')}>
-      <Text role="status" fw={600}>
-        {t('votes.count', { count, needed })}
-      </Text>
-      <Progress value={(count / needed) * 100} size="lg" aria-hidden />
+      {report === undefined ? null : (
+        <>
+          <Text role="status" fw={600}>
+            {t('votes.count', { count, needed })}
+          </Text>
+          <Progress value={(count / needed) * 100} size="lg" aria-hidden />
+        </>
+      )}
       <ul className="portal-rows">
         {federation.guardians.map(({ index, name, contact }) => {
-          const vote = voteOf(index, report);
+          const vote = report === undefined ? null : voteStatus(index, report);
           return (
             <li key={index}>
               <span>
                 <strong>{name}</strong> <Contact contact={contact} />
               </span>
-              <span className="portal-mark" data-mark={vote === 'approved' ? 'ok' : vote}>
-                <Icon name={ICONS[vote]} size={18} />
-                {t(`votes.${vote}`)}
-              </span>
+              {vote === null ? null : (
+                <span className="portal-mark" data-mark={vote === 'approved' ? 'ok' : vote}>
+                  <Icon name={ICONS[vote]} size={18} />
+                  {t(`votes.${vote}`)}
+                </span>
+              )}
               {vote === 'rejected' ? <Reason reason={reasonOf(index, report)} /> : null}
             </li>
           );
@@ -75,23 +73,25 @@ export function VoteProgress({ claimId, words, federation, report }: VoteProgres
   const code = encodeClaimCode(claimId);
   return (
     <Stack gap="lg">
-      <SectionCard title={t('votes.wordsTitle')} text={t('votes.wordsText')}>
+      <Stack gap="sm" className="ward-card">
         <PublicWords kind="verification" words={words} label={t('votes.wordsTitle')} />
-        <details className="ward-details">
-          <summary>{t('votes.scan')}</summary>
-          <Text size="sm">{t('votes.scanText')}</Text>
-          <QrCode
-            text={codeLink(portalUrl(federation, window.location.href), code) ?? code.toUpperCase()}
-            label={t('votes.scanLabel')}
-          />
-        </details>
-      </SectionCard>
-      <SectionCard title={t('votes.sayTitle')}>
-        <Text>{t('votes.say', { words: words.join(' ') })}</Text>
         <Hint>{t('votes.never')}</Hint>
-      </SectionCard>
+        <div>
+          <details className="ward-details">
+            <summary>{t('votes.sayTitle')}</summary>
+            <Text>{t('votes.say', { words: words.join(' ') })}</Text>
+          </details>
+          <details className="ward-details">
+            <summary>{t('votes.scan')}</summary>
+            <Text size="sm">{t('votes.scanText')}</Text>
+            <QrCode
+              text={codeLink(portalUrl(federation, window.location.href), code) ?? code.toUpperCase()}
+              label={t('votes.scanLabel')}
+            />
+          </details>
+        </div>
+      </Stack>
       <VoteList federation={federation} report={report} />
-      <Hint>{t('votes.comeBack')}</Hint>
     </Stack>
   );
 }

@@ -7,7 +7,16 @@ import { isOfHeirs } from '../recovery/of-heirs.js';
 const CHECK_UP_MS = 90 * 86_400_000;
 
 interface NextStep {
-  readonly kind: 'claim' | 'heirs' | 'joined' | 'enrolment' | 'checkUp' | 'review' | 'handed' | ClosedStatus;
+  readonly kind:
+    | 'claim'
+    | 'heirs'
+    | 'heirsEnded'
+    | 'joined'
+    | 'enrolment'
+    | 'checkUp'
+    | 'review'
+    | 'handed'
+    | ClosedStatus;
   readonly to: string;
   readonly label: string;
   /** Milliseconds since 1970. */
@@ -24,8 +33,9 @@ export function nextSteps(
 ): readonly NextStep[] {
   const newest = (a: NextStep, b: NextStep): number => b.since - a.since;
   // An inheritance may include backups with different release dates, so the claim stays listed after one is opened.
-  const heirs = claims.filter(isOfHeirs).map(({ claimId, words, openedAt }): NextStep => {
-    return { kind: 'heirs', to: `/heirs/${claimId}`, label: words.join(' '), since: openedAt };
+  const heirs = claims.filter(isOfHeirs).map(({ claimId, words, openedAt, status }): NextStep => {
+    const kind = isClosedStatus(status) ? 'heirsEnded' : 'heirs';
+    return { kind, to: `/heirs/${claimId}`, label: words.join(' '), since: openedAt };
   });
   const joined = joins.map(({ claimId, words, joinedAt }): NextStep => {
     return { kind: 'joined', to: `/heirs/joined/${claimId}`, label: words.join(' '), since: joinedAt };
@@ -55,12 +65,12 @@ export function nextSteps(
   const handed = backups.flatMap(({ label, heirsSince }): NextStep[] =>
     heirsSince === null ? [] : [{ kind: 'handed', to: '/backups', label, since: heirsSince }],
   );
-  const isOpen = ({ kind }: NextStep): boolean => kind === 'claim';
-  const ended = own.filter((step) => !isOpen(step));
+  const isOpen = ({ kind }: NextStep): boolean => kind === 'claim' || kind === 'heirs';
+  const ended = [...own, ...heirs].filter((step) => !isOpen(step));
   return [
     ...handed,
     ...own.filter(isOpen),
-    ...[...heirs, ...joined].sort(newest),
+    ...[...heirs.filter(isOpen), ...joined].sort(newest),
     ...cutOff.sort(newest),
     ...silent,
     ...forgotten.slice(0, 1),

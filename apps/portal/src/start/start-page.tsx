@@ -1,32 +1,16 @@
-import { Stack, Text } from '@mantine/core';
-import { ErrorNotice, Icon, type IconName, Page, useFormat, useNow } from '@wardkeep/ui';
+import { Anchor, Stack, Text } from '@mantine/core';
+import { ErrorNotice, Page, useFormat, useNow } from '@wardkeep/ui';
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
+import { ActionLink } from './action-link.js';
 import { nextSteps } from './next-steps.js';
 
+// Loaded only for a device that needs them, to keep a new visitor's first load small.
 const Kept = lazy(() => import('../offline-copy/kept.js'));
-
-function ActionLink(props: {
-  to: string;
-  icon: IconName;
-  title: string;
-  text: string;
-  isUrgent?: boolean;
-}): React.JSX.Element {
-  return (
-    <li>
-      <Link className="portal-door" to={props.to} data-urgent={props.isUrgent === true}>
-        <Icon name={props.icon} size={34} />
-        <span>
-          <strong>{props.title}</strong>
-          <span>{props.text}</span>
-        </span>
-      </Link>
-    </li>
-  );
-}
+const DeviceAlerts = lazy(() => import('./device-alerts.js'));
+const StorageWarning = lazy(async () => ({ default: (await import('../shell/storage-warning.js')).StorageWarning }));
 
 /** Steps with their own description. The others show when they began. */
 const TEXTS: Readonly<Partial<Record<string, string>>> = {
@@ -35,7 +19,7 @@ const TEXTS: Readonly<Partial<Record<string, string>>> = {
   handed: 'start.nextHanded',
 };
 
-/** The four main actions, preceded by this device's pending tasks. */
+/** The main actions, preceded by this device's warnings and pending tasks. */
 export function StartPage(): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
@@ -43,6 +27,7 @@ export function StartPage(): React.JSX.Element {
   const overview = useOverview();
   const [isCopyShown, setCopyShown] = useState(false);
   const steps = overview.data === undefined ? [] : nextSteps(overview.data, now);
+  const { backups = [], claims = [], joins = [] } = overview.data ?? {};
   useEffect(() => {
     // The badge stays on an installed portal's icon until the next start.
     if ('setAppBadge' in navigator) void navigator.setAppBadge(steps.length).catch(() => undefined);
@@ -50,6 +35,11 @@ export function StartPage(): React.JSX.Element {
   return (
     <Page title={t('start.title')} text={t('start.text')}>
       <ErrorNotice error={overview.error} />
+      {overview.data === undefined || backups.length === 0 ? null : (
+        <Suspense>
+          <DeviceAlerts overview={overview.data} />
+        </Suspense>
+      )}
       {steps.length === 0 ? null : (
         <section aria-label={t('start.goOn')}>
           <ul className="portal-doors">
@@ -58,7 +48,7 @@ export function StartPage(): React.JSX.Element {
                 key={`${kind} ${to} ${label}`}
                 to={to}
                 icon="clock"
-                isUrgent
+                tone="task"
                 title={t(`start.next.${kind}`)}
                 text={t(TEXTS[kind] ?? 'start.nextText', {
                   label,
@@ -69,12 +59,21 @@ export function StartPage(): React.JSX.Element {
           </ul>
         </section>
       )}
+      {backups.length + claims.length + joins.length === 0 ? null : (
+        <Suspense>
+          <StorageWarning />
+        </Suspense>
+      )}
       <ul className="portal-doors">
         <ActionLink to="/protect" icon="shield" title={t('start.protect')} text={t('start.protectText')} />
+        <ActionLink to="/inheritance" icon="people" title={t('start.inheritance')} text={t('start.inheritanceText')} />
         <ActionLink to="/backups" icon="key" title={t('start.backups')} text={t('start.backupsText')} />
         <ActionLink to="/recover" icon="phone" title={t('start.recover')} text={t('start.recoverText')} />
-        <ActionLink to="/heirs" icon="people" title={t('start.heirs')} text={t('start.heirsText')} />
+        <ActionLink to="/heirs" icon="mail" title={t('start.heirs')} text={t('start.heirsText')} />
       </ul>
+      <Anchor component={Link} to="/move" className="portal-link">
+        {t('start.move')}
+      </Anchor>
       <details className="ward-details" onToggle={({ currentTarget }) => setCopyShown(currentTarget.open)}>
         <summary>{t('start.copyTitle')}</summary>
         <Stack gap="sm">

@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useTask } from '../device/use-task.js';
+import { StorageWarning } from '../shell/storage-warning.js';
 
 interface TakeOverFormProps {
   readonly exported: string;
@@ -53,12 +54,16 @@ export function TakeOverForm({ exported, passphrase, onDone, children }: TakeOve
 export function TakenOver({ text }: { readonly text: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   return (
-    <SectionCard title={t('move.inDoneTitle')} text={text}>
-      <Group>
-        <Button component={Link} to="/backups">
-          {t('start.backups')}
-        </Button>
-      </Group>
-    </SectionCard>
+    <>
+      <SectionCard title={t('move.inDoneTitle')} text={text}>
+        <Group>
+          {/* The start page leads owners to their backups and claimants to their claims. */}
+          <Button component={Link} to="/">
+            {t('shell.toStart')}
+          </Button>
+        </Group>
+      </SectionCard>
+      <StorageWarning />
+    </>
   );
 }

@@ -1,0 +1,42 @@
+import { skipToken, useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import type { CheckUpResult, EpochTransition } from '@wardkeep/client';
+import type { FederationView } from '@wardkeep/client/browser';
+import { useCallback } from 'react';
+import { portalClient } from '../device/client.js';
+
+const FRESH_MS = 60_000;
+
+interface CheckUp {
+  readonly checkUp: UseQueryResult<CheckUpResult>;
+  /** A change of guardians. The client reports it only once, so it is kept across pages until `forgetMoved`. */
+  readonly moved: EpochTransition | null;
+  readonly forgetMoved: () => void;
+}
+
+/** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */
+export function useCheckUp(federationId: FederationView['federationId']): CheckUp {
+  const queries = useQueryClient();
+  const moved = useQuery<EpochTransition | null>({
+    queryKey: ['moved', federationId],
+    queryFn: skipToken,
+    gcTime: Infinity,
+  });
+  const checkUp = useQuery({
+    queryKey: ['check-up', federationId],
+    // Not aborted when the page is left, or a change of guardians could be stored but never reported.
+    queryFn: async () => {
+      const found = await portalClient().checkUp(federationId);
+      if (found.moved !== null) queries.setQueryData(['moved', federationId], found.moved);
+      return found;
+    },
+    // A later page must not show this result: the owner may have vetoed or renewed in the meantime.
+    gcTime: 0,
+    staleTime: FRESH_MS,
+    refetchInterval: FRESH_MS,
+  });
+  const forgetMoved = useCallback(
+    () => void queries.setQueryData(['moved', federationId], null),
+    [queries, federationId],
+  );
+  return { checkUp, moved: moved.data ?? null, forgetMoved };
+}

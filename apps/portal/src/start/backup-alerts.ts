@@ -1,0 +1,34 @@
+import type { CheckUpResult } from '@wardkeep/client';
+import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { liveClaims } from '../backups/seen-claims.js';
+
+export type BackupAlert = 'recovery' | 'inheritance' | 'death' | 'takenOver' | 'unchecked' | 'atRisk';
+
+/**
+ * What a check-up found that the owner must act on, most urgent first.
+ *
+ * @param found - the last result, if any
+ * @param hasFailed - whether the latest attempt failed, which leaves newer claims unknown
+ */
+export function backupAlerts(
+  found: CheckUpResult | undefined,
+  hasFailed: boolean,
+  { claims, backups }: Pick<DeviceOverview, 'claims' | 'backups'>,
+  size: FederationView['size'],
+): readonly BackupAlert[] {
+  if (found === undefined) return hasFailed ? ['unchecked'] : [];
+  const others = liveClaims(found.claims, claims, size).filter(({ isOwn }) => !isOwn);
+  const wanted = found.backups.filter(({ backupId }) =>
+    backups.some((backup) => backup.backupId === backupId && backup.endsAt === null),
+  );
+  const conditions: readonly (readonly [BackupAlert, boolean])[] = [
+    ['recovery', others.some(({ kind }) => kind === 'recovery')],
+    ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
+    ['death', found.deaths.some(({ isAnswered }) => !isAnswered)],
+    ['takenOver', wanted.some(({ takenOver }) => takenOver !== null)],
+    ['unchecked', hasFailed || !found.isHeard],
+    // Silence from too many guardians says nothing about what they hold.
+    ['atRisk', found.isHeard && wanted.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
+  ];
+  return conditions.filter(([, holds]) => holds).map(([alert]) => alert);
+}
