@@ -18,6 +18,8 @@ const BackupsPage = lazy(() => import('./backups/backups-page.js'));
 const ChangePage = lazy(() => import('./backups/change-page.js'));
 const DeletePage = lazy(() => import('./backups/delete-page.js'));
 const WarningsPage = lazy(() => import('./backups/warnings-page.js'));
+const InheritancePage = lazy(() => import('./inheritance/plan/inheritance-page.js'));
+const AddItemPage = lazy(() => import('./inheritance/plan/add-item-page.js'));
 const FamilyPage = lazy(() => import('./inheritance/plan/family-page.js'));
 const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
@@ -80,6 +82,11 @@ export function App(): React.JSX.Element {
             <Route path="/backups/:backupId/family" element={<FamilyPage />} />
             <Route path="/backups/:backupId/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/review" element={<ReviewPage />} />
+            <Route path="/inheritance" element={<InheritancePage />} />
+            <Route path="/inheritance/new" element={<ProtectPage key="beneficiary" forBeneficiary />} />
+            <Route path="/inheritance/include/:backupId" element={<ChangePage forPlan />} />
+            <Route path="/inheritance/:backupId/item" element={<AddItemPage />} />
+            <Route path="/inheritance/:backupId/will" element={<AddItemPage isWill />} />
             <Route path="/move" element={<MovePage />} />
             <Route path="/move/show" element={<ShowPage />} />
             <Route path="/move/scan" element={<ScanPage />} />

@@ -2,33 +2,56 @@ import { Button, List, Stack } from '@mantine/core';
 import { Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useNavigate, useParams } from 'react-router';
-import { useOverview } from '../device/use-overview.js';
-import { ProtectSteps } from './enrolment/protect-steps.js';
-import { Problem } from '../shell/problem.js';
+import type { HeirsChoice } from '../inheritance/plan/heirs-choice.js';
+import { HeirsStep } from '../inheritance/plan/heirs-step.js';
+import { OwnPlans, type Plans } from '../inheritance/plan/own-plans.js';
 import { usePlace } from '../shell/use-place.js';
-import { Waiting } from '../shell/waiting.js';
+import { ProtectSteps } from './enrolment/protect-steps.js';
+import { useSessionState } from './enrolment/session-state.js';
 
-const REASONS = ['memorable', 'name', 'secret', 'heal'] as const;
+const REASONS = ['memorable', 'name', 'secret', 'phrase', 'heal'] as const;
 
-/** Creates a new version of a backup, with fresh keys and shares. */
-export default function ChangePage(): React.JSX.Element {
+interface ChangePageProps {
+  /** Starts by asking who inherits the backup. */
+  readonly forPlan?: boolean;
+}
+
+function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plans }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
-  const { backupId } = useParams();
-  const overview = useOverview();
+  const { backupId = '' } = useParams();
   const navigate = useNavigate();
   const [isBegun, setBegun] = usePlace('place', false);
-  if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  const backup = overview.data.backups.find((each) => each.backupId === backupId);
-  const federation = overview.data.federations.find((each) => each.federationId === backup?.federationId);
-  if (backup === undefined || federation === undefined) {
-    // The cached overview may predate a backup that this device has just taken over.
-    return overview.isFetching ? <Waiting /> : <Navigate replace to="/backups" />;
-  }
+  const backup = own.overview.backups.find((each) => each.backupId === backupId);
+  const current: HeirsChoice = { to: 'plan', plan: backupId };
+  const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-heirs-${backupId}`, { to: 'nobody' });
+  const federation = own.overview.federations.find((each) => each.federationId === backup?.federationId);
+  if (backup === undefined || federation === undefined) return <Navigate replace to="/backups" />;
+  const { label } = backup;
   if (isBegun) {
-    return <ProtectSteps federation={federation} replaces={backup} onBack={() => void navigate(-1)} />;
+    return (
+      <ProtectSteps {...{ federation, own }} replaces={backup} choice={forPlan ? chosen : current} onStored={forget} />
+    );
+  }
+  if (forPlan) {
+    return (
+      <Page title={t('change.planTitle', { label })} text={t('change.planText')}>
+        <HeirsStep
+          federation={federation}
+          plans={own.plans.filter((plan) => plan.federation === federation)}
+          backupId={backupId}
+          initial={chosen}
+          allowsNobody={false}
+          onBack={() => void navigate(-1)}
+          onDone={(choice) => {
+            keep(choice);
+            setBegun(true);
+          }}
+        />
+      </Page>
+    );
   }
   return (
-    <Page title={t('change.title')} text={t('change.text', { label: backup.label })}>
+    <Page title={t('change.title')} text={t('change.text', { label })}>
       <SectionCard title={t('change.when')}>
         <List spacing="xs">
           {REASONS.map((reason) => (
@@ -47,4 +70,10 @@ export default function ChangePage(): React.JSX.Element {
       </Stack>
     </Page>
   );
+}
+
+/** Creates a new version of a backup, with fresh keys and shares. */
+export default function ChangePage(props: ChangePageProps): React.JSX.Element {
+  const { backupId } = useParams();
+  return <OwnPlans including={backupId}>{(own) => <Change own={own} {...props} />}</OwnPlans>;
 }

@@ -20,6 +20,25 @@ export function findEnrolledIdentity(...backupIds: readonly string[]): IdentityI
   return null;
 }
 
+interface Pending {
+  readonly backupId: string;
+  readonly backupVersion: number;
+}
+
+const pendingId = ({ backupId, backupVersion }: Pending): string => `${backupId}/${String(backupVersion)}`;
+
+/** An interrupted version may still be dropped, so its identity does not replace the backup's yet. */
+export function keepPendingIdentity(enrolment: Pending, identity: IdentityInput): void {
+  keepEnrolledIdentity(pendingId(enrolment), identity);
+}
+
+/** A version that was finished without a pending identity may have another name, so the earlier one is forgotten. */
+export function settlePendingIdentity(enrolment: Pending, outcome: 'finished' | 'dropped'): void {
+  const identity = findEnrolledIdentity(pendingId(enrolment));
+  forgetEnrolledIdentity(outcome === 'finished' ? enrolment.backupId : pendingId(enrolment));
+  if (outcome === 'finished' && identity !== null) keepEnrolledIdentity(enrolment.backupId, identity);
+}
+
 /** Forgets one backup's identity, or all of them. */
 export function forgetEnrolledIdentity(backupId = ''): void {
   for (const key of Object.keys(localStorage)) if (key.startsWith(`${PREFIX}${backupId}`)) localStorage.removeItem(key);

@@ -1,5 +1,4 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
-import { requestPersistence } from '@wardkeep/client/browser';
 import type { BackupId } from '@wardkeep/protocol';
 import { ConfirmByHold, ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -10,6 +9,7 @@ import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
+import { settlePendingIdentity } from './enrolled-identity.js';
 
 interface Arrival {
   /** The error from the attempt on the previous page. */
@@ -39,8 +39,10 @@ export default function EnrolmentPage(): React.JSX.Element {
       const id = enrolment.backupId;
       const result = await client.resumeEnrolment(id, minReceipts === undefined ? {} : { minReceipts }, options);
       setLeaving(true);
-      void requestPersistence();
-      await navigate(`/kit/${federation.federationId}`, {
+      settlePendingIdentity(enrolment, 'finished');
+      const backup = (await client.overview()).backups.find((each) => each.backupId === id);
+      const isInherited = backup !== undefined && backup.heirs !== null;
+      await navigate(isInherited ? `/inheritance/letters?backup=${id}` : `/kit/${federation.federationId}`, {
         state: { enrolled: true, missing: result.missing.length, backupId: id },
       });
     });
@@ -48,6 +50,7 @@ export default function EnrolmentPage(): React.JSX.Element {
   const drop = (id: BackupId): void => {
     void task.run(async (client) => {
       await client.dropEnrolment(id);
+      settlePendingIdentity(enrolment, 'dropped');
       setLeaving(true);
       await navigate('/');
     });
@@ -57,7 +60,10 @@ export default function EnrolmentPage(): React.JSX.Element {
   const isEnough = enrolment.receipts.length >= size.minReceipts;
   const missing = size.guardians - enrolment.receipts.length;
   return (
-    <Page title={t('enrolment.title')} text={t('enrolment.text', { label: enrolment.label })}>
+    <Page
+      title={t('enrolment.title')}
+      text={t(isEnough && missing === 0 ? 'enrolment.textStored' : 'enrolment.text', { label: enrolment.label })}
+    >
       {task.isRunning ? (
         <GuardianProgress progress={task.progress} federation={federation} />
       ) : (

@@ -12,8 +12,6 @@ interface IdentityFormProps {
   readonly whose?: 'own' | 'owner' | 'beneficiary';
   /** Omit to hide the contact field. */
   readonly contactHint?: string;
-  /** Alternative labels for a form about another person. */
-  readonly ofOther?: { readonly compare: string; readonly contact: string };
   /** Called on every keystroke. */
   readonly onTyped?: (person: Person) => void;
   readonly onBack?: () => void;
@@ -103,7 +101,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
         <div aria-live="polite">
           {normalized === null ? null : (
             <section className="ward-card">
-              <Hint>{props.ofOther?.compare ?? t('identity.compare')}</Hint>
+              <Hint>{t('identity.compare')}</Hint>
               <Text fw={650} size="lg" translate="no" style={{ overflowWrap: 'anywhere' }}>
                 {normalized.display}
               </Text>
@@ -122,7 +120,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
         {(isTyped || isSent) && normalized === null ? <ErrorNotice error={error} /> : null}
         {isReached ? (
           <TextInput
-            label={props.ofOther?.contact ?? t('identity.contact')}
+            label={t('identity.contact')}
             description={props.contactHint}
             value={contact}
             maxLength={200}

@@ -1,77 +1,123 @@
-import { Page } from '@wardkeep/ui';
 import { Button, Stack } from '@mantine/core';
-import type { FederationView } from '@wardkeep/client/browser';
+import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { Page } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useOverview } from '../../device/use-overview.js';
+import { BeneficiaryForm } from '../../inheritance/plan/beneficiary-form.js';
+import type { ExecutorDraft } from '../../inheritance/plan/family-draft.js';
+import { OwnPlans } from '../../inheritance/plan/own-plans.js';
 import { Problem } from '../../shell/problem.js';
 import { usePlace } from '../../shell/use-place.js';
 import { Waiting } from '../../shell/waiting.js';
 import { FederationCheck } from './federation-check.js';
 import { InviteStep } from './invite-step.js';
 import { ProtectSteps } from './protect-steps.js';
+import { useSessionState } from './session-state.js';
 import { placeOf } from './steps.js';
 
 type Place =
-  | { readonly step: 'invite' }
-  | { readonly step: 'check'; readonly federation: FederationView }
-  | { readonly step: 'protect'; readonly federation: FederationView };
+  | { readonly step: 'person' | 'invite' }
+  | { readonly step: 'check' | 'protect'; readonly federation: FederationView };
 
-export default function ProtectPage(): React.JSX.Element {
+/** An owner with a backup has already checked these guardians, and needs no further invite. */
+const hasBackupWith = ({ backups }: DeviceOverview, { federationId }: FederationView): boolean =>
+  backups.some((backup) => backup.federationId === federationId);
+
+/** Protects a new secret. `forBeneficiary` starts with the person who inherits it. */
+export default function ProtectPage({
+  forBeneficiary = false,
+}: {
+  readonly forBeneficiary?: boolean;
+}): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const overview = useOverview();
-  const [place, setPlace] = usePlace<Place>('place', { step: 'invite' });
+  const [place, setPlace] = usePlace<Place>('place', { step: forBeneficiary ? 'person' : 'invite' });
+  const [kept, keepPerson, forgetPerson] = useSessionState<ExecutorDraft | null>('wardkeep-beneficiary', null);
+  const person = forBeneficiary ? kept : null;
   const navigate = useNavigate();
   const back = (): void => void navigate(-1);
-  if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  if (place.step === 'protect') {
-    const { federation } = place;
-    return <ProtectSteps federation={federation} onBack={back} />;
-  }
-  if (place.step === 'check') {
-    const { federation } = place;
-    if (federation.isWindingDown) {
-      return (
-        <Page
-          key="ending"
-          title={t('join.windingDownTitle')}
-          text={t('join.windingDownText', { federation: federation.name })}
-        >
-          <Stack gap="sm">
-            <Button size="lg" onClick={back}>
-              {t('join.otherInvite')}
-            </Button>
-            <Button size="lg" variant="default" component={Link} to="/">
-              {t('shell.toStart')}
-            </Button>
-          </Stack>
-        </Page>
-      );
-    }
-    const mayEnrol = federation.canEnrol || federation.policies.openEnrolment;
-    if (!mayEnrol) {
-      return (
-        <Page key="closed" title={t('join.needsInviteTitle')} text={t('join.needsInviteText')}>
-          <Button size="lg" onClick={back}>
-            {t('join.otherInvite')}
-          </Button>
-        </Page>
-      );
-    }
+  const earlier = forBeneficiary ? 3 : 2;
+  const [, total] = placeOf('secret', earlier);
+  const { data } = overview;
+  if (data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
+  if (forBeneficiary && (place.step === 'person' || person === null)) {
     return (
-      <Page key="check" step={placeOf('check')} title={t('join.checkTitle')} text={t('join.checkText')}>
-        <FederationCheck
-          federation={federation}
-          mustCompare={false}
+      <Page key="person" step={[1, total]} title={t('family.person.title')} text={t('plan.intro')}>
+        <BeneficiaryForm
+          guardians={[]}
+          initial={person ?? undefined}
           onBack={back}
-          onDone={() => setPlace({ step: 'protect', federation })}
+          onDone={(done) => {
+            keepPerson(done);
+            setPlace({ step: 'invite' });
+          }}
         />
       </Page>
     );
   }
+  if (!('federation' in place)) {
+    return (
+      <Page key="invite" step={[earlier - 1, total]} title={t('join.title')} text={t('join.text')}>
+        <InviteStep
+          overview={data}
+          onJoined={(federation, isKnown) => {
+            const isChecked = isKnown && hasBackupWith(data, federation) && !federation.isWindingDown;
+            setPlace({ step: isChecked ? 'protect' : 'check', federation });
+          }}
+        />
+      </Page>
+    );
+  }
+  const { federation } = place;
+  if (place.step === 'protect') {
+    return (
+      <OwnPlans source="device">
+        {(own) => (
+          <ProtectSteps
+            {...{ federation, own, earlier }}
+            choice={person === null ? { to: 'nobody' } : { to: 'person', person }}
+            onStored={forgetPerson}
+          />
+        )}
+      </OwnPlans>
+    );
+  }
+  if (federation.isWindingDown) {
+    return (
+      <Page
+        key="ending"
+        title={t('join.windingDownTitle')}
+        text={t('join.windingDownText', { federation: federation.name })}
+      >
+        <Stack gap="sm">
+          <Button size="lg" onClick={back}>
+            {t('join.otherInvite')}
+          </Button>
+          <Button size="lg" variant="default" component={Link} to="/">
+            {t('shell.toStart')}
+          </Button>
+        </Stack>
+      </Page>
+    );
+  }
+  if (!federation.canEnrol && !federation.policies.openEnrolment && !hasBackupWith(data, federation)) {
+    return (
+      <Page key="closed" title={t('join.needsInviteTitle')} text={t('join.needsInviteText')}>
+        <Button size="lg" onClick={back}>
+          {t('join.otherInvite')}
+        </Button>
+      </Page>
+    );
+  }
   return (
-    <Page key="invite" step={placeOf('invite')} title={t('join.title')} text={t('join.text')}>
-      <InviteStep overview={overview.data} onJoined={(federation) => setPlace({ step: 'check', federation })} />
+    <Page key="check" step={[earlier, total]} title={t('join.checkTitle')} text={t('join.checkText')}>
+      <FederationCheck
+        federation={federation}
+        mustCompare={false}
+        onBack={back}
+        onDone={() => setPlace({ step: 'protect', federation })}
+      />
     </Page>
   );
 }

@@ -1,269 +1,255 @@
-import { Button, Group, Text, TextInput } from '@mantine/core';
-import { type BackupOverview, type FederationView, requestPersistence } from '@wardkeep/client/browser';
+import { Alert, Button, Group, Stack, Textarea } from '@mantine/core';
+import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
 import { findMailAddress } from '@wardkeep/protocol';
-import { AS_TYPED, errorCode, errorDetail, ErrorNotice, Page, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
+import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import { useFreshOverview } from '../../device/use-overview.js';
-import { useTask } from '../../device/use-task.js';
-import { isMailFit } from '../../inheritance/plan/draft-fault.js';
-import { firstChoice, forHeirs, type HeirsChoice, messageIn } from '../../inheritance/plan/heirs-choice.js';
+import { fullName } from '../../inheritance/plan/family-draft.js';
+import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
 import { HeirsStep } from '../../inheritance/plan/heirs-step.js';
+import type { Plans } from '../../inheritance/plan/own-plans.js';
+import { firstPhraseDraft, type PhraseDraft, type PhraseFault } from '../../inheritance/plan/phrase-draft.js';
+import { PhraseFields, PhraseSources } from '../../inheritance/plan/phrase-fields.js';
+import { backupIdsOf, personKey } from '../../inheritance/plan/plans.js';
+import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
-import { type DraftSecret, secretsOf, sizeOf, wipeSecret } from './draft.js';
-import { IdentityForm } from './identity-form.js';
-import { useSessionPerson, useSessionState } from './session-state.js';
-import { MemorableStep, RehearsalStep } from './memorable-step.js';
-import { ReviewStep } from './review-step.js';
+import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
+import { findEnrolledIdentity } from './enrolled-identity.js';
+import { Folded } from './folded.js';
+import { type OwnerDraft, OwnerStep, type RecoveryDraft, recoveryFault } from './owner-step.js';
+import { Review } from './review.js';
 import { SecretStep } from './secret-step.js';
+import { useSessionState } from './session-state.js';
 import { BEFORE, placeOf, type Step } from './steps.js';
-
-interface HeirsReviewProps {
-  /** Null until the owner has decided. */
-  readonly choice: HeirsChoice | null;
-  /** The previous version's setting. */
-  readonly heirs: BackupOverview['heirs'];
-  readonly onChange: () => void;
-}
-
-/** Summarizes the inheritance choice in the review step. */
-function HeirsReview({ choice, heirs, onChange }: HeirsReviewProps): React.JSX.Element {
-  const { t } = useTranslation('later');
-  const kept = heirs === null ? 'nobody' : 'quorum';
-  const way = choice === null ? 'undecided' : choice.by === 'kept' ? kept : choice.by;
-  return (
-    <SectionCard title={t('family.review.title')}>
-      <Text role={way === 'undecided' ? 'alert' : undefined}>{t(`family.review.${way}`)}</Text>
-      {choice?.by === 'kept' && heirs !== null ? <Text size="sm">{t('family.review.message')}</Text> : null}
-      <Group>
-        <Button variant={way === 'undecided' ? 'filled' : 'light'} onClick={onChange}>
-          {t(way === 'nobody' ? 'family.review.add' : 'family.review.change')}
-        </Button>
-      </Group>
-    </SectionCard>
-  );
-}
-
-interface MailInputProps {
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-/** Asks for the owner's warning address. Errors appear only after the owner leaves the field. */
-function MailInput({ value, onChange }: MailInputProps): React.JSX.Element {
-  const { t } = useTranslation('later');
-  const [isTyping, setTyping] = useState(false);
-  return (
-    <TextInput
-      label={t('warnings.field')}
-      description={t('warnings.fieldHint')}
-      error={isTyping || isMailFit({ mail: value }) ? null : t('family.reach.mailWrong')}
-      {...AS_TYPED}
-      inputMode="email"
-      autoComplete="email"
-      maxLength={254}
-      value={value}
-      onChange={(event) => {
-        setTyping(true);
-        onChange(event.currentTarget.value);
-      }}
-      onBlur={() => setTyping(false)}
-      onKeyDown={(event) => {
-        if (event.key === 'Enter') setTyping(false);
-      }}
-    />
-  );
-}
-
-interface ProtectStepsProps {
-  readonly federation: FederationView;
-  /** The backup that gets a new version. Omit for a new backup. */
-  readonly replaces?: Pick<BackupOverview, 'backupId' | 'label' | 'heirs' | 'isWill' | 'mail'>;
-  readonly onBack?: () => void;
-}
+import { useEnrolment } from './use-enrolment.js';
 
 /** Steps at which the encrypted backup is already stored on the device, so the enrolment can be resumed. */
 const STORED: ReadonlySet<string | null> = new Set(['stage', 'commit']);
+/** Maximum, in characters. */
+const MESSAGE_LENGTH = 2000;
+/** Upper bounds in bytes for a message's overhead and for each character. */
+const [AROUND_MESSAGE, CHARACTER] = [200, 3];
 
-/** The enrolment wizard. The secret and the memorable information exist only in this component's state. */
-export function ProtectSteps({ federation, replaces, onBack }: ProtectStepsProps): React.JSX.Element {
-  // Preloads the `later` messages, or the page would flash at the steps that need them.
-  const { t, i18n } = useTranslation(['app', 'later']);
-  const navigate = useNavigate();
-  const task = useTask();
-  const freshOverview = useFreshOverview();
-  const [wanted, goTo] = usePlace<Step>('step', 'secret');
-  const [isStarted, setStarted] = useState(false);
-  const [secret, setSecret] = useState<DraftSecret | null>(null);
-  const [typed, keepPerson, forgetPerson] = useSessionPerson();
-  const [person, setPerson] = useState(typed);
-  const previousMail = replaces?.mail?.address ?? null;
-  const [typedMail, keepMail, forgetMail] = useSessionState(
-    `wardkeep-mail${replaces?.backupId ?? ''}`,
-    previousMail ?? '',
-  );
-  const mail = typedMail.trim() === '' ? (findMailAddress(person.contact) ?? previousMail) : typedMail.trim();
-  const [memorable, setMemorable] = useState('');
-  const [choice, setChoice] = useState<HeirsChoice | null>(() => firstChoice(replaces));
-  const [isWill, setWill] = useState(replaces?.isWill === true);
-  const held = useRef<DraftSecret | null>(null);
-  useEffect(() => () => wipeSecret(held.current), []);
-  const keep = (next: DraftSecret): void => {
-    wipeSecret(held.current);
-    held.current = next;
-    setSecret(next);
-    goTo('identity');
+interface ProtectStepsProps {
+  readonly federation: FederationView;
+  readonly own: Plans;
+  /** The backup that gets a new version. Omit for a new backup. */
+  readonly replaces?: BackupOverview;
+  /** Who inherits, unless the owner changes it in the review. */
+  readonly choice: HeirsChoice;
+  /** Enrols a will. It takes one screen if the device knows the owner's name. */
+  readonly isWill?: boolean;
+  /** Number of steps that came before. */
+  readonly earlier?: number;
+  readonly onStored?: () => void;
+}
+
+/** What the device knows about the owner from the replaced backup, the plan or earlier backups, in that order. */
+function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Heirs | null): OwnerDraft {
+  const inPlan = heirs === null || heirs.plan === null ? [] : backupIdsOf(heirs.plan);
+  const all = own.overview.backups.filter(({ federationId }) => federationId === federation.federationId);
+  const sources =
+    replaces === undefined ? (inPlan.length > 0 ? inPlan : all.map(({ backupId }) => backupId)) : [replaces.backupId];
+  const reach = heirs === null ? undefined : templateOf(heirs)?.plan?.owner;
+  return {
+    identity: findEnrolledIdentity(...sources) ?? NOBODY.identity,
+    contact: reach?.contact ?? '',
+    mail: replaces?.mail?.address ?? reach?.mail ?? '',
   };
-  const back = (): void => void navigate(-1);
+}
+
+/** The enrolment wizard. The secret, the memorable information and the secret phrase exist only in its state. */
+export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
+  const { federation, replaces, earlier = 0 } = props;
+  // Preloads the `later` messages, or the page would flash at the steps that need them.
+  const { t } = useTranslation(['app', 'later']);
+  const navigate = useNavigate();
+  const nameOf = usePlanName();
+  const now = useNow(60_000);
+  const { federationId } = federation;
+  const backupId = replaces?.backupId;
+  const plans = props.own.plans.filter((plan) => plan.federation.federationId === federationId);
+  const [wanted, goTo] = usePlace<Step>('step', 'secret');
+  const [secret, setSecret] = useState<DraftSecret | null>(null);
+  const [choice, setChoice] = useState(props.choice);
+  const heirs = heirsOf(choice, { plans, backupId, now });
+  const [known] = useState(() => knownOwner(props, heirs));
+  const isOneScreen = props.isWill === true && known.identity !== NOBODY.identity;
+  const [typed, keepOwner, forgetOwner] = useSessionState(`wardkeep-owner${backupId ?? ''}`, known);
+  const [recovery, setRecovery] = useState<RecoveryDraft>({
+    isWill: props.isWill ?? replaces?.isWill ?? false,
+    memorable: '',
+    again: '',
+  });
+  const [phrase, setPhrase] = useState(() => firstPhraseDraft(heirs?.plan ?? null, generateSecretPhrase()));
+  const [fault, setFault] = useState<PhraseFault | null>(null);
+  const [message, setMessage] = useState('');
+  const enrolment = useEnrolment({
+    federation,
+    replaces,
+    onFault: (found) => {
+      setFault(found);
+      if (found === 'untested') setPhrase((draft) => ({ ...draft, again: '' }));
+    },
+    onStored: () => {
+      forgetOwner();
+      props.onStored?.();
+    },
+  });
+  const held = useRef<DraftSecret | null>(null);
+  useEffect(
+    () => () => {
+      if (held.current !== null) wipeSecret(held.current);
+    },
+    [],
+  );
   const isLost = secret === null && wanted !== 'secret';
   useEffect(() => {
     // A reload loses the secret, so return to the first step.
     if (isLost) void navigate(-BEFORE[wanted]);
   }, [isLost, wanted, navigate]);
-  const step = isLost ? 'secret' : wanted;
-  const start = (): void => {
-    setStarted(true);
-    void task.run(async (client, options) => {
-      if (secret === null || choice === null) return;
-      const { federationId } = federation;
-      const about = { federation, backupId: replaces?.backupId, contact: person.contact, language: i18n.language };
-      const request = {
-        federationId,
-        identity: person.identity,
-        memorable: isWill ? null : memorable,
-        secrets: [...secretsOf(secret), ...messageIn(choice, t('family.way.messageLabel'))],
-        label: secret.label,
-        despite: secret.despite,
-        ...(person.contact === '' ? {} : { contact: person.contact }),
-        ...(mail === null ? {} : { mail, language: mail === previousMail ? undefined : i18n.language }),
-        ...(await forHeirs(client, choice, about, options)),
-      };
-      try {
-        const result = await (replaces === undefined
-          ? client.enrol(request, options)
-          : client.rotate({ ...request, backupId: replaces.backupId }, options));
-        wipeSecret(secret);
-        setMemorable('');
-        setChoice(null);
-        forgetPerson();
-        forgetMail();
-        void requestPersistence();
-        await navigate(`/kit/${federation.federationId}`, {
-          replace: true,
-          state: { enrolled: true, missing: result.missing.length, backupId: result.backupId },
-        });
-      } catch (error) {
-        // If the encrypted backup was stored, the owner can resume without typing anything again.
-        const { enrolments } = await freshOverview();
-        const [stored] = enrolments.filter(
-          (each) =>
-            each.federationId === federation.federationId && (replaces?.backupId ?? each.backupId) === each.backupId,
-        );
-        if (stored === undefined) throw error;
-        const refusal = { code: errorCode(error), message: errorDetail(error) };
-        await navigate(`/enrolments/${stored.backupId}`, { replace: true, state: { refusal } });
-      }
-    });
+  // The browser's Forward button must not skip the second entry of changed memorable information.
+  const step = isLost ? 'secret' : wanted !== 'secret' && recoveryFault(recovery) !== null ? 'owner' : wanted;
+  const back = (): void => void navigate(-1);
+  const { isWill } = recovery;
+  const contact = typed.contact.trim();
+  const mail = typed.mail.trim() || (findMailAddress(contact) ?? known.mail);
+  const owner = isOneScreen ? known : { identity: typed.identity, contact: contact || known.contact, mail };
+  const start = (chosen: DraftSecret): void =>
+    enrolment.start({ secret: chosen, owner, memorable: isWill ? null : recovery.memorable, heirs, phrase, message });
+  const keep = (next: DraftSecret): void => {
+    if (held.current !== null) wipeSecret(held.current);
+    held.current = next;
+    setSecret(next);
+    if (isOneScreen) start(next);
+    else goTo('owner');
   };
-  const shown = isStarted ? 'run' : step;
+  const changePhrase = (next: PhraseDraft): void => {
+    setFault(null);
+    setPhrase(next);
+  };
+  const phraseFields =
+    heirs === null ? null : (
+      <PhraseFields
+        {...{ heirs, federation, fault }}
+        identity={owner.identity}
+        draft={phrase}
+        onChange={changePhrase}
+      />
+    );
+  const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
+  const longest = Math.min(MESSAGE_LENGTH, Math.floor((room - AROUND_MESSAGE) / CHARACTER));
+  const plan = heirs?.plan ?? null;
+  const shown = enrolment.isSending || (isOneScreen && enrolment.isRunning) ? 'run' : step;
+  const isRenamed =
+    shown === 'review' &&
+    plan?.items.some(({ backup }) => backup.backupId !== backupId) === true &&
+    known.identity !== NOBODY.identity &&
+    personKey(known.identity, now) !== personKey(owner.identity, now);
+  const heading = shown === 'secret' && props.isWill === true ? 'will' : shown;
   return (
-    <UnsavedInputGuard isStored={task.isRunning && STORED.has(task.progress.step)}>
+    <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>
       <Page
         key={shown}
-        step={shown === 'run' ? undefined : placeOf(shown, replaces === undefined)}
-        title={t(`protect.titles.${shown}`)}
-        text={t(`protect.texts.${shown}`)}
+        step={shown === 'run' || isOneScreen ? undefined : placeOf(shown, earlier)}
+        title={t(`protect.titles.${heading}`, { name: plan === null ? '' : nameOf(plan) })}
+        text={t(`protect.texts.${heading}`)}
       >
+        {shown === 'run' ? <GuardianProgress progress={enrolment.progress} federation={federation} /> : null}
         {shown === 'secret' ? (
           <SecretStep
             limit={federation.mostSecretBytes}
-            place={{ federationId: federation.federationId, backupId: replaces?.backupId }}
+            place={{ federationId, backupId }}
             initial={secret}
-            label={replaces?.label}
-            onBack={onBack}
+            label={props.isWill === true ? t('plan.will') : replaces?.label}
+            {...(props.isWill === true ? { kind: 'file' as const } : {})}
+            {...(isOneScreen ? { next: t('plan.saveWill') } : {})}
+            onBack={back}
             onDone={keep}
-          />
-        ) : null}
-        {shown === 'identity' ? (
-          <IdentityForm
-            initial={typed}
-            contactHint={t('protect.contactHint')}
-            onTyped={keepPerson}
-            onBack={back}
-            onDone={(done) => {
-              if (!isMailFit({ mail: typedMail })) return;
-              setPerson(done);
-              goTo('memorable');
-            }}
           >
-            <MailInput value={typedMail} onChange={keepMail} />
-          </IdentityForm>
+            {isOneScreen ? (
+              <>
+                {phraseFields}
+                <Hint>{t('plan.storedUnder', { name: fullName(known.identity) })}</Hint>
+                <ErrorNotice error={enrolment.error} />
+              </>
+            ) : null}
+          </SecretStep>
         ) : null}
-        {shown === 'memorable' ? (
-          <MemorableStep
-            initial={memorable}
-            identity={person.identity}
+        {shown === 'owner' ? (
+          <OwnerStep
             federation={federation}
-            isWill={isWill}
+            owner={typed}
+            recovery={recovery}
+            onOwner={keepOwner}
+            onRecovery={setRecovery}
             onBack={back}
-            onWill={() => goTo('will')}
-            onDone={(done) => {
-              setWill(false);
-              setMemorable(done);
-              goTo('rehearsal');
-            }}
+            onDone={() => goTo('review')}
           />
         ) : null}
-        {shown === 'rehearsal' ? (
-          <RehearsalStep memorable={memorable} onBack={back} onDone={() => goTo('review')} />
-        ) : null}
-        {shown === 'will' || shown === 'family' ? (
+        {shown === 'family' ? (
           <HeirsStep
-            federation={federation}
-            identity={person.identity}
-            heirs={replaces?.heirs ?? null}
+            {...{ federation, plans, backupId }}
             initial={choice}
-            room={federation.mostSecretBytes - sizeOf(secret)}
-            isWill={shown === 'will'}
+            allowsNobody={!isWill}
             onBack={back}
             onDone={(done) => {
+              const next = heirsOf(done, { plans, backupId, now });
+              const isSame = next?.plan === heirs?.plan && (next?.person === null) === (heirs?.person === null);
+              if (!isSame) changePhrase(firstPhraseDraft(next?.plan ?? null, phrase.generated));
               setChoice(done);
-              if (shown === 'will') {
-                setWill(true);
-                goTo('review');
-              } else back();
+              back();
             }}
           />
         ) : null}
         {shown === 'review' && secret !== null ? (
-          <ReviewStep
-            federation={federation}
-            secret={secret}
-            person={person}
-            mail={mail}
-            isWill={isWill}
-            isDecided={choice !== null}
-            onBack={back}
-            onDone={start}
-          >
-            <HeirsReview
-              choice={choice}
-              heirs={replaces?.heirs ?? null}
-              onChange={() => (isWill ? back() : goTo('family'))}
+          <Stack gap="lg">
+            <Review
+              {...{ federation, secret, owner, heirs, isWill }}
+              unlock={phrase.source === 'none' ? 'quorum' : 'phrase'}
             />
-          </ReviewStep>
-        ) : null}
-        {shown === 'run' && task.error === null ? (
-          <GuardianProgress progress={task.progress} federation={federation} />
-        ) : null}
-        {shown === 'run' && task.error !== null ? (
-          <>
-            <ErrorNotice error={task.error} />
-            <BackAndNext onBack={() => setStarted(false)} onNext={start} next={t('shell.tryAgain')} />
-          </>
+            {isRenamed ? (
+              <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+                {t('review.otherName', { name: fullName(known.identity) })}
+              </Alert>
+            ) : null}
+            <Group>
+              <Button variant="light" onClick={() => goTo('family')}>
+                {t(heirs === null ? 'plan.add' : 'review.changeBeneficiary')}
+              </Button>
+            </Group>
+            {phraseFields}
+            {heirs === null ? null : (
+              <Folded title={t('protect.more')}>
+                <PhraseSources heirs={heirs} draft={phrase} onChange={changePhrase} />
+                {longest < 1 ? null : (
+                  <Textarea
+                    label={t('family.way.message')}
+                    description={t('family.way.messageText')}
+                    autosize
+                    minRows={3}
+                    maxLength={longest}
+                    value={message}
+                    onChange={(event) => setMessage(event.currentTarget.value)}
+                  />
+                )}
+              </Folded>
+            )}
+            {heirs !== null && heirs.previous !== null ? <Hint>{t('review.message')}</Hint> : null}
+            <Hint>{t(isWill ? 'protect.texts.will' : 'review.forgets')}</Hint>
+            {isWill && heirs === null ? <ErrorText>{t('review.willNeedsBeneficiary')}</ErrorText> : null}
+            <ErrorNotice error={enrolment.error} />
+            <BackAndNext
+              onBack={back}
+              onNext={() => start(secret)}
+              next={t('review.go')}
+              loading={enrolment.isRunning}
+              disabled={isWill && heirs === null}
+            />
+          </Stack>
         ) : null}
       </Page>
     </UnsavedInputGuard>

@@ -29,12 +29,12 @@ export function ConditionsCard({ draft, onChange, federation, unlock }: Conditio
   const { papers, waitingSeconds, silenceSeconds } = draft;
   const isTrial = policies.trial === true;
   const floor = unlock === 'quorum' ? LIMITS.shortestQuorumWaitingSeconds : LIMITS.shortestWaitingSeconds;
-  const write = (seconds: number): string => (seconds === 0 ? t('summary.none') : format.duration(seconds * 1000));
+  const write = (seconds: number): string => (seconds === 0 ? t('review.noDelay') : format.duration(seconds * 1000));
   const choice = (seconds: number) => ({ value: String(seconds), label: write(seconds) });
   const chosen = silenceSeconds === 0 ? null : silenceSeconds;
   const silences = spansFrom(isTrial ? HOUR : LIMITS.shortestSilenceSeconds, chosen);
   return (
-    <SectionCard title={t('family.conditions.title')} text={t('family.conditions.text')}>
+    <SectionCard title={t('family.conditions.heading')} text={t('family.conditions.text')}>
       <Stack gap="xs" role="group" aria-label={t('family.conditions.papers')}>
         <Text fw={600}>{t('family.conditions.papers')}</Text>
         {HEIR_PAPERS.map((paper) => (

@@ -103,7 +103,7 @@ function asked(draft: FamilyDraft, executors: InheritancePolicy['executors'], sa
   };
 }
 
-export const executorsIn = ({ executors }: FamilyDraft): ExecutorInput[] =>
+export const executorsIn = ({ executors }: Pick<FamilyDraft, 'executors'>): ExecutorInput[] =>
   executors.map(({ identity, guardianIndex, ...reach }) => ({
     identity,
     ...reachable(reach),

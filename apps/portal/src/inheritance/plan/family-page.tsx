@@ -3,11 +3,13 @@ import { useQueryClient } from '@tanstack/react-query';
 import { EMPTY_PLAN } from '@wardkeep/protocol';
 import { Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { TooFewNotice } from '../../backups/too-few-notice.js';
 import { useTask } from '../../device/use-task.js';
 import { FamilyPlan } from './family-plan.js';
 import { type Own, OwnBackup } from './own-backup.js';
+import { OwnPlans } from './own-plans.js';
+import { findPlan } from './plans.js';
 
 /** For a backup without an inheritance path: offers to set one up, or to exclude heirs entirely. */
 function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Element {
@@ -37,7 +39,7 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
       </SectionCard>
       <SectionCard title={t('family.none.needTitle')} text={t('family.none.needText')} />
       <Stack gap="sm">
-        <Button size="lg" component={Link} to={`/backups/${backupId}/change`}>
+        <Button size="lg" component={Link} to={`/inheritance/include/${backupId}`}>
           {t('family.none.go')}
         </Button>
         <Button size="lg" variant="default" component={Link} to="/backups">
@@ -49,11 +51,15 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
 }
 
 export default function FamilyPage(): React.JSX.Element {
+  const { backupId } = useParams();
   return (
-    <OwnBackup>
-      {(own) =>
-        own.backup.heirs === null ? <InheritanceNotSetUp {...own} /> : <FamilyPlan key={own.policy.number} {...own} />
-      }
-    </OwnBackup>
+    <OwnPlans including={backupId}>
+      {({ plans }) => {
+        const plan = findPlan(plans, backupId);
+        const shown = plan?.items.find(({ backup }) => backup.backupId === backupId);
+        if (plan !== null && shown !== undefined) return <FamilyPlan plan={plan} shown={shown} />;
+        return <OwnBackup>{(own) => <InheritanceNotSetUp {...own} />}</OwnBackup>;
+      }}
+    </OwnPlans>
   );
 }

@@ -1,34 +1,24 @@
-import { Alert, Button, Group, List, NativeSelect, Stack, Text } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, List, Stack, Text } from '@mantine/core';
 import type { OwnPolicy } from '@wardkeep/client';
-import type { FederationView } from '@wardkeep/client/browser';
 import { type InheritancePolicy, LIMITS } from '@wardkeep/protocol';
 import { ErrorText, Icon, Page, SectionCard, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
-import { NOBODY } from '../../backups/enrolment/draft.js';
-import { IdentityForm } from '../../backups/enrolment/identity-form.js';
 import { useSessionState } from '../../backups/enrolment/session-state.js';
 import { TooFewNotice } from '../../backups/too-few-notice.js';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useTask } from '../../device/use-task.js';
 import { usePlace } from '../../shell/use-place.js';
+import { BeneficiaryForm } from './beneficiary-form.js';
 import { ConditionsCard } from './conditions-card.js';
-import { faultOf, isMailFit } from './draft-fault.js';
-import {
-  draftOf,
-  type ExecutorDraft,
-  executorsIn,
-  type FamilyDraft,
-  pendingChanges,
-  type ReachDraft,
-  signedOf,
-  unreadableExecutors,
-} from './family-draft.js';
+import { faultOf } from './draft-fault.js';
+import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
-import type { Own } from './own-backup.js';
 import { PeopleCard } from './people-card.js';
-import { MailFields } from './reach-fields.js';
+import type { InheritancePlan, PlanItem } from './plans.js';
+import { changesOf, saveChanges } from './save-plan.js';
+import { usePlanName } from './use-plan-name.js';
 
 /** When a change that makes access easier takes effect, in milliseconds since 1970. */
 const looserFrom = (signedAt: number): number => signedAt + LIMITS.looserInheritanceSeconds * 1000;
@@ -68,78 +58,82 @@ function StillWaits({ policy }: { readonly policy: Pick<OwnPolicy, 'number' | 'i
   return <Text size="sm">{t('family.effect.waits', { when: format.date(issuedAt), from: format.date(from) })}</Text>;
 }
 
-interface ExecutorStepProps {
-  readonly federation: FederationView;
-  /** Undefined for a new executor. */
-  readonly initial: ExecutorDraft | undefined;
-  readonly onBack: () => void;
-  readonly onDone: (executor: ExecutorDraft) => void;
+interface ItemsCardProps {
+  readonly items: readonly PlanItem[];
+  /** Ids of the backups that keep their own conditions. */
+  readonly excluded: readonly string[];
+  readonly onChange: (excluded: readonly string[]) => void;
 }
 
-function ExecutorStep({ federation, initial, onBack, onDone }: ExecutorStepProps): React.JSX.Element {
-  const { t, i18n } = useTranslation('later');
-  const [more, setMore] = useState<ReachDraft>(initial ?? { contact: '', mail: '', language: i18n.language });
-  const [guardianIndex, setGuardianIndex] = useState(initial?.guardianIndex ?? null);
+function ItemsCard({ items, excluded, onChange }: ItemsCardProps): React.JSX.Element {
+  const { t } = useTranslation(['app', 'later']);
   return (
-    <Page title={t('family.person.title')} text={t('family.person.text')}>
-      <IdentityForm
-        initial={initial ?? NOBODY}
-        contactHint={t('family.person.contactHint')}
-        ofOther={{ compare: t('family.person.compare'), contact: t('family.person.contact') }}
-        next={t('family.person.done')}
-        onBack={onBack}
-        onDone={({ identity, contact }) => {
-          if (!isMailFit(more)) return;
-          const isSame = JSON.stringify(initial?.identity) === JSON.stringify(identity);
-          const { mail, language } = more;
-          const digest = isSame ? (initial?.digest ?? null) : null;
-          onDone({ identity, contact, mail, language, guardianIndex, digest });
-        }}
-      >
-        <MailFields reach={more} onChange={setMore} isExecutor />
-        <NativeSelect
-          size="md"
-          label={t('family.person.guardian')}
-          description={t('family.person.guardianText')}
-          value={guardianIndex === null ? '' : String(guardianIndex)}
-          data={[
-            { value: '', label: t('family.person.noGuardian') },
-            ...federation.guardians.map(({ index, name }) => ({ value: String(index), label: name })),
-          ]}
-          onChange={({ currentTarget: { value } }) => setGuardianIndex(value === '' ? null : Number(value))}
+    <SectionCard title={t('family.items.title')} text={t('family.items.text')}>
+      {items.map(({ backup: { backupId, label } }) => (
+        <Checkbox
+          key={backupId}
+          label={label || t('backups.unnamed')}
+          checked={!excluded.includes(backupId)}
+          onChange={({ currentTarget: { checked } }) =>
+            onChange(checked ? excluded.filter((id) => id !== backupId) : [...excluded, backupId])
+          }
         />
-      </IdentityForm>
-    </Page>
+      ))}
+    </SectionCard>
   );
 }
 
-/** Edits a backup's inheritance plan. The secret is not needed. */
-export function FamilyPlan({ backup, federation, policy }: Own): React.JSX.Element {
+interface FamilyPlanProps {
+  readonly plan: InheritancePlan;
+  /** The item whose conditions the form starts with. */
+  readonly shown: PlanItem;
+}
+
+/** Edits the beneficiaries and release conditions of all items in a plan. No secret is needed. */
+export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const navigate = useNavigate();
+  const format = useFormat();
   const task = useTask();
   const now = useNow(60_000);
-  const { backupId, federationId, heirs } = backup;
+  const name = usePlanName()(plan);
+  const { federation, unlock } = plan;
+  const { policy } = shown;
+  const { backupId } = shown.backup;
   const saved = useMemo(() => draftOf(policy), [policy]);
-  const [draft, keep, forget] = useSessionState(`wardkeep-family-${backupId}-${String(policy.number)}`, saved);
+  const key = `wardkeep-family-${backupId}-${String(policy.number)}`;
+  const [draft, keep, forget] = useSessionState(key, saved);
+  const [excluded, keepExcluded, forgetExcluded] = useSessionState<readonly string[]>(`${key}-excluded`, []);
+  // The shown item is saved last, so that a reload after a failure finds the draft and the unsaved items.
+  const [items, setItems] = useState(() => [...plan.items.filter((item) => item !== shown), shown]);
   const [step, goTo] = usePlace<'plan' | number>('step', 'plan');
-  const unlock = heirs?.unlock ?? 'phrase';
   const hasPhrase = unlock !== 'quorum';
   const unreadableCount = unreadableExecutors(policy).length;
-  const isChanged = JSON.stringify(draft) !== JSON.stringify(saved);
+  const isEdited = JSON.stringify(draft) !== JSON.stringify(saved);
+  const chosen = items.filter(({ backup }) => !excluded.includes(backup.backupId));
+  const changes = changesOf(chosen, { draft, saved, now });
+  const labelsOf = (some: readonly PlanItem[]): string => format.list(some.map(({ backup }) => backup.label));
+  const unsaved = labelsOf(changes.map(({ item }) => item));
+  const done = chosen.filter((item) => !plan.items.includes(item) && !changes.some((change) => change.item === item));
+  const waits = changes.flatMap((change) =>
+    pendingChanges(change.draft, change.item.policy, federation.policies.inheritanceWaitingSeconds),
+  );
   const fault = faultOf(draft, {
     unreadableCount,
     hasPhrase,
     size: federation.size,
-    approvals: policy.paths.inheritance?.approvals ?? 0,
+    approvals: Math.max(0, ...chosen.map((item) => item.policy.paths.inheritance?.approvals ?? 0)),
     now,
   });
   const save = (): void => {
     void task.run(async (client, options) => {
-      const named = await client.nameExecutors(executorsIn(draft), { federationId, before: policy.plan }, options);
-      await client.changePolicy({ backupId, federationId, ...signedOf(draft, named, policy) }, options);
+      const onSaved = (next: PlanItem): void =>
+        setItems((all) => all.map((each) => (each.backup === next.backup ? next : each)));
+      await saveChanges(client, changes, onSaved, options);
       forget();
-      await navigate(`/backups/${backupId}/letters`, { replace: true, state: { saved: true } });
+      forgetExcluded();
+      const changed = changes[0]?.item.backup.backupId ?? backupId;
+      await navigate(`/inheritance/letters?backup=${changed}`, { replace: true, state: { saved: true } });
     });
   };
   const setPerson = (place: number, executor: FamilyDraft['executors'][number]): void => {
@@ -149,21 +143,23 @@ export function FamilyPlan({ backup, federation, policy }: Own): React.JSX.Eleme
   };
   const part = { draft, onChange: keep };
   return (
-    <UnsavedInputGuard isStored={task.isRunning || (step === 'plan' && !isChanged)}>
+    <UnsavedInputGuard isStored={task.isRunning || (step === 'plan' && !isEdited)}>
       {step !== 'plan' ? (
-        <ExecutorStep
-          key={step}
-          federation={federation}
-          initial={draft.executors[step]}
-          onBack={() => void navigate(-1)}
-          onDone={(executor) => setPerson(step, executor)}
-        />
+        <Page key={step} title={t('family.person.title')} text={t('family.person.text')}>
+          <BeneficiaryForm
+            guardians={federation.guardians}
+            next={t('family.person.done')}
+            initial={draft.executors[step]}
+            onBack={() => void navigate(-1)}
+            onDone={(executor) => setPerson(step, executor)}
+          />
+        </Page>
       ) : task.isRunning ? (
         <Page key="run" title={t('family.saving')}>
           <GuardianProgress progress={task.progress} federation={federation} />
         </Page>
       ) : (
-        <Page key="plan" title={t('family.title', { label: backup.label })} text={t('family.text')}>
+        <Page key="plan" title={t('family.conditions.title')} text={t('family.text', { name })}>
           <Alert variant="light" icon={<Icon name="info" />} title={t('family.rulesTitle')}>
             {t(hasPhrase ? 'family.rules' : 'family.rulesOpen', { needed: federation.size.approvalThreshold })}
           </Alert>
@@ -172,17 +168,20 @@ export function FamilyPlan({ backup, federation, policy }: Own): React.JSX.Eleme
           <ConditionsCard {...part} federation={federation} unlock={unlock} />
           <GuardianNotesCard {...part} />
           <InformedCard {...part} />
-          {isChanged ? (
-            <TakesEffect waits={pendingChanges(draft, policy, federation.policies.inheritanceWaitingSeconds)} />
+          {items.length > 1 ? <ItemsCard items={plan.items} excluded={excluded} onChange={keepExcluded} /> : null}
+          {changes.length > 0 && !isEdited ? <Text>{t('family.items.differ', { labels: unsaved })}</Text> : null}
+          {changes.length > 0 ? <TakesEffect waits={[...new Set(waits)]} /> : null}
+          {done.length > 0 && changes.length > 0 ? (
+            <ErrorText>{t('family.items.partly', { saved: labelsOf(done), unsaved })}</ErrorText>
           ) : null}
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
           {fault === null ? null : <ErrorText>{t(`family.faults.${fault}`)}</ErrorText>}
           <Stack gap="sm">
-            <Button size="lg" disabled={!isChanged || fault !== null} onClick={save}>
+            <Button size="lg" disabled={changes.length === 0 || fault !== null} onClick={save}>
               {t('family.save')}
             </Button>
             <Group gap="sm">
-              {isChanged ? (
+              {isEdited ? (
                 <Button
                   variant="default"
                   onClick={() => {
@@ -197,12 +196,12 @@ export function FamilyPlan({ backup, federation, policy }: Own): React.JSX.Eleme
                   variant="light"
                   leftSection={<Icon name="print" />}
                   component={Link}
-                  to={`/backups/${backupId}/letters`}
+                  to={`/inheritance/letters?backup=${backupId}`}
                 >
                   {t('family.toLetters')}
                 </Button>
               )}
-              <Button variant="default" component={Link} to="/backups">
+              <Button variant="default" component={Link} to="/inheritance">
                 {t('shell.back')}
               </Button>
             </Group>

@@ -1,3 +1,4 @@
+/** Who inherits a backup that is being enrolled, and the policy and plan that follow from it. */
 import type { InheritanceToEnrol, OwnPolicy } from '@wardkeep/client';
 import type { BackupOverview, BrowserClient, CallOptions, FederationView } from '@wardkeep/client/browser';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
@@ -10,77 +11,109 @@ import {
   type InheritancePolicy,
   type Plan,
 } from '@wardkeep/protocol';
-import type { Person } from '../../backups/enrolment/draft.js';
-import { draftOf, executorsIn, unreadableExecutors } from './family-draft.js';
+import { type ExecutorDraft, executorsIn } from './family-draft.js';
+import { backupIdsOf, canGrow, findPlan, type InheritancePlan, personKey } from './plans.js';
 
-/** How heirs open a backup: as before, not at all, with a phrase, or through the guardians alone. */
+/** The owner's answer, as plain data for session storage. `plan` is the id of any backup in the plan. */
 export type HeirsChoice =
-  | { readonly by: 'kept' }
-  | { readonly by: 'nobody' }
-  | { readonly by: 'phrase'; readonly phrase: string; readonly message: string }
-  /** `person` is the executor to add, if none is named yet. */
-  | { readonly by: 'quorum'; readonly person: Person | null; readonly message: string };
+  | { readonly to: 'nobody' | 'anyone' }
+  | { readonly to: 'plan'; readonly plan: string }
+  | { readonly to: 'person'; readonly person: ExecutorDraft };
 
-/** The message to heirs as an extra secret. An owner who recovers also sees its `label`. */
-export function messageIn(choice: HeirsChoice, label: string): readonly BackupSecret[] {
-  const text = 'message' in choice ? choice.message.trim() : '';
+export interface Heirs {
+  /** The plan that the backup joins or stays in; null starts a new one. */
+  readonly plan: InheritancePlan | null;
+  /** The beneficiary of a new plan; null for anyone with the secret phrase. */
+  readonly person: ExecutorDraft | null;
+  /** The policy of the version that is replaced, if it has an inheritance path. */
+  readonly previous: OwnPolicy | null;
+}
+
+interface Known {
+  /** The plans with these guardians. */
+  readonly plans: readonly InheritancePlan[];
+  /** The backup that gets a new version, if any. */
+  readonly backupId: string | undefined;
+  readonly now: number;
+}
+
+/** A person who already has a plan gets no second one, and so no second secret phrase. */
+export function heirsOf(choice: HeirsChoice, { plans, backupId, now }: Known): Heirs | null {
+  if (choice.to === 'nobody') return null;
+  const previous =
+    plans.flatMap(({ items }) => items).find(({ backup }) => backup.backupId === backupId)?.policy ?? null;
+  if (choice.to === 'plan') {
+    const plan = findPlan(plans, choice.plan);
+    return plan === null ? null : { plan, person: null, previous };
+  }
+  if (choice.to !== 'person') return { plan: null, person: null, previous };
+  const key = personKey(choice.person.identity, now);
+  const plan = plans.find(
+    (each) => canGrow(each) && each.people.every(({ identity }) => personKey(identity, now) === key),
+  );
+  return plan === undefined ? { plan: null, person: choice.person, previous } : { plan, person: null, previous };
+}
+
+export const peopleOf = ({ plan, person }: Heirs): readonly ExecutorDraft[] =>
+  plan?.people ?? (person === null ? [] : [person]);
+
+/** The policy whose release conditions the new version gets: its own, unless it joins another plan. */
+export function templateOf({ plan, previous }: Heirs): OwnPolicy | null {
+  return plan === null || plan.items.some(({ policy }) => policy === previous) ? previous : plan.items[0].policy;
+}
+
+/** The message to beneficiaries as an extra secret. An owner who recovers also sees its `label`. */
+export function messageIn(message: string, label: string): readonly BackupSecret[] {
+  const text = message.trim();
   return text === '' ? [] : [{ kind: 'message', label, bytes: SecretBytes.from(utf8(text)) }];
 }
 
-/** Null means that the owner must decide: the executor phrase is never stored, so it must be retyped or dropped. */
-export const firstChoice = (replaces: Pick<BackupOverview, 'heirs'> | undefined): HeirsChoice | null =>
-  replaces?.heirs?.unlock === 'phrase' ? null : { by: 'kept' };
-
 interface ForHeirs {
-  readonly inheritance?: InheritanceToEnrol | null;
+  readonly inheritance: InheritanceToEnrol | null;
   readonly plan?: Plan;
 }
 
 interface Enrolling {
   readonly federation: FederationView;
   readonly backupId: BackupOverview['backupId'] | undefined;
+  /** Null if the guardians' approval alone opens the backup. */
+  readonly phrase: string | null;
   readonly contact: string;
   readonly language: string;
 }
 
-/** The inheritance fields of an enrolment. The previous version's policy and plan carry over. */
+/** The inheritance fields of an enrolment. A renewed backup keeps its contact details and the digests of its people. */
 export async function forHeirs(
-  client: BrowserClient,
-  choice: HeirsChoice,
-  { federation, backupId, contact, language }: Enrolling,
+  client: Pick<BrowserClient, 'fetchPolicy' | 'nameExecutors'>,
+  heirs: Heirs | null,
+  { federation, backupId, phrase, contact, language }: Enrolling,
   options: CallOptions,
 ): Promise<ForHeirs> {
   const { federationId } = federation;
-  const before = backupId === undefined ? null : await client.fetchPolicy(backupId, federationId, options);
-  const known = before?.plan ?? null;
-  const said = known ?? { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
-  const plan = contact === '' ? said : withOwnerContact(said, { contact });
-  if (choice.by === 'kept') return known === null ? {} : { plan };
-  if (choice.by === 'nobody') return { inheritance: null, plan: { ...plan, executors: [] } };
-  const asked = askedBefore(before);
-  if (choice.by === 'phrase') return { inheritance: { phrase: choice.phrase, policy: asked }, plan };
-  const policy = longEnough(asked, federation);
-  if (choice.person === null) return { inheritance: { phrase: null, policy }, plan };
-  const earlier = before === null ? [] : executorsIn(draftOf(before));
-  const unreadable = before === null ? [] : unreadableExecutors(before);
-  const people = [...earlier, { ...choice.person, language }];
-  const { named, told } = await client.nameExecutors(people, { federationId, before: said }, options);
-  const executors = [...unreadable, ...named].filter(isFirst);
+  const own = backupId === undefined ? null : await client.fetchPolicy(backupId, federationId, options);
+  const before = own?.plan ?? null;
+  const reached = (plan: Plan): Plan => (contact === '' ? plan : withOwnerContact(plan, { contact }));
+  if (heirs === null) {
+    return before === null ? { inheritance: null } : { inheritance: null, plan: reached({ ...before, executors: [] }) };
+  }
+  const stays = heirs.plan !== null && backupId !== undefined && backupIdsOf(heirs.plan).includes(backupId);
+  const template = heirs.plan === null || stays ? own : heirs.plan.items[0].policy;
+  const copied = template?.plan ?? { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
+  const plan = reached({ ...copied, owner: (before ?? copied).owner });
+  const asked = template?.paths.inheritance ?? DEFAULT_INHERITANCE;
+  const policy = phrase === null ? longEnough(asked, federation) : asked;
+  if (stays) return { inheritance: { phrase, policy }, plan };
+  // A beneficiary may have stopped being a guardian in a reshare.
+  const executors = peopleOf(heirs).map((each) =>
+    federation.guardians.some(({ index }) => index === each.guardianIndex) ? each : { ...each, guardianIndex: null },
+  );
+  const { named, told } = await client.nameExecutors(executorsIn({ executors }), { federationId, before }, options);
+  const together = heirs.plan === null ? 1 : policy.together;
   return {
-    inheritance: { phrase: null, policy: { ...policy, executors } },
-    plan: { ...plan, executors: told.filter(isFirst) },
+    inheritance: { phrase, policy: { ...policy, executors: named, together } },
+    plan: { ...plan, executors: told },
   };
 }
-
-interface Named {
-  readonly digest: string;
-}
-
-/** Removes duplicates: a person who is named again keeps the same digest. */
-const isFirst = ({ digest }: Named, at: number, all: readonly Named[]): boolean =>
-  all.findIndex((each) => each.digest === digest) === at;
-
-const askedBefore = (before: OwnPolicy | null): InheritancePolicy => before?.paths.inheritance ?? DEFAULT_INHERITANCE;
 
 /** Without a phrase, the minimum waiting period is longer. */
 function longEnough(policy: InheritancePolicy, { policies }: FederationView): InheritancePolicy {

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { useId } from 'react';
+import { useLocation } from 'react-router';
 import { portalClient } from '../../device/client.js';
 import { useFreshOverview } from '../../device/use-overview.js';
 import { Problem } from '../../shell/problem.js';
@@ -12,19 +13,31 @@ export interface Plans {
   readonly plans: readonly InheritancePlan[];
 }
 
+interface OwnPlansProps {
+  /** `device` asks no guardian, and so misses changes made on the owner's other devices. */
+  readonly source?: 'guardians' | 'device';
+  /** A backup to include even if the owner has deleted it. */
+  readonly including?: string | undefined;
+  readonly children: (own: Plans) => React.JSX.Element;
+}
+
 /** Loads the device's plans once per visit. They stay fixed meanwhile, so that a save cannot reset the page's form. */
-export function OwnPlans({ children }: { readonly children: (own: Plans) => React.JSX.Element }): React.JSX.Element {
+export function OwnPlans({ source = 'guardians', including, children }: OwnPlansProps): React.JSX.Element {
   const freshOverview = useFreshOverview();
   const visit = useId();
+  const { pathname } = useLocation();
   const { data, error } = useQuery({
-    queryKey: ['plans', visit],
+    queryKey: ['plans', visit, pathname],
     queryFn: async (): Promise<Plans> => {
       const overview = await freshOverview();
+      const read = source === 'device' ? 'readPolicy' : 'fetchPolicy';
       const items = await Promise.all(
-        overview.backups.filter(isInherited).map(async (backup) => ({
-          backup,
-          policy: await portalClient().fetchPolicy(backup.backupId, backup.federationId),
-        })),
+        overview.backups
+          .filter((backup) => isInherited(backup) || (backup.heirs !== null && backup.backupId === including))
+          .map(async (backup) => ({
+            backup,
+            policy: await portalClient()[read](backup.backupId, backup.federationId),
+          })),
       );
       return { overview, plans: plansOf(items, overview.federations, Date.now()) };
     },

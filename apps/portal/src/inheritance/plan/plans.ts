@@ -1,7 +1,7 @@
 /** Derives inheritance plans from the policies of the owner's backups (ADR 40). */
 import type { OwnPolicy } from '@wardkeep/client';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import { normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
+import { LIMITS, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
 import { draftOf, type ExecutorDraft, unreadableExecutors } from './family-draft.js';
 
 export interface PlanItem {
@@ -65,3 +65,18 @@ export const backupIdsOf = ({ items }: InheritancePlan): readonly BackupOverview
 
 export const findPlan = (plans: readonly InheritancePlan[], backupId: string | undefined): InheritancePlan | null =>
   plans.find(({ items }) => items.some(({ backup }) => backup.backupId === backupId)) ?? null;
+
+/** Whether another item can name the same people. That needs their names, which only the plan's content has. */
+export const canGrow = ({ people, items: [first] }: InheritancePlan): boolean =>
+  people.length > 0 && unreadableExecutors(first.policy).length === 0;
+
+/** The waiting period that guardians enforce, with their default and minimum. */
+export function waitingSecondsOf(
+  policy: Pick<OwnPolicy, 'paths'> | null,
+  { policies }: Pick<FederationView, 'policies'>,
+  unlock: InheritancePlan['unlock'],
+): number {
+  const asked = policy?.paths.inheritance?.waitingSeconds ?? policies.inheritanceWaitingSeconds;
+  const floor = unlock === 'quorum' ? LIMITS.shortestQuorumWaitingSeconds : LIMITS.shortestWaitingSeconds;
+  return policies.trial === true ? asked : Math.max(asked, floor);
+}

@@ -5,7 +5,7 @@ import { isMailFit } from './draft-fault.js';
 import type { ReachDraft } from './family-draft.js';
 
 /** Address and language for automatic notifications. */
-export function MailFields<R extends ReachDraft>({
+function MailFields<R extends ReachDraft>({
   reach,
   onChange,
   isExecutor = false,
@@ -45,6 +45,7 @@ export function MailFields<R extends ReachDraft>({
 export function ReachFields<R extends ReachDraft>(props: {
   readonly reach: R;
   readonly onChange: (reach: R) => void;
+  readonly isExecutor?: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation('later');
   const { reach, onChange } = props;

@@ -48,7 +48,7 @@ export default function ReviewPage(): React.JSX.Element {
             </ol>
             <Group gap="sm">
               <Button variant="light" component={Link} to={`/backups/${backup.backupId}/family`}>
-                {t('family.offer.go')}
+                {t('family.conditions.title')}
               </Button>
               <Button variant="default" component={Link} to="/backups">
                 {t('family.yearly.toBackups')}

@@ -1,0 +1,57 @@
+import { NativeSelect } from '@mantine/core';
+import type { FederationView } from '@wardkeep/client/browser';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { NOBODY } from '../../backups/enrolment/draft.js';
+import { Folded } from '../../backups/enrolment/folded.js';
+import { IdentityForm } from '../../backups/enrolment/identity-form.js';
+import { isMailFit } from './draft-fault.js';
+import type { ExecutorDraft, ReachDraft } from './family-draft.js';
+import { ReachFields } from './reach-fields.js';
+
+interface BeneficiaryFormProps {
+  /** Empty while the guardians are not known yet. */
+  readonly guardians: FederationView['guardians'];
+  /** Undefined for a new beneficiary. */
+  readonly initial: ExecutorDraft | undefined;
+  readonly next?: string;
+  readonly onBack: () => void;
+  readonly onDone: (person: ExecutorDraft) => void;
+}
+
+/** Asks for a beneficiary's name and date of birth. Contact details are optional and folded away. */
+export function BeneficiaryForm({ guardians, initial, next, onBack, onDone }: BeneficiaryFormProps): React.JSX.Element {
+  const { t, i18n } = useTranslation('later');
+  const [reach, setReach] = useState<ReachDraft>(initial ?? { contact: '', mail: '', language: i18n.language });
+  const [guardianIndex, setGuardianIndex] = useState(initial?.guardianIndex ?? null);
+  return (
+    <IdentityForm
+      whose="beneficiary"
+      initial={initial ?? NOBODY}
+      next={next}
+      onBack={onBack}
+      onDone={({ identity }) => {
+        if (!isMailFit(reach)) return;
+        const { contact, mail, language } = reach;
+        onDone({ digest: null, identity, guardianIndex, contact: contact.trim(), mail, language });
+      }}
+    >
+      <Folded title={t('family.person.more')} mustShow={!isMailFit(reach)}>
+        <ReachFields reach={reach} onChange={setReach} isExecutor />
+        {guardians.length === 0 ? null : (
+          <NativeSelect
+            size="md"
+            label={t('family.person.guardian')}
+            description={t('family.person.guardianText')}
+            value={guardianIndex === null ? '' : String(guardianIndex)}
+            data={[
+              { value: '', label: t('family.person.noGuardian') },
+              ...guardians.map(({ index, name }) => ({ value: String(index), label: name })),
+            ]}
+            onChange={({ currentTarget: { value } }) => setGuardianIndex(value === '' ? null : Number(value))}
+          />
+        )}
+      </Folded>
+    </IdentityForm>
+  );
+}

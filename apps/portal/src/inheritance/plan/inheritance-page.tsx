@@ -1,0 +1,141 @@
+import { Alert, Button, Group, Text } from '@mantine/core';
+import type { BackupOverview } from '@wardkeep/client/browser';
+import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { Link, Navigate, useLocation } from 'react-router';
+import { StorageWarning } from '../../shell/storage-warning.js';
+import { WindingDownNotice } from '../../shell/winding-down-notice.js';
+import { draftOf } from './family-draft.js';
+import { OwnPlans, type Plans } from './own-plans.js';
+import { canGrow, idOf, type InheritancePlan, waitingSecondsOf } from './plans.js';
+import { changesOf } from './save-plan.js';
+import { usePlanName } from './use-plan-name.js';
+
+/** The outcome of the enrolment that led here. */
+interface Arrival {
+  readonly backupId?: string;
+  /** Number of guardians that do not have their part yet. */
+  readonly missing?: number;
+  /** Labels of the plan's items that the secret phrase is not known to open. */
+  readonly others?: readonly string[];
+}
+
+function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Element {
+  const { t } = useTranslation(['app', 'later']);
+  const format = useFormat();
+  const now = useNow(60_000);
+  const name = usePlanName()(plan);
+  const { federation, unlock, items } = plan;
+  const [{ policy }] = items;
+  const id = idOf(plan);
+  const saved = draftOf(policy);
+  const isUniform = changesOf(items, { draft: saved, saved, now }).length === 0;
+  const seconds = waitingSecondsOf(policy, federation, unlock);
+  const waiting = seconds === 0 ? t('plan.noWaiting') : t('plan.waiting', { span: format.duration(seconds * 1000) });
+  return (
+    <SectionCard title={name} text={`${t(`plan.opens.${unlock}`)} ${isUniform ? waiting : t('plan.mixed')}`}>
+      <WindingDownNotice federation={federation} />
+      <ul className="portal-rows">
+        {items.map(({ backup }) => (
+          <li key={backup.backupId}>
+            <Text component="span" fw={600}>
+              {backup.label || t('backups.unnamed')}
+            </Text>
+            {backup.heirsSince !== null || backup.isWill ? (
+              <Text component="span" size="sm" c="dimmed">
+                {t(backup.heirsSince === null ? 'plan.onlyAfterDeath' : 'plan.released')}
+              </Text>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+      {canGrow(plan) ? null : <Text size="sm">{t('plan.nameFirst')}</Text>}
+      <Group gap="sm">
+        {canGrow(plan) && !federation.isWindingDown ? (
+          <>
+            <Button variant="light" leftSection={<Icon name="plus" />} component={Link} to={`/inheritance/${id}/item`}>
+              {t('plan.addItem')}
+            </Button>
+            <Button variant="light" leftSection={<Icon name="plus" />} component={Link} to={`/inheritance/${id}/will`}>
+              {t('plan.addWill')}
+            </Button>
+          </>
+        ) : null}
+        <Button variant="default" component={Link} to={`/backups/${id}/family`}>
+          {t('family.conditions.title')}
+        </Button>
+        <Button
+          variant="default"
+          leftSection={<Icon name="print" />}
+          component={Link}
+          to={`/inheritance/letters?backup=${id}`}
+        >
+          {t('family.toLetters')}
+        </Button>
+      </Group>
+    </SectionCard>
+  );
+}
+
+function OutsideCard({ backups }: { readonly backups: readonly BackupOverview[] }): React.JSX.Element {
+  const { t } = useTranslation(['app', 'later']);
+  return (
+    <SectionCard title={t('plan.outside')}>
+      <ul className="portal-rows">
+        {backups.map(({ backupId, label }) => (
+          <li key={backupId}>
+            <Text component="span" fw={600} id={`label-${backupId}`}>
+              {label || t('backups.unnamed')}
+            </Text>
+            <Button
+              variant="light"
+              aria-describedby={`label-${backupId}`}
+              component={Link}
+              to={`/inheritance/include/${backupId}`}
+            >
+              {t('plan.include')}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </SectionCard>
+  );
+}
+
+function Inheritance({ overview, plans }: Plans): React.JSX.Element {
+  const { t } = useTranslation(['app', 'later']);
+  const format = useFormat();
+  const { backupId, missing = 0, others = [] } = (useLocation().state ?? {}) as Arrival;
+  const added = overview.backups.find((backup) => backup.backupId === backupId);
+  const outside = overview.backups.filter(({ heirs, endsAt }) => heirs === null && endsAt === null);
+  if (plans.length === 0 && outside.length === 0) return <Navigate replace to="/inheritance/new" />;
+  return (
+    <Page title={t('plan.title')} {...(plans.length === 0 ? { text: t('plan.empty') } : {})}>
+      {added === undefined ? null : (
+        <>
+          <Alert color="ward" role="status" icon={<Icon name="check" />}>
+            {t('plan.added', { label: added.label })} {missing === 0 ? null : t('kit.missing', { count: missing })}
+          </Alert>
+          <StorageWarning />
+        </>
+      )}
+      {others.length === 0 ? null : (
+        <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+          {t('plan.otherPhrase', { labels: format.list(others) })}
+        </Alert>
+      )}
+      {plans.map((plan) => (
+        <PlanCard key={idOf(plan)} plan={plan} />
+      ))}
+      {outside.length === 0 ? null : <OutsideCard backups={outside} />}
+      <Button size="lg" variant="light" leftSection={<Icon name="people" />} component={Link} to="/inheritance/new">
+        {t('plan.add')}
+      </Button>
+    </Page>
+  );
+}
+
+/** Lists the beneficiaries and their items. An owner without any backup starts with the first beneficiary. */
+export default function InheritancePage(): React.JSX.Element {
+  return <OwnPlans>{(own) => <Inheritance {...own} />}</OwnPlans>;
+}

@@ -1,0 +1,59 @@
+/** Applies one set of release conditions to several items, each of which has its own policy (ADR 40). */
+import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
+import { draftOf, executorsIn, type FamilyDraft, signedOf } from './family-draft.js';
+import { personKey, type PlanItem } from './plans.js';
+
+interface Edit {
+  readonly draft: FamilyDraft;
+  /** The state of the form before the owner changed it. */
+  readonly saved: FamilyDraft;
+  readonly now: number;
+}
+
+interface ItemChange {
+  readonly item: PlanItem;
+  readonly draft: FamilyDraft;
+}
+
+/** The same for drafts that differ only in order, or in how a name is typed. */
+function contentOf({ executors, papers, ...rest }: FamilyDraft, now: number): string {
+  const people = executors.map(({ identity, guardianIndex, contact, mail, language }) =>
+    JSON.stringify([personKey(identity, now), guardianIndex, contact.trim(), mail.trim(), language]),
+  );
+  return JSON.stringify([people.sort(), [...papers].sort(), rest]);
+}
+
+/** The items that differ from the draft. Each keeps its digests, and its warning address unless that was edited. */
+export function changesOf(items: readonly PlanItem[], { draft, saved, now }: Edit): readonly ItemChange[] {
+  const isOwnerEdited = JSON.stringify(draft.owner) !== JSON.stringify(saved.owner);
+  return items.flatMap((item) => {
+    const own = draftOf(item.policy);
+    const digests = new Map(own.executors.map(({ identity, digest }) => [personKey(identity, now), digest]));
+    const executors = draft.executors.map((each) => ({
+      ...each,
+      digest: digests.get(personKey(each.identity, now)) ?? null,
+    }));
+    const wanted = { ...draft, executors, owner: isOwnerEdited ? draft.owner : own.owner };
+    return contentOf(wanted, now) === contentOf(own, now) ? [] : [{ item, draft: wanted }];
+  });
+}
+
+/**
+ * Signs the policies one by one, and stops at the first failure.
+ *
+ * @param onSaved - receives each item with its new policy, so that a retry leaves it out
+ */
+export async function saveChanges(
+  client: Pick<BrowserClient, 'nameExecutors' | 'changePolicy' | 'readPolicy'>,
+  changes: readonly ItemChange[],
+  onSaved: (item: PlanItem) => void,
+  options: CallOptions,
+): Promise<void> {
+  for (const { item, draft } of changes) {
+    const { backup, policy } = item;
+    const { backupId, federationId } = backup;
+    const named = await client.nameExecutors(executorsIn(draft), { federationId, before: policy.plan }, options);
+    await client.changePolicy({ backupId, federationId, ...signedOf(draft, named, policy) }, options);
+    onSaved({ backup, policy: await client.readPolicy(backupId, federationId, options) });
+  }
+}
