@@ -1,12 +1,15 @@
 import { Button, Stack } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { Page } from '@wardkeep/ui';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useOverview } from '../../device/use-overview.js';
 import { BeneficiaryForm } from '../../inheritance/plan/beneficiary-form.js';
 import type { ExecutorDraft } from '../../inheritance/plan/family-draft.js';
 import { OwnPlans } from '../../inheritance/plan/own-plans.js';
+import { openedCode } from '../../links/opened-link.js';
+import { divertLetter } from '../../links/opened-paper.js';
 import { Problem } from '../../shell/problem.js';
 import { usePlace } from '../../shell/use-place.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -35,6 +38,7 @@ export default function ProtectPage({
   const [place, setPlace] = usePlace<Place>('place', { step: forBeneficiary ? 'person' : 'invite' });
   const [kept, keepPerson, forgetPerson] = useSessionState<ExecutorDraft | null>('wardkeep-beneficiary', null);
   const person = forBeneficiary ? kept : null;
+  const [opened] = useState(openedCode);
   const navigate = useNavigate();
   const back = (): void => void navigate(-1);
   const earlier = forBeneficiary ? 3 : 2;
@@ -61,7 +65,9 @@ export default function ProtectPage({
       <Page key="invite" step={[earlier - 1, total]} title={t('join.title')} text={t('join.text')}>
         <InviteStep
           overview={data}
-          onJoined={(federation, isKnown) => {
+          onJoined={(federation, isKnown, code) => {
+            // Opening a link has already asked which flow is meant.
+            if (code !== opened && divertLetter(code, 'protect')) return;
             const isChecked = isKnown && hasBackupWith(data, federation) && !federation.isWindingDown;
             setPlace({ step: isChecked ? 'protect' : 'check', federation });
           }}
