@@ -10,7 +10,7 @@ import {
   unpadPadme,
   utf8,
 } from '@wardkeep/crypto';
-import { KDF_FLOOR } from '@wardkeep/protocol';
+import { KDF_FLOOR, normalizePassphrase, passphraseForms } from '@wardkeep/protocol';
 import {
   type ClientContext,
   InputError,
@@ -37,12 +37,13 @@ const MIN_PASSPHRASE_LENGTH = 8;
  * const text = await exportState(oldContext, passphrase);
  * await importState(newContext, text, { passphrase });
  * ```
- * @param passphrase - at least 8 characters
+ * @param passphrase - at least 8 characters; invisible ones and white space at its ends are ignored
  * @returns text made of letters, digits, `-`, `_` and `:`
  * @throws InputError PASSPHRASE_MISSING if the passphrase is too short
  */
 export async function exportState(context: Pick<ClientContext, 'store' | 'rng'>, passphrase: string): Promise<string> {
-  if ([...passphrase].length < MIN_PASSPHRASE_LENGTH) {
+  const typed = normalizePassphrase(passphrase);
+  if ([...typed].length < MIN_PASSPHRASE_LENGTH) {
     throw new InputError(
       'PASSPHRASE_MISSING',
       `passphrase must be at least ${String(MIN_PASSPHRASE_LENGTH)} characters`,
@@ -50,7 +51,7 @@ export async function exportState(context: Pick<ClientContext, 'store' | 'rng'>,
   }
   const text = encodeDeviceState(await readState(context));
   const salt = context.rng.bytes(SALT_BYTES);
-  const key = await keyOf(passphrase, salt);
+  const key = await keyOf(typed, salt);
   const sealed = sealAead(key, padPadme(utf8(text)), AAD, context.rng);
   key.fill(0);
   return `${SEALED}${encodeBase64url(salt)}:${encodeBase64url(sealed)}`;
@@ -121,16 +122,20 @@ async function openExport(text: string, passphrase: string | undefined): Promise
   if (saltBytes.length !== SALT_BYTES) {
     throw new InputError('STATE_MALFORMED', `salt of exported state must be ${String(SALT_BYTES)} bytes`);
   }
-  const key = await keyOf(passphrase, saltBytes);
-  try {
-    return fromUtf8(unpadPadme(openAead(key, sealedBytes, AAD)));
-  } catch (cause) {
-    throw new InputError('PASSPHRASE_WRONG', 'exported state cannot be decrypted: wrong passphrase or altered text', {
-      cause,
-    });
-  } finally {
-    key.fill(0);
+  let cause: unknown;
+  for (const form of passphraseForms(passphrase)) {
+    const key = await keyOf(form, saltBytes);
+    try {
+      return fromUtf8(unpadPadme(openAead(key, sealedBytes, AAD)));
+    } catch (error) {
+      cause = error;
+    } finally {
+      key.fill(0);
+    }
   }
+  throw new InputError('PASSPHRASE_WRONG', 'exported state cannot be decrypted: wrong passphrase or altered text', {
+    cause,
+  });
 }
 
 function decode(text: string): Uint8Array {

@@ -31,13 +31,14 @@ export async function* encryptAge(
 /**
  * Decrypts a stream in constant memory. Every chunk is authenticated, but truncation is detected only at the end.
  *
+ * @param passphrase - one, or several to try in turn
  * @throws CryptoError PASSPHRASE_WRONG; FILE_MALFORMED when it is not a passphrase-encrypted age file; FILE_TRUNCATED
  *   when it ends early or its last chunk is altered; FILE_ALTERED; any error of the input stream
  */
-export async function* decryptAge(file: Chunks, passphrase: string): AsyncGenerator<Uint8Array> {
+export async function* decryptAge(file: Chunks, passphrase: string | readonly string[]): AsyncGenerator<Uint8Array> {
   const source = watch(file);
   const decrypter = new Decrypter();
-  decrypter.addPassphrase(passphrase);
+  for (const each of [passphrase].flat()) decrypter.addPassphrase(each);
   let plain: ReadableStream<Uint8Array>;
   try {
     plain = await decrypter.decrypt(streamOf(source.chunks));

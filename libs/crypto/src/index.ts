@@ -5,6 +5,7 @@
  * Await {@link cryptoReady} once at start.
  */
 export { aeadOverhead, openAead, sealAead } from './aead.js';
+export { dearmorAge, isArmoredAge } from './age-armor.js';
 export { AGE_FIRST_LINE, decryptAge, encryptAge, isAgeFile, type Chunks } from './age.js';
 export { openAesGcm, pbkdf2Sha256 } from './aes-gcm.js';
 export { argon2id, type Argon2idParams } from './argon2id.js';

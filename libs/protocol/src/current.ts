@@ -563,6 +563,7 @@ export {
 } from './reshare/state-machine.js';
 
 // Share files
+export { encryptShareFile, isEncryptedShareFile } from './share-files/container.js';
 export { SHARE_FILE_FORMAT, SHARE_FILE_SUFFIX, shareFileName, type ShareFileHeader } from './share-files/header.js';
 export { openShareFile, type OpenShareFile, type SharedTable, type ShareRow } from './share-files/read-share-file.js';
 export { writeShareFile, type ShareCell, type ShareTable } from './share-files/write-share-file.js';

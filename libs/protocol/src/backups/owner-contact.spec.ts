@@ -2,7 +2,11 @@ import { describe, expect, it } from '@jest/globals';
 import { findMailAddress, withOwnerContact, type OwnerContactChange } from './owner-contact.js';
 import { EMPTY_PLAN } from './plan.js';
 
-describe('an e-mail address in free text', () => {
+describe('an email address in free text', () => {
+  it('may be international', () => {
+    expect(findMailAddress('044 555 01 01, jörg@bücher.example.')).toBe('jörg@xn--bcher-kva.example');
+  });
+
   it.each([
     'anna@example.org',
     ' +41 44 555 01 01,anna@example.org ',
@@ -12,10 +16,15 @@ describe('an e-mail address in free text', () => {
     'anna@example.org / work@example.com',
   ])('is found in %j', (text) => expect(findMailAddress(text)).toBe('anna@example.org'));
 
-  it.each(['', '+41 44 555 01 01', 'anna@example', '@anna@example.social', 'jörg@example.org', 'anna @example.org'])(
-    'is not guessed from %j',
-    (text) => expect(findMailAddress(text)).toBeNull(),
-  );
+  it.each([
+    '',
+    '+41 44 555 01 01',
+    'anna@example',
+    '@anna@example.social',
+    '邮箱anna@example.org',
+    'mail=anna@example.org',
+    'anna @example.org',
+  ])('is not guessed from %j', (text) => expect(findMailAddress(text)).toBeNull());
 });
 
 describe('a change to how an owner is reached', () => {

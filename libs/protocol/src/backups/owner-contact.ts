@@ -3,10 +3,17 @@ import { plainText } from '../encryption/identity/typed-identity.js';
 import { parseMailAddress } from '../input/mail-address.js';
 import type { Plan } from './plan.js';
 
-/** @returns the first e-mail address in free text such as `+41 44 555 01 01, anna@example.org`; null if there is none */
+/** A label may be stuck to the address, as in `mail=anna@…` or in a script that is written without spaces. */
+const AMBIGUOUS =
+  /[!#$%&*=?^`{}~]|[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}][a-z\d]|[a-z][\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/iu;
+
+/** @returns the first email address in free text such as `+41 44 555 01 01, anna@example.org`; null if there is none */
 export function findMailAddress(text: string): string | null {
   const words = text.split(/[\s,;:<>()[\]"“”«»/|]+/).map((word) => word.replaceAll(/^'+|['.!?]+$/g, ''));
-  return words.map(parseMailAddress).find((address) => address !== null) ?? null;
+  return (
+    words.map((word) => (AMBIGUOUS.test(word) ? null : parseMailAddress(word))).find((address) => address !== null) ??
+    null
+  );
 }
 
 /** The owner's warning address, or else one in the contact text, where earlier releases stored it; null if none. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url, generateSealingKeyPair, SecretBytes } from '@wardkeep/crypto';
+import * as z from 'zod';
 import { reshared } from '../membership/members.fixture.js';
 import { buildPolicy, DEFAULT_INHERITANCE, planKeyOf, type PolicyToSign } from './build-policy.js';
 import { federationOf, ISSUED_AT, OWNER, seededRng } from './enrolment.fixture.js';
@@ -15,6 +16,7 @@ import {
   type Plan,
 } from './plan.js';
 import { verifyPolicy } from './verify-policy.js';
+import { fromStoredMail, toStoredMail } from './stored-mail-address.js';
 
 const FOUNDED = federationOf(3);
 const ownerKey = encodeBase64url(OWNER.publicKey) as never;
@@ -48,6 +50,15 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
     expect(readPlan(body, (await open(one))!)).toEqual(PLAN);
     expect(await open(two)).toBeNull();
     expect(await open(one, { ...body, number: 2 })).toBeNull();
+  });
+
+  it('keeps international addresses, in a form that earlier releases accept', async () => {
+    const withMail = (mail: string): Plan => ({ ...PLAN, informed: [{ ...PLAN.owner, name: 'José', mail }] });
+    const { policy } = await build(withMail('josé@bücher.example'));
+    expect(await openOwnPlan(policy.body, planKeyOf(OWNER, backupId))).toEqual(withMail('josé@xn--bcher-kva.example'));
+    expect(z.email().parse(toStoredMail('josé@example.org'))).toBe('am9zw6lAZXhhbXBsZS5vcmc@utf8.invalid');
+    const forged = `${Buffer.from('a@example.org\r\nBcc: b').toString('base64url')}@utf8.invalid`;
+    expect([forged, 'a@utf8.invalid'].map(fromStoredMail)).toEqual([forged, 'a@utf8.invalid']);
   });
 
   it('opens for nobody but its owner once the sealed keys are erased', async () => {

@@ -1,3 +1,4 @@
+/** The admin API's rule for new passphrases and passwords. */
 import * as z from 'zod';
 import { findPassphraseFault, normalizePassphrase } from './passphrase.js';
 

@@ -7,7 +7,7 @@ import { findDocumentFormat } from './text-file.js';
 
 /** Invisible characters, except joiners where they shape a cursive script or an emoji, and so are seen and typed. */
 const INVISIBLE =
-  /(?!(?<=[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d][\p{L}\p{Extended_Pictographic}]|(?<=\p{Emoji})\ufe0f)\p{Default_Ignorable_Code_Point}/gu;
+  /(?!(?<=[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d][\p{L}\p{Extended_Pictographic}]|(?<=\p{Extended_Pictographic})\ufe0f|\ufe0f\u20e3)\p{Default_Ignorable_Code_Point}/gu;
 
 /**
  * Returns a passphrase as a keyboard produces it: NFC, without invisible characters or white space at its ends, and
@@ -15,15 +15,17 @@ const INVISIBLE =
  * characters that keyboards have, such as º, and `age -d` would then reject the typed passphrase.
  */
 export function normalizePassphrase(text: string): string {
-  return text
+  const typed = text
     .replace(INVISIBLE, '')
-    .replace(/\p{Zs}/gu, ' ')
+    .replace(/[\t\p{Zs}]/gu, ' ')
     .replace(/[\u2018-\u201b]/g, "'")
     .replace(/[\u201c-\u201f]/g, '"')
     .replace(/[\u2010-\u2015\u2212]/g, '-')
     .replace(/[\u2026\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
     .trim()
     .normalize('NFC');
+  // Removing or composing a character can leave a joiner with nothing to shape.
+  return typed === text ? text : normalizePassphrase(typed);
 }
 
 /** Returns why a new passphrase could not be typed again, as in "has more than one line: …"; null if it could. */
@@ -34,7 +36,7 @@ export function findPassphraseFault(text: string): string | null {
   if (typed === '') return 'is empty';
   if (/[\0\ufffd\p{Cs}]/u.test(typed)) return 'is not UTF-8 text: type it, or save it with that encoding';
   if (/[\n\r\u0085\u2028\u2029]/.test(typed)) return 'has more than one line: put it on a single line';
-  return /\p{Cc}/u.test(typed) ? 'contains a tab or another control character: remove it' : null;
+  return /\p{Cc}/u.test(typed) ? 'contains a control character: remove it' : null;
 }
 
 /**

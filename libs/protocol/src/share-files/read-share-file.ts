@@ -1,16 +1,13 @@
 /** Reads share files, treating their content as untrusted (docs/protocol/share-files.md). */
 import {
-  AGE_FIRST_LINE,
+  type Chunks,
   concatBytes,
   CryptoError,
   decodeBase64url,
   decryptAge,
   encodeBase64url,
-  isAgeFile,
   runningSha256,
   SecretBytes,
-  utf8,
-  type Chunks,
 } from '@wardkeep/crypto';
 import type { z } from 'zod';
 import { isEarlyExport, unrestorableExport } from '../early-format/export-format.js';
@@ -24,6 +21,7 @@ import {
   type ShareFileHeader,
 } from './header.js';
 import type { ShareCell } from './write-share-file.js';
+import { openContainer, passphrasesToTry } from './container.js';
 
 /** A row and its table. All rows of a table share one `table` object. */
 export interface ShareRow {
@@ -52,31 +50,28 @@ export interface OpenShareFile {
   readonly rows: AsyncGenerator<ShareRow>;
 }
 
-/** Number of bytes needed to detect the file type. */
-const FIRST_BYTES = 32;
-const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
-const PLAIN_START = utf8('{"wardkeep":"share-file"');
-
 /**
- * Opens a share file, encrypted or not.
+ * Opens a share file: plain, encrypted, or encrypted and armored.
  *
- * @param passphrase - null to try without one
+ * @param passphrase - as typed, or several readings of it, the likeliest first; null to try without one
  * @param options - `acceptsEarlyExport` also accepts an early-format export
  * @throws ProtocolError SHARE_FILE_EARLY_FORMAT, PASSPHRASE_MISSING, PASSPHRASE_WRONG, SHARE_FILE_UNKNOWN,
  *   SHARE_FILE_NEWER, SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED; or any error of the stream
  */
 export async function openShareFile(
   file: Chunks,
-  passphrase: string | null,
+  passphrase: string | readonly string[] | null,
   options: { readonly acceptsEarlyExport?: boolean } = {},
 ): Promise<OpenShareFile> {
-  const { start, whole } = await peek(file);
-  const isEncrypted = isAgeFile(start);
-  if (isEncrypted && passphrase === null)
+  const { kind, content } = await openContainer(file);
+  if (kind === 'truncated') throw truncated();
+  if (kind === 'unknown') throw unknown();
+  if (kind === 'encrypted' && passphrase === null)
     throw new ProtocolError('PASSPHRASE_MISSING', 'share file is encrypted: its passphrase is needed');
-  if (!isEncrypted && !startsAsPlain(start)) throw isCutOff(start) ? truncated() : unknown();
   const lines = withShareFileErrors(
-    isEncrypted ? linesOf(decryptAge(whole, passphrase ?? '')) : asWritten(linesOf(whole)),
+    kind === 'plain'
+      ? asWritten(linesOf(content))
+      : linesOf(decryptAge(content, passphrasesToTry([passphrase ?? ''].flat()))),
   );
   const first = await nextLine(lines);
   const header = headerOf(first);
@@ -167,39 +162,6 @@ function parse(line: Uint8Array): unknown {
     throw altered();
   }
 }
-
-/** Reads a file's first bytes, and returns them with the whole stream, minus any byte order mark. */
-async function peek(file: Chunks): Promise<{ start: Uint8Array; whole: Chunks }> {
-  const chunks = file[Symbol.asyncIterator]();
-  let start: Uint8Array = new Uint8Array();
-  while (start.length < FIRST_BYTES) {
-    const next = await chunks.next();
-    if (next.done === true) break;
-    start = concatBytes(start, next.value);
-  }
-  if (BYTE_ORDER_MARK.every((byte, at) => byte === start[at])) start = start.subarray(BYTE_ORDER_MARK.length);
-  async function* whole(): AsyncGenerator<Uint8Array> {
-    try {
-      yield start;
-      for (;;) {
-        const next = await chunks.next();
-        if (next.done === true) return;
-        yield next.value;
-      }
-    } finally {
-      await chunks.return?.();
-    }
-  }
-  return { start, whole: whole() };
-}
-
-const startsAsPlain = (start: Uint8Array): boolean => PLAIN_START.every((byte, at) => byte === start[at]);
-
-/** Whether the file is a proper prefix of a share file's first bytes. */
-const isCutOff = (start: Uint8Array): boolean =>
-  [PLAIN_START, AGE_FIRST_LINE].some(
-    (whole) => start.length < whole.length && start.every((byte, at) => byte === whole[at]),
-  );
 
 const CODES: Readonly<Record<string, ProtocolErrorCode>> = {
   PASSPHRASE_WRONG: 'PASSPHRASE_WRONG',

@@ -1,9 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { concatBytes, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { concatBytes, decryptAge, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto';
 import { shareFileName, type ShareFileHeader } from './header.js';
 import { openShareFile } from './read-share-file.js';
 import { writeShareFile, type ShareCell, type ShareTable } from './write-share-file.js';
 import fc from 'fast-check';
+import { encryptShareFile, isEncryptedShareFile } from './container.js';
 
 const PASSPHRASE = 'correct horse';
 const HEADER: ShareFileHeader = {
@@ -168,5 +169,60 @@ describe('a share file', () => {
       for (;;) yield Promise.resolve(new Uint8Array(8 * 1024 * 1024).fill(120));
     }
     await expect(openShareFile(endless(), null)).rejects.toMatchObject({ code: 'SHARE_FILE_ALTERED' });
+  });
+});
+
+describe('when the passphrase of a share file has characters that nobody sees', () => {
+  const ODD = ['zwölf Möwen\r\n', ' zwo\u0308lf\u00a0Möwen\u200b', 'zwölf\nMöwen', '{\\rtf1 zw\ufffdlf}'];
+  /** Earlier releases passed the text to age unchanged. */
+  const earlier = async (text: string) => gather(encryptAge(pieces(await plainFile()), text, 1));
+
+  it.each(ODD.slice(0, 2))('opens a new file with %j and as typed, also in age itself', async (text) => {
+    const file = await gather(encryptShareFile(pieces(await plainFile()), text, 1));
+    expect([await codeFor(file, text), await codeFor(file, 'zwölf Möwen')]).toEqual(['none', 'none']);
+    expect(await gather(decryptAge(pieces(file), 'zwölf Möwen'))).toEqual(await plainFile());
+    expect(await codeFor(file, 'zwolf Mowen')).toBe('PASSPHRASE_WRONG');
+  });
+
+  it.each(ODD)("opens an earlier release's file with the same %j", async (text) => {
+    expect(await codeFor(await earlier(text), text)).toBe('none');
+  });
+
+  it.each(['\n', '\r\n'])("opens an earlier release's file as typed, if its passphrase ended in %j", async (end) => {
+    expect(await codeFor(await earlier(`zwölf Möwen${end}`), 'zwölf Möwen')).toBe('none');
+  });
+});
+
+describe('when a share file is armored or was saved by a shell', () => {
+  const armored = async (): Promise<string> => {
+    const lines = Buffer.from(await sealedFile())
+      .toString('base64')
+      .replace(/.{64}(?!$)/g, '$&\n');
+    return `-----BEGIN AGE ENCRYPTED FILE-----\n${lines}\n-----END AGE ENCRYPTED FILE-----\n`;
+  };
+
+  it.each([
+    ['as age writes it', (text: string) => utf8(text)],
+    ['with a byte order mark and blank lines', (text: string) => utf8(`\uFEFF\n${text}\n`.replaceAll('\n', ' \r\n'))],
+    ['in UTF-16', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ])('reads armor %s, in pieces of any size', async (_title, save) => {
+    const file = save(await armored());
+    const { rows } = await readAll(await plainFile());
+    for (const size of [1, 7, 5000]) expect((await readAll(file, PASSPHRASE, size)).rows).toEqual(rows);
+    expect(await isEncryptedShareFile(pieces(file))).toBe(true);
+    expect(await codeFor(file, null)).toBe('PASSPHRASE_MISSING');
+  });
+
+  it('tells truncated armor from altered armor', async () => {
+    const text = await armored();
+    expect(await codeFor(utf8(text.slice(0, -101)))).toBe('SHARE_FILE_TRUNCATED');
+    expect(await codeFor(utf8(`${text.slice(0, 400)}!${text.slice(401)}`))).toBe('SHARE_FILE_ALTERED');
+  });
+
+  it('reads an unencrypted file in UTF-16', async () => {
+    const text = Buffer.from(await plainFile())
+      .toString()
+      .replaceAll('\n', '\r\n');
+    expect(await codeFor(Buffer.from(`\uFEFF${text}`, 'utf16le'), null)).toBe('none');
   });
 });

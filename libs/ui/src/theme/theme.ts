@@ -1,5 +1,7 @@
 /** The Mantine theme of both apps. */
 import { type CSSVariablesResolver, createTheme, type MantineColorsTuple } from '@mantine/core';
+import { AS_TYPED } from '../text/as-typed.js';
+import { pasteOneLine } from '../text/paste-one-line.js';
 
 /** The brand's teal. Shade 7 is a background for white text, and shade 3 is for dark backgrounds. */
 const ward: MantineColorsTuple = [
@@ -53,7 +55,7 @@ export const theme = createTheme({
   components: {
     Button: { defaultProps: { size: 'md' } },
     TextInput: { defaultProps: { size: 'md' } },
-    PasswordInput: { defaultProps: { size: 'md' } },
+    PasswordInput: { defaultProps: { size: 'md', ...AS_TYPED, onPaste: pasteOneLine } },
     NumberInput: { defaultProps: { size: 'md' } },
     Textarea: { defaultProps: { size: 'md' } },
     Select: { defaultProps: { size: 'md' } },

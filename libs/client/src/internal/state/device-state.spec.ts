@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, SecretBytes, systemRng } from '@wardkeep/crypto';
-import { toMembershipRecord } from '@wardkeep/protocol';
+import { argon2id, encodeBase64url, padPadme, sealAead, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
+import { KDF_FLOOR, toMembershipRecord } from '@wardkeep/protocol';
 import { buildFederation, sampleStatements, seededRng } from '@wardkeep/testing';
 import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
 import { exportPlainState, exportState, importState } from '../../export-state.js';
@@ -101,6 +101,22 @@ describe('when a state is exported', () => {
     await expect(importState({ store: memoryStore() }, altered, { passphrase })).rejects.toThrowCode(
       'PASSPHRASE_WRONG',
     );
+  });
+
+  it('opens as typed if its passphrase was pasted with invisible characters', async () => {
+    const store = memoryStore();
+    await importState({ store }, await exportState(context, `\u200b${passphrase} `), { passphrase });
+    expect(await store.load()).toBe(encodeDeviceState(full));
+  });
+
+  it("opens an earlier release's export, whose key covers those characters", async () => {
+    const [pasted, salt] = [`\u200b${passphrase} `, systemRng.bytes(16)];
+    const key = await argon2id(utf8(pasted), salt, { ...KDF_FLOOR, outputBytes: 32 });
+    const sealed = sealAead(key, padPadme(utf8(encodeDeviceState(full))), utf8('wardkeep/1/device-state'), systemRng);
+    const store = memoryStore();
+    const text = `wardkeep-state:1:${encodeBase64url(salt)}:${encodeBase64url(sealed)}`;
+    await importState({ store }, text, { passphrase: pasted });
+    expect(await store.load()).toBe(encodeDeviceState(full));
   });
 
   it('is imported without a passphrase only when it was exported so', async () => {

@@ -1,0 +1,93 @@
+/** The layers around a share file's lines: age encryption, its armor, and whatever an editor or a shell has added. */
+import {
+  AGE_FIRST_LINE,
+  concatBytes,
+  dearmorAge,
+  encryptAge,
+  isAgeFile,
+  isArmoredAge,
+  utf8,
+  type Chunks,
+} from '@wardkeep/crypto';
+import { normalizePassphrase, passphraseForms } from '../input/passphrase.js';
+
+/** Enough to detect the file type after a few blank lines. */
+const FIRST_BYTES = 128;
+const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
+const WHITE_SPACE: ReadonlySet<number> = new Set([0x09, 0x0a, 0x0d, 0x20]);
+const PLAIN_START = utf8('{"wardkeep":"share-file"');
+
+interface Container {
+  readonly kind: 'encrypted' | 'plain' | 'truncated' | 'unknown';
+  /** A binary age file, or UTF-8 lines. */
+  readonly content: Chunks;
+}
+
+/** Detects a share file's type, and removes a byte order mark, UTF-16, leading white space and armor. */
+export async function openContainer(file: Chunks): Promise<Container> {
+  const { start, rest } = await peek(file);
+  // Windows PowerShell writes redirected output as UTF-16.
+  const encoding = { 0xff_fe: 'utf-16le', 0xfe_ff: 'utf-16be' }[(start[0] ?? 0) * 256 + (start[1] ?? 0)];
+  const text = encoding === undefined ? { start, rest } : await peek(toUtf8(joined(start, rest), encoding));
+  let from = startsWith(text.start, BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length : 0;
+  while (WHITE_SPACE.has(text.start[from] ?? 0)) from++;
+  const first = text.start.subarray(from);
+  const content = joined(first, text.rest);
+  if (isArmoredAge(first)) return { kind: 'encrypted', content: dearmorAge(content) };
+  if (isAgeFile(first)) return { kind: 'encrypted', content };
+  if (startsWith(first, PLAIN_START)) return { kind: 'plain', content };
+  const isCutOff = startsWith(PLAIN_START, first) || startsWith(AGE_FIRST_LINE, first);
+  return { kind: isCutOff ? 'truncated' : 'unknown', content };
+}
+
+/** Whether a share file needs a passphrase. Only its first bytes are read, and the stream is left open. */
+export async function isEncryptedShareFile(file: Chunks): Promise<boolean> {
+  return (await openContainer(file)).kind === 'encrypted';
+}
+
+/**
+ * Encrypts a share file under the typed form of a passphrase.
+ *
+ * @param workFactor - as for `encryptAge`
+ */
+export function encryptShareFile(plain: Chunks, passphrase: string, workFactor?: number): AsyncGenerator<Uint8Array> {
+  // A schedule saved by an earlier release may have a passphrase of white space only, which must not become empty.
+  return encryptAge(plain, normalizePassphrase(passphrase) || passphrase, workFactor);
+}
+
+/**
+ * The passphrases to try on a share file. Earlier releases kept the line end of `echo` or of a blank line in the
+ * passphrase, and nobody can type that.
+ */
+export function passphrasesToTry(readings: readonly string[]): string[] {
+  const typed = normalizePassphrase(readings[0] ?? '');
+  return [...new Set([...readings.flatMap(passphraseForms), `${typed}\n`, `${typed}\r\n`])];
+}
+
+const startsWith = (bytes: Uint8Array, start: Uint8Array | readonly number[]): boolean =>
+  start.every((byte, at) => byte === bytes[at]);
+
+async function peek(file: Chunks): Promise<{ start: Uint8Array; rest: AsyncIterator<Uint8Array> }> {
+  const rest = file[Symbol.asyncIterator]();
+  let start: Uint8Array = new Uint8Array();
+  while (start.length < FIRST_BYTES) {
+    const next = await rest.next();
+    if (next.done === true) break;
+    start = concatBytes(start, next.value);
+  }
+  return { start, rest };
+}
+
+async function* joined(start: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  try {
+    yield start;
+    for (let next = await rest.next(); next.done !== true; next = await rest.next()) yield next.value;
+  } finally {
+    await rest.return?.();
+  }
+}
+
+async function* toUtf8(chunks: Chunks, encoding: string): AsyncGenerator<Uint8Array> {
+  const decoder = new TextDecoder(encoding);
+  for await (const chunk of chunks) yield utf8(decoder.decode(chunk, { stream: true }));
+}
