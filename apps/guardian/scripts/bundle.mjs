@@ -64,6 +64,8 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
     keepNames: true,
     legalComments: 'inline',
     external: LEFT_OUT,
+    // Its main file is UMD, whose `require` calls a bundler cannot follow.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     plugins: [ownUrls(outdir), optionalPackages],
     banner: {
       js: "import { createRequire as createBundleRequire } from 'node:module';\nconst require = createBundleRequire(import.meta.url);",

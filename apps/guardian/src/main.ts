@@ -3,18 +3,20 @@ import 'reflect-metadata';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
+import { escapeControls, findText, parseNewPassphrase, parseTextFile } from '@wardkeep/protocol';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
 import { loadConfig, type StartOptions } from './platform/config/node-config.js';
 import { removeTemporaryOnSignal } from './platform/files/temporary-files.js';
 import { StartError } from './platform/start-error.js';
 import { codeOf, toStartError } from './platform/system-fault.js';
+import { describeDatabase } from './platform/database/database-url.js';
 
 const USAGE = `usage: wardkeep-guardian COMMAND --dir DIR [options]
 
 Runs and maintains a Wardkeep guardian node.
 
 Commands:
-  init      create a node in DIR and print its setup code
+  init      create a node in DIR, and print its database and setup code
   start     run the node
   migrate   apply pending database migrations and exit
   backup    write a share file, a backup of this guardian's keys and data
@@ -50,7 +52,7 @@ Options of restore:
   --check               verify the file without restoring it
   --replace NAME        confirm overwriting the guardian NAME in DIR, even if data would be lost
 
-backup and restore read the passphrase from standard input. An empty passphrase means no encryption.
+backup and restore read the passphrase from standard input, as one line of text. Empty input means no encryption.
 
 Environment:
   WARDKEEP_DIR          default for --dir
@@ -130,7 +132,8 @@ async function init(values: Values): Promise<void> {
   };
   const file = fileOf(values, { publicPort, adminPort });
   const config = await initNode({ folder, databaseUrl, file, rootKey: values['root-key'], onSetupCode });
-  process.stdout.write(`${JSON.stringify({ folder: config.folder, name: config.file.name, setupCode })}\n`);
+  const database = describeDatabase(config.database);
+  writeJson(process.stdout, { folder: config.folder, name: config.file.name, database, setupCode });
 }
 
 /** Builds the content of `node.json` from the command line. Defaults are filled in later. */
@@ -158,8 +161,8 @@ async function backup(values: Values): Promise<void> {
   if (values.out === undefined) throw new StartError('USAGE', '--out FILE_OR_FOLDER is required');
   removeTemporaryOnSignal();
   const { backUpNode } = await import('./node/back-up-node.js');
-  const made = await backUpNode(await loadConfig(optionsOf(values)), values.out, await readPassphrase());
-  process.stdout.write(`${JSON.stringify(made)}\n`);
+  const made = await backUpNode(await loadConfig(optionsOf(values)), values.out, await readNewPassphrase());
+  writeJson(process.stdout, made);
 }
 
 async function restore(values: Values): Promise<void> {
@@ -176,7 +179,7 @@ async function restore(values: Values): Promise<void> {
     isCheck: values.check === true,
     onProgress: progressReporter(),
   });
-  process.stdout.write(`${JSON.stringify(restored)}\n`);
+  writeJson(process.stdout, restored);
 }
 
 /** Returns a callback that writes a JSON line to standard error each time a step advances by one percent. */
@@ -190,11 +193,27 @@ function progressReporter(): (step: string, done: number) => void {
 }
 
 /** Reads all of standard input, because secrets must not appear in arguments or the environment. */
-async function readPassphrase(): Promise<string | null> {
+async function readStandardInput(): Promise<Buffer | null> {
   const chunks: Buffer[] = [];
   for await (const chunk of process.stdin as AsyncIterable<Buffer>) chunks.push(chunk);
-  const passphrase = Buffer.concat(chunks).toString('utf8');
-  return passphrase === '' ? null : passphrase;
+  const bytes = Buffer.concat(chunks);
+  return bytes.length === 0 ? null : bytes;
+}
+
+async function readNewPassphrase(): Promise<string | null> {
+  const bytes = await readStandardInput();
+  return bytes && parseNewPassphrase(parseTextFile(bytes, 'passphrase'));
+}
+
+/** Earlier releases read the input as UTF-8 whatever its encoding, and their share files still open with it. */
+async function readPassphrase(): Promise<string[] | null> {
+  const bytes = await readStandardInput();
+  return bytes && [findText(bytes), bytes.toString('utf8')].filter((reading) => reading !== null);
+}
+
+/** Writes one line of JSON, which is safe on a terminal. */
+function writeJson(stream: NodeJS.WriteStream, value: object): void {
+  stream.write(`${escapeControls(JSON.stringify(value))}\n`);
 }
 
 async function start(values: Values): Promise<void> {
@@ -255,7 +274,7 @@ function describeFailure(cause: unknown, what = 'node cannot run'): number {
   const isExpected = error instanceof StartError || (error instanceof Error && error.name === 'ProtocolError');
   const code = isExpected ? codeOf(error) : 'INTERNAL';
   const message = error instanceof Error ? error.message : String(error);
-  process.stderr.write(`${JSON.stringify({ code, message })}\n`);
+  writeJson(process.stderr, { code, message });
   return code === 'USAGE' ? 2 : 1;
 }
 

@@ -1,6 +1,6 @@
 // The node's part of the early-format reader. The formats are in `@wardkeep/protocol/early-format`.
-import { cryptoReady, encodeBase64url, encryptAge } from '@wardkeep/crypto';
-import { type ShareFileHeader, writeShareFile } from '@wardkeep/protocol';
+import { cryptoReady, encodeBase64url } from '@wardkeep/crypto';
+import { encryptShareFile, type ShareFileHeader, writeShareFile } from '@wardkeep/protocol';
 import {
   EARLY_TABLES,
   earlyExportHeader,
@@ -54,7 +54,7 @@ export async function exportEarlyNode<T>(
     const header = await describe(config, statements, rootKey.reveal());
     const tables = EARLY_TABLES.map((table) => ({ ...table, pages: earlyPages(statements, table) }));
     const plain = writeShareFile(header, rootKey, tables);
-    const bytes = passphrase === null ? plain : encryptAge(plain, passphrase);
+    const bytes = passphrase === null ? plain : encryptShareFile(plain, passphrase);
     return await save({ header, name: earlyExportName(header), bytes });
   } catch (cause) {
     throw toStartError(cause, 'early-format node cannot be exported');

@@ -111,6 +111,7 @@ async function requestShareFile(config: NodeConfig, passphrase: string | null): 
   if (response.statusCode !== 200) {
     const { code, detail } = (await json(response)) as { code: string; detail?: string };
     if (code === 'SEALED') throw new StartError(code, HOW_TO_OPEN);
+    if (response.statusCode === 400) throw new StartError('USAGE', detail ?? code);
     throw new Error(`the running node rejected the request: ${detail ?? code}`);
   }
   const described = decodeURIComponent(String(response.headers[SHARE_FILE_HEADER]));

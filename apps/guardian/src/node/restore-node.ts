@@ -42,7 +42,8 @@ type RestoreStep = 'write' | 'check';
 interface RestoreOptions {
   readonly options: StartOptions;
   readonly file: string;
-  readonly passphrase: string | null;
+  /** As for `openShareFile`. */
+  readonly passphrase: string | readonly string[] | null;
   /** Content of `node.json` if the folder has none. The name defaults to the one in the share file. */
   readonly node: object;
   /** Name of the guardian on this machine, to confirm that its database may be replaced regardless of its content. */

@@ -3,9 +3,13 @@ import { AS_TYPED, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { findText } from '@wardkeep/protocol';
 import { SecretInput } from '../shell/secret-input.js';
 import KeyFileForm from '../transfer/key-file-form.js';
 import { TakenOver, TakeOverForm } from '../transfer/take-over.js';
+
+/** A file that is not text still fills the field, so that submitting it explains what is wrong. */
+const decode = (bytes: ArrayBuffer): string => findText(new Uint8Array(bytes)) ?? new TextDecoder().decode(bytes);
 
 function Import(): React.JSX.Element {
   const { t } = useTranslation('later');
@@ -22,7 +26,7 @@ function Import(): React.JSX.Element {
     <SectionCard title={t('move.inTitle')} text={t('move.inText')}>
       <TakeOverForm exported={text} passphrase={passphrase} onDone={finish}>
         <Group>
-          <FileButton accept="text/plain" onChange={(file) => void file?.text().then(setText)}>
+          <FileButton accept="text/plain" onChange={(file) => void file?.arrayBuffer().then(decode).then(setText)}>
             {(button) => (
               <Button {...button} variant="default" leftSection={<Icon name="file" />}>
                 {t('move.chooseFile')}

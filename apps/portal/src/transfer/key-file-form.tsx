@@ -2,6 +2,7 @@ import { Alert, Button, Group, Stack } from '@mantine/core';
 import { ErrorNotice, Form, Icon, saveFile } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { normalizePassphrase } from '@wardkeep/protocol';
 import { useTask } from '../device/use-task.js';
 import { SecretInput } from '../shell/secret-input.js';
 import { useSavedKeys } from '../shell/use-saved-keys.js';
@@ -54,7 +55,7 @@ export default function KeyFileForm(): React.JSX.Element {
           <Button
             type="submit"
             loading={task.isRunning}
-            disabled={[...passphrase].length < SHORTEST_PASSPHRASE || repeated !== passphrase}
+            disabled={[...normalizePassphrase(passphrase)].length < SHORTEST_PASSPHRASE || repeated !== passphrase}
             leftSection={<Icon name="download" />}
           >
             {t('move.save')}

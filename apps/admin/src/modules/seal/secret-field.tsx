@@ -1,7 +1,10 @@
 import { PasswordInput, Stack } from '@mantine/core';
-import type { KeySourceKind } from '@wardkeep/protocol';
-import { AS_TYPED, QrReader } from '@wardkeep/ui';
+import { findPassphraseFault, type KeySourceKind } from '@wardkeep/protocol';
+import { QrReader } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+
+/** Whether pasted text has characters that nobody could type again. */
+export const isUntypable = (text: string): boolean => text.trim() !== '' && findPassphraseFault(text) !== null;
 
 /** A field for a passphrase or an unseal key; a key can be scanned from its sheet. */
 export function SecretField(props: {
@@ -19,8 +22,8 @@ export function SecretField(props: {
         label={label ?? t(`secret.${kind}`)}
         description={t(`secret.${kind}-hint`)}
         autoComplete="off"
-        {...AS_TYPED}
         required
+        error={isUntypable(value) ? t('secret.untypable') : null}
         value={value}
         onChange={(event) => onChange(event.currentTarget.value)}
       />

@@ -4,6 +4,7 @@ import { assessMemorable } from '@wardkeep/protocol';
 import { CopyText, SecretWords } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isUntypable } from '../seal/secret-field.js';
 
 interface Props {
   readonly value: string;
@@ -41,7 +42,7 @@ export function PassphraseField({ value, onChange, error = null }: Props): React
         description={t('shareFiles.passphraseText')}
         autoComplete="new-password"
         value={value}
-        error={error}
+        error={isUntypable(value) ? t('secret.untypable') : error}
         onChange={(event) => {
           setSuggested(null);
           onChange(event.currentTarget.value);

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { hash } from 'argon2';
 import { PasswordService } from './password.service.js';
 
 test('passwords are kept under Argon2id at the cost of RFC 9106, and known again however they are composed', async () => {
@@ -8,4 +9,11 @@ test('passwords are kept under Argon2id at the cost of RFC 9106, and known again
   expect(await passwords.verify(stored, 'Zoë 17')).toBe(true);
   expect(await passwords.verify(stored, 'Zoe 17')).toBe(false);
   expect(await passwords.verify(null, 'no account has this password')).toBe(false);
+});
+
+test('a pasted password works when typed, and one that an earlier release stored works as before', async () => {
+  const passwords = new PasswordService();
+  const pasted = 'Ada\u2019s old mill\u200b ';
+  expect(await passwords.verify(await passwords.hash(pasted), "Ada's old mill")).toBe(true);
+  expect(await passwords.verify(await hash(pasted, { memoryCost: 1024 }), pasted)).toBe(true);
 });

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { hash, verify } from 'argon2';
+import { normalizePassphrase, passphraseForms } from '@wardkeep/protocol';
 
 /** RFC 9106 §4, second recommended option: 64 MiB, 3 passes, 4 lanes. */
 const OPTIONS = { memoryCost: 65_536, timeCost: 3, parallelism: 4 } as const;
@@ -15,15 +16,17 @@ export class PasswordService {
 
   /** @returns A PHC string, which includes the salt and parameters. */
   hash(password: string): Promise<string> {
-    return this.#limited(() => hash(password.normalize('NFKC'), OPTIONS));
+    return this.#limited(() => hash(normalizePassphrase(password).normalize('NFKC'), OPTIONS));
   }
 
   /** @param stored - A PHC string, or null for an unknown account, which takes equally long and fails. */
   async verify(stored: string | null, password: string): Promise<boolean> {
     // Computed on the first call for any name. Otherwise the first unknown name would take twice as long.
     const decoy = await (this.#decoy ??= this.hash('no account has this password'));
-    const isRight = await this.#limited(() => verify(stored ?? decoy, password.normalize('NFKC')));
-    return isRight && stored !== null;
+    for (const form of passphraseForms(password)) {
+      if (await this.#limited(() => verify(stored ?? decoy, form.normalize('NFKC')))) return stored !== null;
+    }
+    return false;
   }
 
   async #limited<T>(work: () => Promise<T>): Promise<T> {

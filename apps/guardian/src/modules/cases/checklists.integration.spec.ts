@@ -30,7 +30,8 @@ describe('when operators keep lists of offices of their own', () => {
   it('reads them by country, in one language or in each, and leaves other files alone', async () => {
     const french = { lines: [{ text: 'Appelez la mairie.', source: SOURCE }] };
     const both = { lines: [{ text: { en: 'Ring the town hall.', es: 'Llame al ayuntamiento.' }, source: SOURCE }] };
-    await write('fr.json', french);
+    await write('fr.json', `\uFEFF${JSON.stringify(french)}`);
+    for (const stray of ['._fr.json', '.#fr.json', '~$fr.json']) await write(stray, '\0');
     await write('DE.json', both);
     await write('README.md', 'ours');
     expect(await own.read()).toEqual({ checklists: { DE: both, FR: french } });
@@ -38,14 +39,14 @@ describe('when operators keep lists of offices of their own', () => {
 
   it.each([
     ['france.json', { lines: [] }, 'two-letter country code'],
-    ['fr.json', '{', 'is not json'],
+    ['fr.json', '{', 'fr.json, line 1: invalid JSON'],
     ['fr.json', { lines: [] }, 'lines: '],
     [
       'fr.json',
       { lines: [{ text: 'x', source: { ...SOURCE, url: 'http://x.fr' } }] },
-      'lines.0.source.url: must be an https',
+      'lines[0].source.url must be an https',
     ],
-    ['fr.json', { lines: [{ text: { en: 'x' }, source: SOURCE }] }, 'lines.0.text: must be a text, or one for each'],
+    ['fr.json', { lines: [{ text: { en: 'x' }, source: SOURCE }] }, 'lines[0].text must be a text, or one for each'],
   ])('throws CHECKLIST_INVALID with the file and the fault for %s holding %j', async (...[name, content, fault]) => {
     await write(name, content);
     const message = expect.stringContaining(fault);

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { checklist, type Checklist, type ChecklistsResponse } from '@wardkeep/protocol';
+import { checklist, type Checklist, type ChecklistsResponse, isProtocolError, isStrayFile } from '@wardkeep/protocol';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { codeOf } from '../../platform/system-fault.js';
 import { claimProblem } from '../claims/claim-problems.js';
@@ -21,7 +22,7 @@ export class ChecklistsService {
   /**
    * Returns the checklists by country code, or none if the folder is missing.
    *
-   * @throws ProblemError CHECKLIST_INVALID, naming the file and the fault
+   * @throws ProblemError CHECKLIST_INVALID, naming the file, the line and the fault
    */
   async read(): Promise<ChecklistsResponse> {
     const folder = this.config.resolve(FOLDER);
@@ -30,26 +31,21 @@ export class ChecklistsService {
       throw error;
     });
     const checklists: Record<string, Checklist> = {};
-    for (const name of names.filter((each) => each.endsWith('.json')).sort()) {
+    for (const name of names.filter((each) => /\.json$/i.test(each) && !isStrayFile(each)).sort()) {
       const country = COUNTRY.exec(name)?.[0].toUpperCase();
       if (country === undefined) throw invalid(name, 'must be named with a two-letter country code, such as fr.json');
-      checklists[country] = parse(name, await readFile(join(folder, name), 'utf8'));
+      checklists[country] = parse(name, await readFile(join(folder, name)));
     }
     return { checklists };
   }
 }
 
-function parse(name: string, text: string): Checklist {
-  let json: unknown;
+function parse(name: string, bytes: Uint8Array): Checklist {
   try {
-    json = JSON.parse(text);
-  } catch {
-    throw invalid(name, 'is not json');
+    return parseJsonFile(bytes, checklist, `${FOLDER}/${name}`);
+  } catch (error) {
+    throw isProtocolError(error) ? claimProblem('CHECKLIST_INVALID', error.message) : error;
   }
-  const parsed = checklist.safeParse(json);
-  if (parsed.success) return parsed.data;
-  const [issue] = parsed.error.issues;
-  throw invalid(name, `${issue?.path.join('.') ?? ''}: ${issue?.message ?? ''}`);
 }
 
 const invalid = (name: string, fault: string): Error => claimProblem('CHECKLIST_INVALID', `${FOLDER}/${name} ${fault}`);

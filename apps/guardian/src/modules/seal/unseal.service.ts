@@ -5,6 +5,7 @@ import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { KeySource, NodeSeal } from '../../platform/keystore/index.js';
+import type { RootKey } from '../../platform/keystore/root-key.js';
 import { findDigest, readSecret, sizeOf, type WrappedKey } from '../../platform/keystore/wrapped-key.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { problem } from '../../platform/problem/index.js';
@@ -95,23 +96,25 @@ export class UnsealService implements OnApplicationBootstrap, OnApplicationShutd
     const current = await this.source.current();
     if (current.kind === 'file') {
       if (operator === undefined) throw problem('FORBIDDEN', 'this node can only be unsealed at its console');
-      await this.#open([], operator);
+      await this.#open(await this.source.open(), operator);
+    } else if (current.kind === 'passphrase') {
+      await this.#open(await this.source.open([typed ?? '']), { name: current.kind, via: 'admin' });
     } else {
       const secrets = this.#collect(current, readSecret(current.kind, typed ?? ''));
-      if (secrets.length >= sizeOf(current).needed) await this.#open(secrets, { name: current.kind, via: 'admin' });
+      if (secrets.length >= sizeOf(current).needed)
+        await this.#open(await this.source.openWith(secrets), { name: current.kind, via: 'admin' });
     }
   }
 
   #collect(key: WrappedKey, secret: SecretBytes): readonly SecretBytes[] {
-    if (key.kind === 'passphrase') return [secret];
     const digest = findDigest(key, secret);
     if (digest !== null) this.#given.set(digest, secret);
     if (this.#given.size > 0) this.#forgetting.poke(FORGOTTEN_AFTER_MS);
     return [...this.#given.values()];
   }
 
-  async #open(secrets: readonly SecretBytes[], by: Pick<OperatorCaller, 'name' | 'via'>): Promise<void> {
-    await this.node.open(await this.source.openWith(secrets));
+  async #open(root: RootKey, by: Pick<OperatorCaller, 'name' | 'via'>): Promise<void> {
+    await this.node.open(root);
     this.#forget();
     await this.source.markSealed(false);
     await this.database.write((tx) => this.audit.record(tx, by, 'node.unseal', ''));

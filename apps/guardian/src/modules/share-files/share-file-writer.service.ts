@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { encryptAge } from '@wardkeep/crypto';
 import {
+  encryptShareFile,
   FOUNDING_EPOCH,
   SHARE_FILE_FORMAT,
   type ShareCell,
@@ -56,7 +56,7 @@ export class ShareFileWriterService {
   async make(passphrase: string | null, workFactor?: number): Promise<NewShareFile> {
     const header = await this.describe();
     const plain = this.read(header);
-    const bytes = passphrase === null ? plain : encryptAge(plain, passphrase, workFactor);
+    const bytes = passphrase === null ? plain : encryptShareFile(plain, passphrase, workFactor);
     return { header, name: shareFileName(header), bytes };
   }
 
@@ -64,7 +64,11 @@ export class ShareFileWriterService {
   async makeFrom(snapshot: SqlExecutor, passphrase: string | null): Promise<NewShareFile> {
     const header = await this.describe();
     const plain = this.write(header, snapshot);
-    return { header, name: shareFileName(header), bytes: passphrase === null ? plain : encryptAge(plain, passphrase) };
+    return {
+      header,
+      name: shareFileName(header),
+      bytes: passphrase === null ? plain : encryptShareFile(plain, passphrase),
+    };
   }
 
   /** The epoch whose parts a new file would hold: the last one in which this node is a guardian. */

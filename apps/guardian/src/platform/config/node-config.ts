@@ -4,8 +4,9 @@ import { isIP } from 'node:net';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { isNodeUrl, lineField } from '@wardkeep/protocol';
+import { isNodeUrl, isProtocolError, lineField } from '@wardkeep/protocol';
 import { z } from 'zod';
+import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import type { DatabaseLocation } from '../database/index.js';
 import { parseDatabaseUrl } from '../database/database-url.js';
 import { StartError } from '../start-error.js';
@@ -217,21 +218,13 @@ function assertSocketFits(path: string): void {
 /** @throws StartError `NOT_INITIALISED` without a `node.json`, `CONFIG_INVALID`, `TLS_REQUIRED`. */
 export async function loadConfig(options: StartOptions): Promise<NodeConfig> {
   const path = join(options.folder, CONFIG_FILE);
-  const text = await readFile(path, 'utf8').catch((cause: unknown) => {
+  const bytes = await readFile(path).catch((cause: unknown) => {
     if (codeOf(cause) !== 'ENOENT') throw toStartError(cause, 'configuration cannot be read');
     const isBegun = existsSync(join(options.folder, 'root.key'));
     const what = isBegun ? 'init was interrupted: run the same init again' : 'run init first';
     throw new StartError('NOT_INITIALISED', `${path} does not exist: ${what}`, { cause });
   });
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch (cause) {
-    throw new StartError('CONFIG_INVALID', `${path} is not valid json`, { cause });
-  }
-  const parsed = NodeFile.safeParse(json);
-  if (!parsed.success) throw new StartError('CONFIG_INVALID', `${path}: ${z.prettifyError(parsed.error)}`);
-  const file = parsed.data;
+  const file = parseNodeFile(bytes, path);
   return new NodeConfig(
     {
       ...file,
@@ -240,4 +233,12 @@ export async function loadConfig(options: StartOptions): Promise<NodeConfig> {
     },
     options,
   );
+}
+
+function parseNodeFile(bytes: Uint8Array, path: string): NodeFile {
+  try {
+    return parseJsonFile(bytes, NodeFile, path);
+  } catch (cause) {
+    throw isProtocolError(cause) ? new StartError('CONFIG_INVALID', cause.message, { cause }) : cause;
+  }
 }

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
+import { findText } from '@wardkeep/protocol';
 import { StartError } from '../start-error.js';
 import { toStartError } from '../system-fault.js';
 import type { NodeConfig } from './node-config.js';
@@ -31,7 +32,10 @@ export function loadCertificate(config: NodeConfig): Certificate | null {
 
 function read(path: string): Buffer {
   try {
-    return readFileSync(path);
+    // OpenSSL does not read UTF-16, which Windows PowerShell writes.
+    const bytes = readFileSync(path);
+    const text = findText(bytes);
+    return text === null ? bytes : Buffer.from(text);
   } catch (cause) {
     throw toStartError(cause, 'tls file cannot be read');
   }

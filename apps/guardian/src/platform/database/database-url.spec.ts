@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseDatabaseUrl } from './database-url.js';
+import { describeDatabase, parseDatabaseUrl } from './database-url.js';
 
 const SECRET = 'topsecret';
 
@@ -17,6 +17,8 @@ describe('when DATABASE_URL can be used', () => {
 
 describe('when DATABASE_URL cannot be used', () => {
   it.each([
+    ['quotes', `'postgresql://user:${SECRET}@host/database'`],
+    ['a Windows line end', `postgresql://user:${SECRET}@host/database\r`],
     ['another engine', `mysql://user:${SECRET}@host/database`],
     ['no engine', `user:${SECRET}@host/database`],
     ['@ and / in the password', `postgresql://user:p@${SECRET}/word@host/database`],
@@ -35,5 +37,14 @@ describe('when DATABASE_URL cannot be used', () => {
     const parse = () => parseDatabaseUrl(url);
     expect(parse).toThrow(expect.objectContaining({ code: 'DATABASE_URL_INVALID' }));
     expect(parse).toThrow(expect.objectContaining({ message: expect.not.stringContaining(SECRET) }));
+  });
+});
+
+describe('when init names its database', () => {
+  it.each([
+    [`postgresql://user:${SECRET}@host:5433/ward?sslmode=require&password=${SECRET}`, 'ward on host:5433'],
+    [`postgresql://user:${SECRET}@/ward?host=/var/run/postgresql`, 'ward on /var/run/postgresql'],
+  ])('leaves out the password of %s', (url, name) => {
+    expect(describeDatabase({ provider: 'postgresql', url })).toBe(`PostgreSQL database ${name}`);
   });
 });

@@ -1,4 +1,5 @@
 import { StartError } from '../start-error.js';
+import type { DatabaseLocation } from './database.js';
 
 /**
  * Validates `DATABASE_URL` before anything is created or connected. No message repeats any part of it: what looks like
@@ -7,6 +8,9 @@ import { StartError } from '../start-error.js';
  * @throws StartError `DATABASE_URL_INVALID`.
  */
 export function parseDatabaseUrl(url: string): string {
+  // Docker's --env-file keeps quotes, and a shell keeps the carriage return of a Windows line end.
+  if (/^["']/.test(url)) throw invalid('includes its quotes: remove them where it is set');
+  if (/\p{Cc}/u.test(url)) throw invalid('contains a control character: save its file with Unix line ends');
   if (!/^postgres(ql)?:\/\//.test(url)) {
     throw invalid('must begin with postgresql://; leave it unset to use SQLite');
   }
@@ -29,6 +33,13 @@ export function parseDatabaseUrl(url: string): string {
     throw invalid('cannot name a schema: use a dedicated database, or ALTER ROLE … SET search_path');
   }
   return url;
+}
+
+/** Names a database for its operator, without the user, the password or any option. The URL has been validated. */
+export function describeDatabase(location: DatabaseLocation): string {
+  if (location.provider === 'sqlite') return `SQLite file ${location.path}`;
+  const { host, pathname, searchParams } = new URL(location.url.replace('@/', '@socket/'));
+  return `PostgreSQL database ${decodeURIComponent(pathname.slice(1))} on ${searchParams.get('host') ?? host}`;
 }
 
 function isDecodable(part: string): boolean {

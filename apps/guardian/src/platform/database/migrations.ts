@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { EARLY_FORMAT_GUIDE, isEarlyMigration } from '@wardkeep/protocol/early-format';
+import { isStrayFile } from '@wardkeep/protocol';
 import { type Clock, SystemClock } from '../clock/clock.js';
 import type { Log } from '../logging/logger.js';
 import { StartError } from '../start-error.js';
@@ -28,7 +29,7 @@ export async function readMigrations(provider: DatabaseProvider): Promise<Migrat
   const folder = new URL('migrations/', schemaFolder(provider));
   const entries = await readdir(folder, { withFileTypes: true });
   const names = entries
-    .filter((entry) => entry.isDirectory())
+    .filter((entry) => entry.isDirectory() && !isStrayFile(entry.name))
     .map((entry) => entry.name)
     .sort();
   return Promise.all(

@@ -10,7 +10,16 @@ import { toStartError } from '../system-fault.js';
 import { SerialQueue } from '../tasks/serial-queue.js';
 import { keyProblem } from './key-problems.js';
 import { holdsRootKey, moveToSecret, RootKey, saveRootKeyFile } from './root-key.js';
-import { findDigest, isWrapped, readSecret, sizeOf, unwrapKey, wrapKey, WrappedKey } from './wrapped-key.js';
+import {
+  findDigest,
+  isWrapped,
+  readFormerPassphrase,
+  readSecret,
+  sizeOf,
+  unwrapKey,
+  wrapKey,
+  WrappedKey,
+} from './wrapped-key.js';
 
 export const KEY_SOURCE_FILE = 'key-source.json';
 
@@ -67,7 +76,11 @@ export class KeySource {
    */
   async open(secrets: readonly string[] = []): Promise<RootKey> {
     const current = await this.current();
-    return this.openWith(current.kind === 'file' ? [] : secrets.map((text) => readSecret(current.kind, text)));
+    if (current.kind === 'file') return this.openWith([]);
+    // This path never deletes a remaining key file, because it does not show that the typed passphrase works.
+    const former = current.kind === 'passphrase' ? readFormerPassphrase(secrets[0] ?? '') : null;
+    const root = former && (await unwrapKey(current, [former]).finally(() => former.wipe()));
+    return root ?? this.openWith(secrets.map((text) => readSecret(current.kind, text)));
   }
 
   /** Like {@link open}, with parsed secrets. */

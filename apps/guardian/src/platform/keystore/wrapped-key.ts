@@ -17,7 +17,7 @@ import {
   splitShards,
   utf8,
 } from '@wardkeep/crypto';
-import type { NewKeySource } from '@wardkeep/protocol';
+import { findPassphraseFault, type NewKeySource, normalizePassphrase, parseNewPassphrase } from '@wardkeep/protocol';
 import { z } from 'zod';
 import { keyProblem } from './key-problems.js';
 import { moveToSecret, RootKey } from './root-key.js';
@@ -65,7 +65,7 @@ export async function wrapKey(
 ): Promise<{ readonly wrapped: WrappedKey; readonly unsealKeys: readonly string[] }> {
   if (wanted.kind === 'passphrase') {
     const head = { kind: wanted.kind, root: digestOfRoot(root), salt: encodeBase64url(rng.bytes(16)), ...KDF };
-    const secret = readSecret('passphrase', wanted.passphrase);
+    const secret = readSecret('passphrase', parseNewPassphrase(wanted.passphrase));
     const key = await stretch(secret, head);
     secret.wipe();
     return { wrapped: { ...head, wrapped: encrypt(root, key, head, rng) }, unsealKeys: [] };
@@ -80,14 +80,15 @@ export async function wrapKey(
 }
 
 /**
- * Parses a passphrase or unseal key as typed. Spaces, dashes and case in an unseal key are ignored.
+ * Parses a passphrase or unseal key as typed. Spaces, dashes and case in an unseal key are ignored. A passphrase that
+ * nobody could type is read as empty, which unwraps nothing.
  *
  * @throws ProblemError `UNSEAL_KEY_MALFORMED`.
  */
 export function readSecret(kind: WrappedKey['kind'], text: string): SecretBytes {
-  if (kind === 'passphrase') return SecretBytes.from(utf8(text.trim().normalize('NFKC')));
+  if (kind === 'passphrase') return SecretBytes.from(utf8(typedForm(text)));
   try {
-    const shard = decodeBech32m(PREFIX, text.replace(/[\s-]/g, '').toLowerCase());
+    const shard = decodeBech32m(PREFIX, normalizePassphrase(text).replace(/[\s-]/g, '').toLowerCase());
     if (shard.length === KEY_BYTES + 1) return SecretBytes.from(shard);
   } catch (error) {
     if (!(error instanceof CryptoError)) throw error;
@@ -96,6 +97,15 @@ export function readSecret(kind: WrappedKey['kind'], text: string): SecretBytes 
     'UNSEAL_KEY_MALFORMED',
     `unseal key is malformed: it must be a single word that begins with ${PREFIX}1`,
   );
+}
+
+const typedForm = (text: string): string =>
+  findPassphraseFault(text) === null ? normalizePassphrase(text).normalize('NFKC') : '';
+
+/** A passphrase as earlier releases read it, with its invisible characters; null if {@link readSecret} gives the same. */
+export function readFormerPassphrase(text: string): SecretBytes | null {
+  const former = text.trim().normalize('NFKC');
+  return former === typedForm(text) ? null : SecretBytes.from(utf8(former));
 }
 
 /** @returns The digest of an unseal key, or null if it does not belong to this wrapped key. */

@@ -1,6 +1,7 @@
 import { Writable } from 'node:stream';
 import type { LoggerService } from '@nestjs/common';
 import pino from 'pino';
+import { escapeControls } from '@wardkeep/protocol';
 import { codeOf } from '../system-fault.js';
 
 /** The node's log. Bodies and headers are never logged, and fields with secret-like names are redacted. */
@@ -30,6 +31,8 @@ export function createLog(level: string, sink?: Writable): Log {
       base: null,
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label) => ({ level: label }) },
+      // JSON leaves C1 and bidirectional controls unescaped, and the log may be a terminal.
+      hooks: { streamWrite: escapeControls },
       redact: {
         paths: SECRET_NAMES.flatMap((name) => [name, `*.${name}`, `*.*.${name}`, `*.*.*.${name}`]),
         censor: 'REDACTED',

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PORTAL_MAXIMUM_FILES, portalFile, type PortalFile } from '@wardkeep/protocol';
+import { isStrayFile, PORTAL_MAXIMUM_FILES, portalFile, type PortalFile } from '@wardkeep/protocol';
 
 const INDEX = 'index.html';
 
@@ -37,6 +37,7 @@ export class AppFolder {
       if (!entry.isFile()) continue;
       const absolute = join(entry.parentPath, entry.name);
       const path = absolute.slice(this.path.length + 1).replaceAll('\\', '/');
+      if (isStrayFile(path)) continue;
       const sha256 = createHash('sha256').update(readFileSync(absolute)).digest('hex');
       const file = portalFile.safeParse({ path, sha256 });
       if (!file.success) throw new Error(`web app has a file that cannot be served: ${path}`);
