@@ -95,6 +95,7 @@ describe('when a change of key source is killed at every step', () => {
 describe('when operators keep the key of a node from the command line', () => {
   let node: Background;
   let keys: string[] = [];
+  let cancelled: string[] = [];
   const dir = (): string => join(folder, 'node');
   const guardian = (...args: string[]): Promise<Json> => mustDo('guardian', ...args, '--dir', dir());
   const withInput = async (input: string, ...args: string[]) => wardkeep(['guardian', ...args, '--dir', dir()], input);
@@ -121,8 +122,8 @@ describe('when operators keep the key of a node from the command line', () => {
   it('splits it, and uses the new keys once each was typed back', async () => {
     expect(await guardian('key-source', 'show')).toMatchObject({ kind: 'file', change: null });
     const set = ['key-source', 'set', 'unseal-keys', '--count', '3', '--needed', '2'];
-    ({ unsealKeys: keys } = await guardian(...set));
-    expect(keys).toHaveLength(3);
+    ({ unsealKeys: cancelled } = await guardian(...set));
+    expect(cancelled).toHaveLength(3);
     expect(await guardian('key-source', 'cancel')).toMatchObject({ kind: 'file', change: null });
     ({ unsealKeys: keys } = await guardian(...set));
     const some = await withInput(`${keys[0]!}\n`, 'key-source', 'verify', '--secrets-file', '-');
@@ -140,6 +141,10 @@ describe('when operators keep the key of a node from the command line', () => {
     expect(await guardian('card')).toMatchObject({ name: 'Ada' });
     const first = await withInput(`${keys[1]!}\n${keys[1]!}\n`, 'unseal', '--secrets-file', '-');
     expect(first.json).toEqual({ ok: true, sealed: true, given: 1, needed: 2 });
+    const empty = await withInput('', 'unseal', '--secrets-file', '-');
+    expect([empty.code, empty.json.code]).toEqual([2, 'FILE_INVALID']);
+    const outdated = await withInput(cancelled.join('\n'), 'unseal', '--secrets-file', '-');
+    expect(outdated).toMatchObject({ code: 7, json: { code: 'UNSEAL_REFUSED', sealed: true, given: 1, needed: 2 } });
     const second = await withInput(keys[2]!, 'unseal', '--secrets-file', '-');
     expect(second.json).toEqual({ ok: true, sealed: false });
     expect((await wardkeepForPeople(['guardian', 'status', '--dir', dir()])).code).toBe(0);
@@ -150,8 +155,10 @@ describe('when operators keep the key of a node from the command line', () => {
     await withInput(keys.join('\n'), 'unseal', '--secrets-file', '-');
     const files = { present: join(folder, 'present'), passphrase: join(folder, 'passphrase') };
     await writeFile(files.present, keys.slice(1).join('\n'));
-    await writeFile(files.passphrase, `${PASSPHRASE}\n`);
     const set = ['key-source', 'set', 'passphrase', '--current-file', files.present, '--passphrase-file'];
+    await writeFile(files.passphrase, `${PASSPHRASE} in Zürich\n`, 'latin1');
+    expect((await withInput('', ...set, files.passphrase)).json.message).toContain('not UTF-8');
+    await writeFile(files.passphrase, `\ufeff${PASSPHRASE}\r\n`, 'utf16le');
     expect(await guardian(...set, files.passphrase)).toMatchObject({ kind: 'passphrase', change: null });
     await guardian('seal');
     const wrong = await withInput('nine herons over the new mill', 'unseal', '--secrets-file', '-');
@@ -163,7 +170,7 @@ describe('when operators keep the key of a node from the command line', () => {
 
   it('gives a share file while it is open, and throws SEALED while it is not, or does not run', async () => {
     const out = join(folder, 'open.wkshare');
-    const backUp = async () => withInput(PASSPHRASE, 'backup', '--out', out, '--passphrase-file', '-');
+    const backUp = async () => withInput(`${PASSPHRASE} \r\n\r\n`, 'backup', '--out', out, '--passphrase-file', '-');
     expect((await backUp()).json).toMatchObject({ ok: true, file: out, header: { guardian: 'Ada' } });
     const looked = await wardkeep(['guardian', 'restore', out, '--check', '--passphrase-file', '-'], PASSPHRASE);
     expect(looked.json).toMatchObject({ ok: true, header: { guardian: 'Ada' } });
@@ -173,7 +180,8 @@ describe('when operators keep the key of a node from the command line', () => {
     await node.stop();
     expect(await backUp()).toMatchObject({ code: 7, json: { code: 'SEALED' } });
     const other = join(folder, 'other');
-    await mustDo('guardian', 'init', '--dir', other, '--name', 'Bruno', '--url', 'http://127.0.0.1:1');
+    const made = await mustDo('guardian', 'init', '--dir', other, '--name', 'Bruno', '--url', 'http://127.0.0.1:1');
+    expect(made.database).toBe(`SQLite file ${join(other, 'guardian.db')}`);
     await mustDo('guardian', 'backup', '--dir', other, '--out', out, '--unencrypted');
     const restore = ['guardian', 'restore', out, '--unencrypted', '--dir', dir()];
     // It is in no federation yet: nothing is lost, and nobody has to open it for that.

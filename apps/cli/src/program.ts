@@ -21,6 +21,7 @@ import { addPortalCommands } from './portal/portal.command.js';
 import { addReshareCommands } from './reshare/reshare.command.js';
 import { addEmergencyCommands } from './share-files/emergency.command.js';
 import type { Terminal } from './terminal/terminal.js';
+import { joinLines, safeTerminal } from './terminal/safe-terminal.js';
 
 /** In the order of the help. */
 const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] = [
@@ -44,12 +45,13 @@ const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] 
 ];
 
 /** Runs one `wardkeep` command and returns its exit code. */
-export async function runCli(argv: readonly string[], terminal: Terminal, signal: AbortSignal): Promise<ExitCode> {
+export async function runCli(argv: readonly string[], output: Terminal, signal: AbortSignal): Promise<ExitCode> {
+  const terminal = safeTerminal(output);
   const isJson = argv.includes('--json');
   let hasReported = false;
   const report = (outcome: CommandOutcome): void => {
     hasReported = true;
-    terminal.out(isJson ? encodeOutcome(outcome) : outcome.text.map((line) => `${line}\n`).join(''));
+    terminal.out(isJson ? encodeOutcome(outcome) : joinLines(outcome.text));
   };
   try {
     await buildProgram({ terminal, signal, report }, isJson).parseAsync(argv, { from: 'user' });
@@ -105,7 +107,7 @@ function fail(error: unknown, terminal: Terminal, isJson: boolean): ExitCode {
   const { exitCode, code, message, extras } = failureOf(error);
   if (isJson) terminal.out(`${JSON.stringify({ ok: false, code, message, ...extras })}\n`);
   else if (!(error instanceof CliError && error.cause instanceof CommanderError)) {
-    terminal.err(`${['wardkeep: '.concat(message), ...adviceOn(code, extras, includesAdvice(error))].join('\n')}\n`);
+    terminal.err(joinLines([`wardkeep: ${message}`, ...adviceOn(code, extras, includesAdvice(error))]));
   }
   return exitCode;
 }

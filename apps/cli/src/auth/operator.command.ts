@@ -4,8 +4,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, type CommandOutcome } from '../command/define-command.js';
-import { askSecret } from '../input/ask-secret.js';
-import { readInput } from '../input/read-input.js';
+import { readNewPassphrase } from '../input/ask-secret.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
 
@@ -76,13 +75,7 @@ async function choosePassword(
   terminal: Terminal,
 ): Promise<string> {
   if (generate) return randomBytes(PASSWORD_BYTES).toString('base64url');
-  if (passwordFile !== undefined) {
-    const bytes = await readInput(passwordFile, terminal, 'password');
-    const password = bytes.toString('utf8').replace(/\r?\n$/, '');
-    bytes.fill(0);
-    return password;
-  }
-  if (!terminal.isInteractive)
+  if (passwordFile === undefined && !terminal.isInteractive)
     throw new CliError('USAGE', 'pass --password-file F (- for standard input) or --generate');
-  return askSecret(terminal, 'New password (hidden): ', true);
+  return readNewPassphrase(passwordFile, terminal, 'password');
 }

@@ -1,8 +1,8 @@
 import type { SecretToEnrol, VaultShareConflict } from '@wardkeep/client';
 import {
   assessMemorable,
-  isMailAddress,
   type IdentityInput,
+  mailAddressField,
   type MemorableAssessment,
   type PathHeader,
   type RecoveryPolicy,
@@ -38,7 +38,7 @@ export const LANGUAGE_OPTION = {
   '--language <code>': 'language of warnings: en or es (default: unchanged, or en)',
 } as const;
 export const languageField = oneOf(['en', 'es'] as const);
-export const mailField = z.string().trim().refine(isMailAddress, 'must be an e-mail address such as anna@example.org');
+export const mailField = mailAddressField;
 
 /** Options shared by `enrol` and `rotate`. */
 export const BACKUP_OPTIONS = {
@@ -57,7 +57,7 @@ export const BACKUP_OPTIONS = {
     'allow shares from several devices of one vault with the same guardians, although anyone who opens them can spend from the vault',
   '--replace-vault-share': 'discard the other share of this vault that the backup holds',
   '--contact <text>': 'how guardians can reach the owner about a claim; visible only to them',
-  '--mail <address>': 'e-mail address for warnings about claims (default: unchanged)',
+  '--mail <address>': 'email address for warnings about claims (default: unchanged)',
   ...LANGUAGE_OPTION,
   '--delay <seconds>': "waiting time after approval (default: the federation's)",
   '--approvals <count>': "number of approvals required; at least the federation's approval threshold",
@@ -177,8 +177,7 @@ async function readVaultPasswords(
   if (passwordFiles.length > 1 && passwordFiles.length !== secrets)
     throw new CliError('USAGE', 'pass one --vault-password-file for all secrets, or one for each');
   const passwords: string[] = [];
-  for (const file of passwordFiles)
-    passwords.push(await readPassphrase(file, terminal, { isNew: false, what: 'vault-password' }));
+  for (const file of passwordFiles) passwords.push(await readPassphrase(file, terminal, 'vault-password'));
   return passwords;
 }
 

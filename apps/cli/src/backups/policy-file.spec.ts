@@ -36,26 +36,26 @@ describe('when an owner writes what is asked of heirs', () => {
   });
 
   it.each([
-    ['{', 'policy file must be json'],
-    ['{\n  "facts": "x",\n}', 'policy file must be json, but has a syntax error near line 3'],
+    ['{', 'policy file, line 1: invalid JSON'],
+    ['{\n  "facts": "x",\n}', 'policy file, line 2: invalid JSON: remove the comma'],
     [' \n', 'policy file is empty'],
-    [[], 'policy file must be an object'],
-    [{ heir: {} }, 'policy file has no field heir'],
-    [{ heirs: { waitingDays: 3 } }, 'policy file: heirs has no field waitingDays'],
-    [{ heirs: { unlock: 'key' } }, 'policy file: heirs.unlock must be "phrase" or "quorum"'],
-    [{ heirs: { waiting: 30 } }, 'policy file: heirs.waiting must be text such as "30 days"'],
-    [{ heirs: { waiting: '30 moons' } }, 'policy file: heirs.waiting must be a duration'],
-    [{ heirs: { notBefore: 'June' } }, 'policy file: heirs.notBefore must be a date such as'],
-    [{ heirs: { together: 9 } }, 'policy file: heirs.together must be a whole number from 1 to 8'],
-    [{ heirs: { papers: ['will'] } }, 'policy file: heirs.papers[0] must be one of appointment'],
-    [{ heirs: { executors: [{ surname: 'Löwe' }] } }, 'policy file: heirs.executors[0].givenNames must be text'],
+    [[], 'the content must be an object'],
+    [{ heir: {} }, 'line 1: unknown key heir'],
+    [{ heirs: { waitingDays: 3 } }, 'unknown key heirs.waitingDays'],
+    [{ heirs: { unlock: 'key' } }, 'line 1: heirs.unlock must be "phrase" or "quorum"'],
+    [{ heirs: { waiting: 30 } }, 'line 1: heirs.waiting must be text such as "30 days"'],
+    [{ heirs: { waiting: '30 moons' } }, 'line 1: heirs.waiting must be a duration'],
+    [{ heirs: { notBefore: 'June' } }, 'line 1: heirs.notBefore must be a date such as'],
+    [{ heirs: { together: 9 } }, 'line 1: heirs.together must be a whole number from 1 to 8'],
+    [{ heirs: { papers: ['will'] } }, 'line 1: heirs.papers[0] must be one of appointment'],
+    [{ heirs: { executors: [{ surname: 'Löwe' }] } }, 'line 1: heirs.executors[0].givenNames is missing'],
     [
       { heirs: { executors: [BRUNO, { ...BRUNO, dateOfBirth: '1980' }] } },
       'policy file: heirs.executors[1] cannot be read: ',
     ],
-    [{ informed: [{ name: 'Eva', mail: 'eva' }] }, 'policy file: informed[0].mail must be an e-mail address'],
-    [{ owner: { language: 'English' } }, 'policy file: owner.language must be two lower-case letters'],
-    [{ facts: 'x'.repeat(1001) }, 'policy file: facts must be at most 1000 characters'],
+    [{ informed: [{ name: 'Eva', mail: 'eva' }] }, 'line 1: informed[0].mail must be an email address'],
+    [{ owner: { language: 'English' } }, 'line 1: owner.language must be two lower-case letters'],
+    [{ facts: 'x'.repeat(1001) }, 'line 1: facts must be at most 1000 characters'],
   ])('throws FILE_INVALID for %j, and says what is wrong', async (...[said, message]) => {
     const failure = read(said);
     await expect(failure).rejects.toMatchObject({ code: 'FILE_INVALID' });

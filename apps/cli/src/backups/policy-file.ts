@@ -2,6 +2,7 @@ import {
   CYRILLIC_LANGUAGES,
   HEIR_PAPERS,
   isProtocolError,
+  mailAddressField,
   MAX_EXECUTORS,
   normalizeIdentity,
   plainText,
@@ -9,9 +10,8 @@ import {
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { parseJsonFile } from '../input/decode-text.js';
 import { durationField } from '../terminal/time.js';
-import { readInput } from '../input/read-input.js';
+import { readJson } from '../input/text-input.js';
 
 export const POLICY_HELP = `The policy file is JSON. Every section is optional:
   {
@@ -56,12 +56,7 @@ const list = <T extends z.ZodType>(item: T, max: number) =>
 const DATE = 'must be a date such as "2027-06-01"';
 const contactFields = {
   contact: text(200),
-  mail: z
-    .string('must be an e-mail address')
-    .trim()
-    .max(254, 'must be at most 254 characters')
-    .pipe(z.email('must be an e-mail address'))
-    .nullable(),
+  mail: mailAddressField.nullable(),
   language: z.string('must be text').regex(/^[a-z]{2}$/, 'must be two lower-case letters such as "en"'),
 };
 const contactDefaults = {
@@ -116,26 +111,15 @@ export type PolicyFile = z.output<typeof policyFile>;
  * Reads a policy file, and prints the executors' normalized names.
  *
  * @param file - path, or `-` for standard input
- * @throws CliError FILE_UNREADABLE; FILE_INVALID, naming the field
+ * @throws CliError FILE_UNREADABLE; FILE_INVALID, naming the line and the key
  */
 export async function readPolicyFile(file: string, terminal: Terminal): Promise<PolicyFile> {
-  const raw = parseJsonFile(await readInput(file, terminal, 'policy'), 'policy');
-  const parsed = policyFile.safeParse(raw);
-  if (!parsed.success) throw errorOf(parsed.error.issues[0]);
-  for (const [at, executor] of (parsed.data.heirs?.executors ?? []).entries()) {
+  const policy = await readJson(file, terminal, 'policy', policyFile);
+  for (const [at, executor] of (policy.heirs?.executors ?? []).entries()) {
     const shown = displayOf(executor, at);
     if (terminal.showsProgress) terminal.err(`Executor, to compare with their documents: ${shown}\n`);
   }
-  return parsed.data;
-}
-
-function errorOf(issue: z.core.$ZodIssue | undefined): CliError {
-  const { path = [], message = 'is invalid' } = issue ?? {};
-  const where = path.map((part) => (typeof part === 'number' ? `[${String(part)}]` : `.${String(part)}`)).join('');
-  if (issue?.code === 'unrecognized_keys') return invalid(`has no field ${issue.keys.join(', ')}`, where.slice(1));
-  if (issue?.code === 'invalid_type' && issue.expected === 'object')
-    return invalid('must be an object', where.slice(1));
-  return invalid(message, where.slice(1));
+  return policy;
 }
 
 function displayOf(executor: NonNullable<PolicyFile['heirs']>['executors'][number], at: number): string {
@@ -143,9 +127,6 @@ function displayOf(executor: NonNullable<PolicyFile['heirs']>['executors'][numbe
     return normalizeIdentity(executor, Date.now()).display;
   } catch (error) {
     if (!isProtocolError(error)) throw error;
-    throw invalid(`cannot be read: ${error.message}`, `heirs.executors[${String(at)}]`);
+    throw new CliError('FILE_INVALID', `policy file: heirs.executors[${String(at)}] cannot be read: ${error.message}`);
   }
 }
-
-const invalid = (fault: string, field = ''): CliError =>
-  new CliError('FILE_INVALID', `policy file${field === '' ? '' : `: ${field}`} ${fault}`);

@@ -6,11 +6,12 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Call, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
-import { readInput, requireOneStandardInput } from '../input/read-input.js';
+import { requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { formatDuration } from '../terminal/time.js';
 import { inviteFor, TARGET_OPTIONS, TARGET_ARGUMENT } from './claim-target.js';
 import { readEvidence } from './evidence.command.js';
+import { readText } from '../input/text-input.js';
 
 /** Maximum number of other names of the deceased (docs/protocol/inheritance.md). */
 const MAX_OTHER_NAMES = 2;
@@ -93,7 +94,7 @@ async function open(call: OpenCall, isForHeirs: boolean, continues?: StatementId
   const whose = isForHeirs ? 'the deceased' : undefined;
   const { input: identity } = await readIdentity(identityFile, terminal, whose);
   const heir = await readHeir(options, isForHeirs, terminal);
-  const code = codeFile === undefined ? null : (await readInput(codeFile, terminal, 'admission code')).toString();
+  const code = codeFile === undefined ? null : await readText(codeFile, terminal, 'admission code');
   const more = {
     ...(code === null ? {} : { admissionCode: code.trim() }),
     ...(heir === null ? {} : { heir: { ...heir, continues } }),

@@ -37,6 +37,12 @@ describe('when a command fails', () => {
     expect(adviceOn(code, {}).join()).not.toMatch(/try again later|quote this code/i);
   });
 
+  it('advises waiting only where that can help', () => {
+    const codes = [...PROTOCOL_ERROR_CODES, 'BODY_INVALID', 'FORBIDDEN', 'INTERNAL', 'RATE_LIMITED', 'GUARDIAN_BUSY'];
+    const waiting = codes.filter((code) => /try again later/i.test(adviceOn(code, {}).join()));
+    expect(waiting).toEqual(['RATE_LIMITED', 'GUARDIAN_BUSY']);
+  });
+
   it('names the code where only a guardian can help', () => {
     expect(adviceOn('STATEMENTS_CONFLICT', {})).toEqual([
       expect.stringMatching(/quote this code: STATEMENTS_CONFLICT$/),

@@ -97,8 +97,12 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Keep this share with other guardians, or at home: anyone who opens both backups can spend from the vault. To accept that risk: --vault-shares-together. To identify an encrypted share: --vault-password-file',
   VAULT_SHARE_REPLACED:
     'A share works only with others from the same round. To keep both: wardkeep enrol. To discard the old one: --replace-vault-share',
+  MEMORABLE_CONTROL_CHARACTER: 'If it comes from a file, save that as plain UTF-8 text.',
+  CHECKLIST_INVALID: "Correct that file in the node's folder. The node needs no restart.",
+  MAIL_REFUSED: "Check the mail server's address, port, user and password.",
   PASSPHRASE_MISSING: 'Omit --unencrypted to be prompted for the passphrase.',
-  PASSPHRASE_WRONG: 'Each file has the passphrase that was chosen when it was written. Case and spacing matter.',
+  PASSPHRASE_WRONG:
+    'Each file has the passphrase that was chosen when it was written. Case and the spaces between words matter.',
   SHARE_FILE_UNKNOWN: 'Use a file written by wardkeep guardian backup, or downloaded from the admin app.',
   SHARE_FILE_NEWER: 'Use the version of wardkeep that wrote the file, or a newer one.',
   SHARE_FILE_TRUNCATED: 'Nothing was changed. Compare its size with that of the original.',
@@ -125,6 +129,25 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   IDENTITY_MISMATCH: 'The documents do not match the identity in the claim. Do not approve it.',
 });
 
+/** Errors that can end without the user doing anything. For all others, waiting does not help. */
+const TEMPORARY: ReadonlySet<string> = new Set([
+  'ATTEMPTS_TOO_MANY',
+  'CLAIMS_FULL',
+  'EVENTS_FULL',
+  'EVIDENCE_FULL',
+  'GUARDIAN_BUSY',
+  'GUARDIAN_TIMEOUT',
+  'GUARDIAN_UNREACHABLE',
+  'FEDERATION_MOVED',
+  'LOGIN_LOCKED',
+  'NOT_ACTING',
+  'OVERLOADED',
+  'PEERS_NOT_ASKED',
+  'RATE_LIMITED',
+  'REQUEST_TIMEOUT',
+  'STATEMENTS_TOO_FAST',
+]);
+
 /** Returns the advice to print after an error. `includesAdvice` omits the generic fallback. */
 export function adviceOn(
   code: string,
@@ -144,7 +167,8 @@ export function adviceOn(
   const general = ADVICE[code];
   if (general !== undefined) lines.push(general);
   if (lines.length === 0 && !includesAdvice) {
-    lines.push(`Try again later. If the error persists, contact a guardian and quote this code: ${code}`);
+    const first = TEMPORARY.has(code) ? 'Try again later. If the error persists' : 'If you need help';
+    lines.push(`${first}, contact a guardian and quote this code: ${code}`);
   }
   return lines;
 }

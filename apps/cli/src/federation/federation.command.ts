@@ -9,12 +9,12 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
-import { readCards } from '../input/read-input.js';
 import { configLines, fingerprintLines, windingDownLines } from '../membership/config.view.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { confirmFingerprint, matchesWords } from '../terminal/confirm.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { addTermsCommands } from './terms.command.js';
+import { readCards } from '../input/text-input.js';
 
 const PROPOSE_OPTIONS = {
   '--name <name>': 'name of the federation',

@@ -1,10 +1,17 @@
+import {
+  findDocumentFormat,
+  findText,
+  parseNewPassphrase,
+  parseTextFile,
+  findPassphraseFault,
+  normalizePassphrase,
+} from '@wardkeep/protocol';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { decodeText } from './decode-text.js';
-import { readInput } from './read-input.js';
+import { readText, readWith } from './text-input.js';
 
 /**
- * Prompts for a line without echoing it.
+ * Prompts without echoing. The lines of a paste are separated by line feeds.
  *
  * @param isNew - ask twice, because a typo cannot be corrected later
  * @throws CliError NOT_CONFIRMED if the two entries differ
@@ -22,74 +29,84 @@ export async function askSecret(terminal: Terminal, question: string, isNew = fa
   return text;
 }
 
-/** Returns the next secret, or null at the end of the file or on empty input. */
-export type NextSecret = (question: string) => Promise<string | null>;
-
-/**
- * Supplies secrets one at a time, from the lines of a file or from hidden prompts.
- *
- * @param file - path, `-`, or undefined to prompt
- * @param option - the file's flag, for the error message
- * @throws CliError FILE_UNREADABLE; USAGE if the terminal is not interactive
- */
-export async function secretsOf(file: string | undefined, terminal: Terminal, option: string): Promise<NextSecret> {
-  if (file === undefined) {
-    if (!terminal.isInteractive) throw new CliError('USAGE', `pass ${option} F, or - for standard input`);
-    return async (question) => (await askSecret(terminal, question)) || null;
-  }
-  const bytes = await readInput(file, terminal, 'secrets');
-  const lines = bytes
-    .toString('utf8')
-    .split(/\r?\n/)
-    .filter((line) => line.trim() !== '');
-  bytes.fill(0);
-  return async () => lines.shift() ?? null;
-}
-
-interface MemorablePrompt {
-  /** Ask twice, because a typo cannot be corrected later. */
-  readonly isNew: boolean;
-  /** Defaults to `memorable`. */
-  readonly what?: keyof typeof PROMPTS;
-}
-
 const PROMPTS = {
   memorable: 'Memorable information (hidden): ',
   phrase: 'Phrase for your executors (hidden): ',
   passphrase: 'Passphrase of the share file (hidden): ',
   'vault-password': 'Password of the vault share (hidden): ',
 } as const;
+type SecretKind = keyof typeof PROMPTS;
+
+function requireInteractive(terminal: Terminal, what: string): void {
+  if (!terminal.isInteractive) throw new CliError('USAGE', `pass --${what}-file F, or - for standard input`);
+}
+
+/** Earlier releases accepted markup and NULs in a new secret, so a file that opens one may have them. */
+async function readExisting(file: string | undefined, terminal: Terminal, what: SecretKind): Promise<string> {
+  if (file !== undefined)
+    return readWith(file, terminal, what, (bytes, name) => findText(bytes) ?? parseTextFile(bytes, name));
+  requireInteractive(terminal, what);
+  return askSecret(terminal, PROMPTS[what]);
+}
 
 /**
- * Reads memorable information as typed.
+ * Reads memorable information or an executor phrase. Line breaks in it count as spaces.
  *
  * @param file - path, `-`, or undefined for a hidden prompt
- * @throws CliError FILE_UNREADABLE, FILE_INVALID; USAGE if the terminal is not interactive; NOT_CONFIRMED if the two
- *   entries differ
+ * @param prompt - `isNew` asks twice, and rejects text that could not be typed again
+ * @throws CliError FILE_UNREADABLE, FILE_INVALID, NOT_CONFIRMED; USAGE if the terminal is not interactive or not UTF-8
  */
 export async function readMemorable(
   file: string | undefined,
   terminal: Terminal,
-  prompt: MemorablePrompt,
+  { isNew, what = 'memorable' }: { readonly isNew: boolean; readonly what?: 'memorable' | 'phrase' },
 ): Promise<string> {
-  const { isNew, what = 'memorable' } = prompt;
-  if (file === undefined) {
-    if (!terminal.isInteractive) throw new CliError('USAGE', `pass --${what}-file F, or - for standard input`);
-    return askSecret(terminal, PROMPTS[what], isNew);
-  }
-  const bytes = await readInput(file, terminal, what);
-  try {
-    return decodeText(bytes, what);
-  } finally {
-    bytes.fill(0);
-  }
+  if (!isNew) return confirmMarkup(await readExisting(file, terminal, what), terminal, what);
+  if (file === undefined) requireInteractive(terminal, what);
+  const text = await (file === undefined ? askSecret(terminal, PROMPTS[what], true) : readText(file, terminal, what));
+  // U+FFFD stands for a character that was lost in an earlier conversion.
+  if (!text.includes('\ufffd')) return text;
+  if (file === undefined) throw new CliError('USAGE', 'the terminal does not send UTF-8: change its encoding');
+  throw new CliError('FILE_INVALID', `${what} file has a damaged character (\ufffd): type it again and save as UTF-8`);
 }
 
-/** Like {@link readMemorable}, without the final line break of editors and `echo`: passphrases must match exactly. */
+/** Markup opens only a backup that was made with the same file, and otherwise costs a guess. */
+async function confirmMarkup(text: string, terminal: Terminal, what: SecretKind): Promise<string> {
+  const format = findDocumentFormat(text);
+  if (format === null) return text;
+  terminal.err(`The ${what} file is ${format}. Unless the backup was made with this file, save it as plain text.\n`);
+  if (terminal.isInteractive && (await terminal.ask('Type yes to use it as it is: ')).toLowerCase() !== 'yes')
+    throw new CliError('NOT_CONFIRMED', 'nothing was tried');
+  return text;
+}
+
+/** Reads an existing passphrase, without the final line break of editors and `echo`. Errors as {@link readMemorable}. */
 export async function readPassphrase(
   file: string | undefined,
   terminal: Terminal,
-  prompt: MemorablePrompt,
+  what: 'passphrase' | 'vault-password',
 ): Promise<string> {
-  return (await readMemorable(file, terminal, prompt)).replace(/\r?\n$/, '');
+  const text = await readExisting(file, terminal, what);
+  // A share file's passphrase is normalised when it is tried. Vultisig's must match exactly, but has no line breaks.
+  return text.replace(what === 'passphrase' ? /\r?\n$/ : /^[\r\n]+|[\r\n]+$/g, '');
+}
+
+/**
+ * Reads a new passphrase or password.
+ *
+ * @returns the form in which it is typed
+ * @throws CliError as {@link readMemorable}; FILE_INVALID or USAGE with the reason why it could not be typed again
+ */
+export async function readNewPassphrase(
+  file: string | undefined,
+  terminal: Terminal,
+  what: 'passphrase' | 'password',
+): Promise<string> {
+  if (file !== undefined)
+    return readWith(file, terminal, what, (bytes, name) => parseNewPassphrase(parseTextFile(bytes, name), name));
+  requireInteractive(terminal, what);
+  const text = await askSecret(terminal, `New ${what} (hidden): `, true);
+  const fault = findPassphraseFault(text);
+  if (fault !== null) throw new CliError('USAGE', `${what} ${fault}`);
+  return normalizePassphrase(text);
 }

@@ -22,6 +22,11 @@ describe('when an identity is read from standard input', () => {
     await expect(failure).rejects.not.toThrow('Anna');
   });
 
+  it('names a key that it does not know', async () => {
+    const reading = readIdentity('-', fakeTerminal(JSON.stringify({ ...ANNA, nationality: 'SWE' })));
+    await expect(reading).rejects.toThrow('identity file, line 1: unknown key nationality');
+  });
+
   it('throws SCRIPT_NOT_SUPPORTED for a script without a table', async () => {
     const text = JSON.stringify({ ...ANNA, surname: '王' });
     await expect(readIdentity('-', fakeTerminal(text))).rejects.toMatchObject({ code: 'SCRIPT_NOT_SUPPORTED' });

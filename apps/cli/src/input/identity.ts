@@ -10,8 +10,7 @@ import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { parseJsonFile } from './decode-text.js';
-import { readInput } from './read-input.js';
+import { readJson } from './text-input.js';
 
 export const IDENTITY_HELP = `The identity file is JSON, with the details as written in the passport:
   {"surname": "ERIKSSON", "givenNames": "ANNA MARIA", "dateOfBirth": "1974-08-12"}
@@ -80,16 +79,7 @@ function normalizeAndShow(input: IdentityInput, terminal: Terminal): NormalizedI
 }
 
 async function readIdentityFile(file: string, terminal: Terminal): Promise<IdentityInput> {
-  const raw = parseJsonFile(await readInput(file, terminal, 'identity'), 'identity');
-  const parsed = identityFile.safeParse(raw);
-  if (!parsed.success) {
-    const where = parsed.error.issues[0]?.path.join('.') ?? '';
-    throw new CliError(
-      'FILE_INVALID',
-      `identity file must contain surname, givenNames and dateOfBirth; see "${where}"`,
-    );
-  }
-  const { cyrillicLanguage, ...names } = parsed.data;
+  const { cyrillicLanguage, ...names } = await readJson(file, terminal, 'identity', identityFile);
   return cyrillicLanguage === undefined ? names : { ...names, cyrillicLanguage };
 }
 

@@ -130,12 +130,15 @@ async function placeWithoutLink(temporary: string, path: string): Promise<void> 
 
 /** A temporary name in the same folder, so that the final move is atomic. */
 export function temporaryBeside(path: string): string {
-  return join(dirname(path), `.${basename(path)}.${randomUUID()}`);
+  return join(dirname(path), `${temporaryPrefix(path)}${randomUUID()}`);
 }
+
+/** Shortened, because a name has at most 255 bytes and a character up to four. */
+const temporaryPrefix = (path: string): string => `.${[...basename(path)].slice(0, 50).join('')}.`;
 
 /** Removes temporary files left by a killed command, which may contain part of a secret. */
 export async function removeTornFiles(path: string): Promise<void> {
-  const begin = `.${basename(path)}.`;
+  const begin = temporaryPrefix(path);
   const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
   for (const name of await readdir(dirname(path))) {
     if (name.startsWith(begin) && uuid.test(name.slice(begin.length)))

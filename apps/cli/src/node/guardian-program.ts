@@ -37,7 +37,7 @@ export async function runNodeProgram(
   child.stdin.end(input);
   const errors = collectLines(child, onLine);
   let output = '';
-  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString('utf8')));
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
   const [code] = (await once(child, 'close')) as [number | null];
   if (code !== 0) throw failureOf(await errors);
   return output;

@@ -30,7 +30,7 @@ import { outdatedKeysLines } from './outdated-keys.view.js';
 const MAIL_STATUS = { method: 'GET', path: '/admin/v1/mail', answer: mailResponse } as const;
 
 /** An additional process of an existing guardian has no setup code. */
-const initAnswer = z.object({ setupCode: z.string().optional() });
+const initAnswer = z.object({ database: z.string(), setupCode: z.string().optional() });
 
 export function addGuardianCommands(program: Command, session: Session): void {
   const group = program.command('guardian').description('create, run and inspect a guardian node');
@@ -38,7 +38,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'init',
     summary: "create a node's folder, keys and database",
-    help: 'Set DATABASE_URL to use PostgreSQL. Otherwise the node uses a SQLite file in its folder.',
+    help: 'Set DATABASE_URL to use PostgreSQL. Otherwise the node uses a SQLite file in its folder. The output names the database.',
     options: { ...DIR_OPTION, ...INIT_OPTIONS },
     schema: z.strictObject({
       dir: dirField,
@@ -49,14 +49,18 @@ export function addGuardianCommands(program: Command, session: Session): void {
     async run({ options: { dir, ...typed } }) {
       const folder = resolve(nodeFolder(dir));
       const options = { ...typed, url: parseNodeAddress(typed.url) };
-      const { setupCode } = initAnswer.parse(
+      const { database, setupCode } = initAnswer.parse(
         JSON.parse(await runNodeProgram(['init', '--dir', folder, ...flagsOf(options)])),
       );
       const { name, url } = options;
-      const made = [`Created ${name} in ${folder}.`, `Start it: wardkeep guardian start --dir ${folder}`];
-      if (setupCode === undefined) return { json: { folder, name, url }, text: made };
+      const made = [
+        `Created ${name} in ${folder}.`,
+        `Database: ${database}`,
+        `Start it: wardkeep guardian start --dir ${folder}`,
+      ];
+      if (setupCode === undefined) return { json: { folder, name, url, database }, text: made };
       const code = `Setup code for the first operator, in the admin app: ${setupCode}`;
-      return { json: { folder, name, url, setupCode }, text: [...made, code] };
+      return { json: { folder, name, url, database, setupCode }, text: [...made, code] };
     },
   });
 

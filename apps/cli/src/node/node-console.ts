@@ -3,6 +3,7 @@ import { request } from 'node:http';
 import { join, resolve } from 'node:path';
 import { EARLY_FORMAT_GUIDE, isEarlyCardBundle } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
+import { findText } from '@wardkeep/protocol';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { codeOf, toFileError } from '../input/file-error.js';
 
@@ -110,7 +111,7 @@ interface Problem {
  */
 async function rejectEarlyNode(folder: string, askCard: () => Promise<unknown>): Promise<void> {
   // Every later node.json names its engine, which saves the request. If the file is unreadable, the command itself reports why.
-  const settings = await readFile(join(folder, 'node.json'), 'utf8').catch(() => null);
+  const settings = await readFile(join(folder, 'node.json')).then(findText, () => null);
   if (settings === null || /"database"\s*:/.test(settings)) return;
   const card = z.object({ card: z.string() }).safeParse(await askCard()).data?.card;
   if (card === undefined || !isEarlyCardBundle(card)) return;

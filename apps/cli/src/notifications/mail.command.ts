@@ -48,7 +48,7 @@ function senderLines(guardians: Record<'senders' | 'nonSenders' | 'unknown', rea
 }
 
 export function addMailCommands(program: Command, session: Session): void {
-  const group = program.command('mail').description('manage the e-mail address for warnings about claims');
+  const group = program.command('mail').description('manage the email address for warnings about claims');
   const fields = { state: stateField, backup: z.string().optional() };
 
   defineCommand(group, session, {
@@ -69,7 +69,7 @@ export function addMailCommands(program: Command, session: Session): void {
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
-      '--mail <address>': 'e-mail address for warnings',
+      '--mail <address>': 'email address for warnings',
       ...LANGUAGE_OPTION,
     },
     schema: z.strictObject({ ...fields, mail: mailField, language: languageField.optional() }),

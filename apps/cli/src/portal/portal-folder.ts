@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { portalDigest, type PortalFile } from '@wardkeep/protocol';
+import { isStrayFile, portalDigest, type PortalFile } from '@wardkeep/protocol';
 import { CliError } from '../command/cli-error.js';
 import { toFileError } from '../input/file-error.js';
 
@@ -27,7 +27,8 @@ export async function readPortal(folder: string): Promise<PortalFolder> {
     for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
       if (entry.isDirectory()) continue;
       const path = join(entry.parentPath, entry.name);
-      contents.set(path.slice(root.length + 1).replaceAll(sep, '/'), await readFile(path));
+      const name = path.slice(root.length + 1).replaceAll(sep, '/');
+      if (!isStrayFile(name)) contents.set(name, await readFile(path));
     }
   } catch (cause) {
     throw toFileError(cause, `cannot read the portal in ${root}`) ?? cause;

@@ -32,10 +32,17 @@ describe('when a person computes the digest of a portal', () => {
     expect(answer.digest).toBe(execFileSync('sh', ['-c', shell], { cwd: folder, encoding: 'utf8' }).slice(0, 64));
   });
 
+  it('ignores files that a system or an editor left in the folder', async () => {
+    const { digest } = await readPortal(folder);
+    for (const name of ['.DS_Store', 'assets/._main.js', 'Thumbs.db', 'index.html~'])
+      await writeFile(join(folder, name), 'x');
+    expect((await readPortal(folder)).digest).toBe(digest);
+  });
+
   it.each([
     ['FILE_UNREADABLE', async () => rm(folder, { recursive: true })],
     ['FILE_INVALID', async () => rm(join(folder, 'index.html'))],
-    ['FILE_INVALID', async () => writeFile(join(folder, '.hidden'), '')],
+    ['FILE_INVALID', async () => writeFile(join(folder, 'no such name.js'), '')],
   ])('ends with %s when the folder is no portal', async (code, spoil) => {
     await spoil();
     expect(await run('portal', 'digest', '--folder', folder)).toMatchObject({ exitCode: 2, answer: { code } });

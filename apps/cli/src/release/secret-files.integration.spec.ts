@@ -28,9 +28,23 @@ describe('when several secrets are written', () => {
   it('calls each by its label in a folder, never outside it, and replaces nothing there', async () => {
     await writeFile(join(folder, 'Savings.vult'), 'old');
     const names = await (await SecretFiles.reserve(folder, 64)).write(secrets, labels);
-    expect(names).toEqual(['Savings.vult.2', 'Savings.vult.3', '__.profile'].map((name) => join(folder, name)));
+    expect(names).toEqual(['Savings.2.vult', 'Savings.3.vult', '__.profile'].map((name) => join(folder, name)));
     expect(await readFile(join(folder, 'Savings.vult'), 'utf8')).toBe('old');
-    expect((await readdir(folder)).sort()).toEqual(['Savings.vult', 'Savings.vult.2', 'Savings.vult.3', '__.profile']);
+    expect((await readdir(folder)).sort()).toEqual(['Savings.2.vult', 'Savings.3.vult', 'Savings.vult', '__.profile']);
+  });
+
+  it.each([
+    [
+      ['遺'.repeat(80), 'Seed', 'seed'],
+      ['遺'.repeat(80), 'Seed', 'seed.2'],
+    ],
+    [
+      ['nul.txt', 'notes. ', '..'],
+      ['_nul.txt', 'notes_', '_'],
+    ],
+  ])('gives %j names that every file system keeps apart', async (...[own, expected]) => {
+    const names = await (await SecretFiles.reserve(folder, 64)).write(secrets, own);
+    expect(names).toEqual(expected.map((name) => join(folder, name)));
   });
 
   it('throws FILE_EXISTS for the name of a later one before anything is asked of guardians', async () => {

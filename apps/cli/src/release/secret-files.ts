@@ -1,9 +1,10 @@
 import type { BackupSecret } from '@wardkeep/protocol';
 import { randomBytes } from 'node:crypto';
-import { lstat, rm, stat } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { toFileError } from '../input/file-error.js';
 import { NewFiles, removeTornFiles, requireFreeName, temporaryBeside, writeSynced } from '../input/out-file.js';
+import { freeNamesIn } from './file-names.js';
 
 /** Enough for nearly every backup. Filled with random bytes, because a compressing disk would not allocate zeros. */
 const RESERVED_BYTES = 256 * 1024;
@@ -11,23 +12,6 @@ const RESERVED_BYTES = 256 * 1024;
 /** `seed`, `seed.2`, `seed.3` and so on. */
 const namesOf = (out: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => (at === 0 ? out : `${out}.${String(at + 1)}`));
-
-/** Characters that are invalid in file names or could escape the folder. */
-const UNSAFE_CHARACTERS = /[\\/:*?"<>|]|^\.+/g;
-
-/** Finds an unused file name for each label: `wallet`, `wallet.2`. */
-async function freeNamesIn(folder: string, labels: readonly string[]): Promise<string[]> {
-  const names: string[] = [];
-  for (const label of labels) {
-    const own = join(folder, label.replace(UNSAFE_CHARACTERS, '_'));
-    let name = own;
-    for (let count = 2; names.includes(name) || (await isTaken(name)); count += 1) name = `${own}.${String(count)}`;
-    names.push(name);
-  }
-  return names;
-}
-
-const isTaken = async (path: string): Promise<boolean> => (await lstat(path).catch(() => null)) !== null;
 
 /**
  * Output files for recovered secrets. They are reserved before the guardians are contacted, so that no guess is spent

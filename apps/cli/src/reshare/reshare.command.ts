@@ -13,7 +13,6 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, wholeNumber } from '../command/define-command.js';
-import { readCards } from '../input/read-input.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { matchesWords, confirmFingerprint, confirmSigning } from '../terminal/confirm.js';
 import type { Terminal } from '../terminal/terminal.js';
@@ -41,6 +40,7 @@ import {
 } from './reshare.view.js';
 import { addSettleCommand } from './settle.command.js';
 import { waitLines } from './waits.view.js';
+import { readCards } from '../input/text-input.js';
 
 const FINGERPRINT_OPTION = {
   '--fingerprint <words>': 'the twelve words as another guardian reads them to you, as one argument',

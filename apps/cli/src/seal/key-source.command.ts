@@ -11,10 +11,11 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, wholeNumber } from '../command/define-command.js';
-import { askSecret, secretsOf } from '../input/ask-secret.js';
+import { readNewPassphrase } from '../input/ask-secret.js';
 import { requireOneStandardInput } from '../input/read-input.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { type NodeSecrets, readNodeSecrets, withPassphrase } from './node-secrets.js';
 
 const keyCount = wholeNumber(2, MAX_UNSEAL_KEYS);
 
@@ -39,7 +40,7 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
       '--count <number>': 'number of unseal keys to create, one per operator',
       '--needed <number>': 'number of unseal keys required to unseal the node',
       '--current-file <file>': 'the current passphrase or unseal keys, one per line (- for stdin; prompts if omitted)',
-      '--passphrase-file <file>': 'the new passphrase (- for stdin; prompts if omitted)',
+      '--passphrase-file <file>': 'the new passphrase, as one line of plain text (- for stdin; prompts if omitted)',
     },
     formerFlags: { '--present-file': '--current-file' },
     schema: z.strictObject({
@@ -54,14 +55,17 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
       if (!kind.success) throw new CliError('USAGE', `source must be one of ${KEY_SOURCES.join(', ')}`);
       requireOneStandardInput(options.currentFile, options.passphraseFile);
       const node = consoleOf(options.dir);
-      const present = await readCurrentSecrets(await show(node), options.currentFile, terminal);
+      const view = await show(node);
+      const secrets =
+        view.kind === 'file' ? null : await readNodeSecrets(options.currentFile, terminal, '--current-file');
+      const present = secrets === null ? [] : await takeCurrent(view, secrets);
       const next = await readNextSource(kind.data, options, terminal);
-      const answer = await node.send({
-        ...ADMIN_ROUTES.changeKeySource,
-        body: { present, next },
-        answer: keySourceResponse,
-      });
-      // The passphrase was typed twice or read from a file, so it is verified without asking again.
+      const change = (current: readonly string[]) =>
+        node.send({ ...ADMIN_ROUTES.changeKeySource, body: { present: current, next }, answer: keySourceResponse });
+      const answer = await (view.kind === 'passphrase' && secrets !== null && present[0] !== undefined
+        ? withPassphrase(present[0], secrets, (passphrase) => change([passphrase]))
+        : change(present));
+      // The passphrase is already in the form that a keyboard produces, so it is verified without asking again.
       if (next.kind === 'passphrase') return outcomeOf(await verify(node, answer, next.passphrase));
       return outcomeOf(answer, answer.unsealKeys);
     },
@@ -78,10 +82,10 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
     async run({ options: { dir, secretsFile }, terminal }) {
       const node = consoleOf(dir);
       let view = await show(node);
-      const next = view.change === null ? null : await secretsOf(secretsFile, terminal, '--secrets-file');
-      while (view.change !== null && next !== null) {
+      const secrets = view.change === null ? null : await readNodeSecrets(secretsFile, terminal, '--secrets-file');
+      while (view.change !== null && secrets !== null) {
         const { verified, count } = view.change;
-        const secret = await next(
+        const secret = await secrets.next(
           `New key ${String(verified + 1)} of ${String(count)} (hidden; leave empty to stop): `,
         );
         if (secret === null) break;
@@ -111,21 +115,15 @@ const show = (node: NodeConsole): Promise<KeySourceView> =>
 const verify = (node: NodeConsole, { change }: KeySourceView, secret: string): Promise<KeySourceView> =>
   node.send({ ...ADMIN_ROUTES.verifyKey, body: { nonce: change?.nonce ?? '', secret }, answer: keySourceView });
 
-/** Reads the current passphrase or unseal keys; none for a key file. */
-async function readCurrentSecrets(
-  view: KeySourceView,
-  file: string | undefined,
-  terminal: Terminal,
-): Promise<string[]> {
-  if (view.kind === 'file') return [];
-  const next = await secretsOf(file, terminal, '--current-file');
+/** Takes the current passphrase, or as many unseal keys as are needed. */
+async function takeCurrent(view: KeySourceView, secrets: NodeSecrets): Promise<string[]> {
   const present: string[] = [];
   while (present.length < view.needed) {
     const which =
       view.kind === 'passphrase'
         ? 'Current passphrase'
         : `Current unseal key ${String(present.length + 1)} of ${String(view.needed)}`;
-    const secret = await next(`${which} (hidden): `);
+    const secret = await secrets.next(`${which} (hidden): `);
     if (secret === null) break;
     present.push(secret);
   }
@@ -144,11 +142,7 @@ async function readNextSource(
       throw new CliError('USAGE', '--count and --needed are required for unseal-keys');
     return { kind, count, needed };
   }
-  if (passphraseFile === undefined && terminal.isInteractive) {
-    return { kind, passphrase: await askSecret(terminal, 'New passphrase (hidden): ', true) };
-  }
-  const next = await secretsOf(passphraseFile, terminal, '--passphrase-file');
-  return { kind, passphrase: (await next('')) ?? '' };
+  return { kind, passphrase: await readNewPassphrase(passphraseFile, terminal, 'passphrase') };
 }
 
 const SOURCES = {

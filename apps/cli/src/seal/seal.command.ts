@@ -1,10 +1,11 @@
 import { ADMIN_ROUTES, sealStatus, type SealStatus } from '@wardkeep/protocol';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { CliError, NodeError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
-import { type NextSecret, secretsOf } from '../input/ask-secret.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { type NodeSecrets, readNodeSecrets, withPassphrase } from './node-secrets.js';
 
 const SEAL_NOT_SAVED =
   'Do not restart the node or this machine: the sealed state could not be saved, so the node might unseal at start. It keeps retrying; check its log and free disk space.';
@@ -15,7 +16,7 @@ export function addSealCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'unseal',
     summary: 'unseal a node with its passphrase or with enough unseal keys',
-    help: 'Input is hidden. Remote operators can enter their keys in the admin app; the node counts keys from both.',
+    help: 'Input is hidden. Remote operators can enter their keys in the admin app; the node counts keys from both.\nIf the node stays sealed, the command fails unless every key that you entered was counted.',
     options: {
       ...DIR_OPTION,
       '--secrets-file <file>': 'the passphrase or unseal keys, one per line (- for stdin; prompts if omitted)',
@@ -26,9 +27,9 @@ export function addSealCommands(group: Command, session: Session): void {
       const { opening } = await node.send({ ...ADMIN_ROUTES.sealStatus, answer: sealStatus });
       if (opening === null) return outcomeOf(opening);
       if (opening.kind === 'file') return outcomeOf((await unseal(node, {})).opening);
-      return outcomeOf(
-        await submitSecrets(node, opening, await secretsOf(secretsFile, terminal, '--secrets-file'), terminal),
-      );
+      const secrets = await readNodeSecrets(secretsFile, terminal, '--secrets-file');
+      const submit = opening.kind === 'passphrase' ? submitPassphrase : submitKeys;
+      return outcomeOf(await submit(node, secrets, terminal, opening));
     },
   });
 
@@ -62,22 +63,46 @@ type Opening = SealStatus['opening'];
 const unseal = (node: NodeConsole, body: object): Promise<SealStatus> =>
   node.send({ ...ADMIN_ROUTES.unseal, body, answer: sealStatus });
 
-/** Submits secrets until the node is unsealed or the input ends. */
-async function submitSecrets(
+const nothingEntered = (): CliError => new CliError('NOT_CONFIRMED', 'nothing was entered: the node is still sealed');
+
+async function submitPassphrase(node: NodeConsole, secrets: NodeSecrets, terminal: Terminal): Promise<Opening> {
+  const passphrase = await secrets.next('Passphrase (hidden; leave empty to stop): ');
+  if (passphrase === null) throw nothingEntered();
+  const submit = (secret: string): Promise<SealStatus> => unseal(node, { secret });
+  return (await withPassphrase(passphrase, secrets, submit, (text) => terminal.err(text))).opening;
+}
+
+/**
+ * Submits keys until the node is unsealed or the input ends. An operator who holds only some of the keys succeeds if
+ * all of them count.
+ */
+async function submitKeys(
   node: NodeConsole,
-  before: Opening,
-  next: NextSecret,
+  secrets: NodeSecrets,
   terminal: Terminal,
+  before: Opening,
 ): Promise<Opening> {
   let opening = before;
+  const entered = new Set<string>();
+  let ignored = 0;
   while (opening !== null) {
-    const { kind, given, needed } = opening;
-    const which = kind === 'passphrase' ? 'Passphrase' : `Unseal key ${String(given + 1)} of ${String(needed)}`;
-    const secret = await next(`${which} (hidden; leave empty to stop): `);
-    if (secret === null) break;
+    const { given, needed } = opening;
+    const secret = await secrets.next(
+      `Unseal key ${String(given + 1)} of ${String(needed)} (hidden; leave empty to stop): `,
+    );
+    if (secret === null) {
+      if (entered.size === 0) throw nothingEntered();
+      if (ignored === 0) break;
+      const progress = `${String(given)} of ${String(needed)} keys entered`;
+      const message = `the node is still sealed: ${String(ignored)} not counted, ${progress}`;
+      throw new NodeError('UNSEAL_REFUSED', message, { sealed: true, given, needed });
+    }
+    if (entered.has(secret)) continue;
+    entered.add(secret);
     ({ opening } = await unseal(node, { secret }));
-    if (opening?.given === given)
-      terminal.err(`That key was not counted: it was already entered, or is not a current key.\n`);
+    if (opening?.given !== given) continue;
+    ignored += 1;
+    terminal.err('That key was not counted: it was already entered, or is not a current key.\n');
   }
   return opening;
 }

@@ -4,7 +4,6 @@ import {
   type EmergencySecrets,
   type ShareToRead,
 } from '@wardkeep/client/emergency';
-import { isAgeFile } from '@wardkeep/crypto';
 import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
 import type { Command } from 'commander';
 import { createHash } from 'node:crypto';
@@ -13,6 +12,7 @@ import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
+import { isEncryptedShareFile } from '@wardkeep/protocol';
 import { incompleteLine } from '../command/advice.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -34,7 +34,7 @@ const EARLY_HELP = `It also reads exports of early-format nodes, where titles, b
 const OPTIONS = {
   '--share <file...>': "guardians' share files, at least as many as the recovery threshold",
   '--passphrase-file <file...>':
-    'one passphrase file for each share file, in the same order, or one for all (prompts if omitted)',
+    'one passphrase file for each share file, in the same order, or one for all (- for stdin; prompts if omitted)',
   '--identity-file <file>': "the owner's identity (- for stdin; prompts if omitted)",
   '--memorable-file <file>': "the owner's memorable information, or the heirs' phrase (prompts if omitted)",
   '--heirs': 'open the backups as an heir',
@@ -50,7 +50,7 @@ async function* readShareFile(path: string): AsyncGenerator<Uint8Array> {
 }
 
 /** Prompts only for encrypted files, and before the slow work starts. */
-async function passphrasesOf(
+export async function passphrasesOf(
   shares: readonly string[],
   files: readonly string[],
   terminal: Terminal,
@@ -58,21 +58,24 @@ async function passphrasesOf(
   if (files.length > 1 && files.length !== shares.length)
     throw new CliError('USAGE', 'pass one --passphrase-file for all share files, or one for each');
   const passphrases: (string | null)[] = [];
+  let forAll: string | undefined;
   for (const [at, share] of shares.entries()) {
     if (!(await isEncrypted(share))) {
       passphrases.push(null);
       continue;
     }
-    const file = files[at] ?? files[0];
-    if (file === undefined) terminal.err(`${basename(share)}:\n`);
-    passphrases.push(await readPassphrase(file, terminal, { isNew: false, what: 'passphrase' }));
+    if (files.length === 0) terminal.err(`Share file ${basename(share)}:\n`);
+    // Standard input and pipes can be read only once.
+    const passphrase = forAll ?? (await readPassphrase(files[at] ?? files[0], terminal, 'passphrase'));
+    if (files.length === 1) forAll = passphrase;
+    passphrases.push(passphrase);
   }
   return passphrases;
 }
 
 async function isEncrypted(path: string): Promise<boolean> {
-  for await (const chunk of readShareFile(path)) return isAgeFile(chunk);
-  return false;
+  const chunks = readShareFile(path);
+  return isEncryptedShareFile(chunks).finally(() => chunks.return(undefined));
 }
 
 const versionText = ({ backupVersion, createdAt }: Pick<EmergencySecrets, 'backupVersion' | 'createdAt'>): string =>

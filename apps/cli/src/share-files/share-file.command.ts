@@ -7,7 +7,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
-import { readPassphrase } from '../input/ask-secret.js';
+import { readNewPassphrase, readPassphrase } from '../input/ask-secret.js';
 import { codeOf } from '../input/file-error.js';
 import { runNodeProgram } from '../node/guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields } from '../node/init-options.js';
@@ -41,7 +41,8 @@ export function restoreProgressOn(terminal: Terminal): RestoreProgress {
 }
 
 const PASSPHRASE_OPTIONS = {
-  '--passphrase-file <file>': "the share file's passphrase (- for stdin; prompts if omitted)",
+  '--passphrase-file <file>':
+    "the share file's passphrase, as one line of plain text (- for stdin; prompts if omitted)",
   '--unencrypted': 'use no passphrase',
 } as const;
 const passphraseFields = { passphraseFile: z.string().optional(), unencrypted: z.boolean().default(false) };
@@ -57,7 +58,8 @@ async function passphraseOf(
   isNew: boolean,
 ): Promise<string> {
   if (unencrypted) return '';
-  const text = await readPassphrase(passphraseFile, terminal, { isNew, what: 'passphrase' });
+  if (isNew) return readNewPassphrase(passphraseFile, terminal, 'passphrase');
+  const text = await readPassphrase(passphraseFile, terminal, 'passphrase');
   if (text === '') throw new CliError('USAGE', 'passphrase is empty: pass --unencrypted for a file without one');
   return text;
 }
@@ -131,7 +133,7 @@ export function addShareFileCommands(group: Command, session: Session): void {
 
   defineCommand(group, session, {
     usage: 'restore <file>',
-    args: ['share file to restore'],
+    args: ['share file to restore, binary or armored'],
     summary: 'restore a guardian from a share file',
     help: 'For an empty folder, pass at least --url, as for init. Existing data is not touched until the whole file has been read. Then start the node: it asks the other guardians to acknowledge the restore, and resumes automatically.',
     options: {

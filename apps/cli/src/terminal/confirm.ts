@@ -1,5 +1,6 @@
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from './terminal.js';
+import { joinLines } from './safe-terminal.js';
 
 /**
  * Returns only if the user types yes.
@@ -8,7 +9,7 @@ import type { Terminal } from './terminal.js';
  */
 async function askYes(lines: readonly string[], question: string, instead: string, terminal: Terminal): Promise<void> {
   if (!terminal.isInteractive) throw new CliError('USAGE', instead);
-  terminal.err(`${lines.join('\n')}\n`);
+  terminal.err(joinLines(lines));
   const answer = await terminal.ask(question);
   if (answer.toLowerCase() !== 'yes') throw new CliError('NOT_CONFIRMED', 'not signed');
 }

@@ -1,9 +1,10 @@
-import { SecretBytes } from '@wardkeep/crypto';
+import type { SecretBytes } from '@wardkeep/crypto';
 import { createInterface } from 'node:readline/promises';
 import type { Readable } from 'node:stream';
 import { CliError } from '../command/cli-error.js';
 import { failureOf } from '../command/failure.js';
 import { codeOf, toFileError } from '../input/file-error.js';
+import { readHidden } from './hidden-prompt.js';
 
 /** A command's input and output. */
 export interface Terminal {
@@ -55,50 +56,19 @@ function onOutputError(error: Error): void {
   process.exit(exitCode);
 }
 
-const KEY = Object.freeze({ enter: 13, newline: 10, backspace: 127, backspaceToo: 8, interrupt: 3, endOfInput: 4 });
-
 /** Uses raw mode, so that the terminal echoes nothing. */
-function askHidden(question: string): Promise<SecretBytes> {
+async function askHidden(question: string): Promise<SecretBytes> {
   const { stdin, stderr } = process;
-  stderr.write(question);
   stdin.setRawMode(true);
+  stderr.write(question);
   stdin.resume();
-  let typed: number[] = [];
-  return new Promise((resolve, reject) => {
-    const finish = (): void => {
-      stdin.off('data', read);
-      stdin.setRawMode(false);
-      stdin.pause();
-      stderr.write('\n');
-    };
-    const read = (bytes: Buffer): void => {
-      for (const byte of bytes) {
-        if (byte === KEY.interrupt) {
-          finish();
-          reject(new CliError('INTERRUPTED', 'interrupted'));
-          return;
-        }
-        if (byte === KEY.enter || byte === KEY.newline || byte === KEY.endOfInput) {
-          finish();
-          const secret = SecretBytes.from(Uint8Array.from(typed));
-          typed.fill(0);
-          resolve(secret);
-          return;
-        }
-        if (byte === KEY.backspace || byte === KEY.backspaceToo) typed = withoutLastCharacter(typed);
-        else typed.push(byte);
-      }
-      bytes.fill(0);
-    };
-    stdin.on('data', read);
-  });
-}
-
-/** Removes one UTF-8 character: a lead byte and its 10xxxxxx continuation bytes. */
-function withoutLastCharacter(bytes: readonly number[]): number[] {
-  let end = bytes.length - 1;
-  while (end > 0 && ((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
-  return bytes.slice(0, Math.max(0, end));
+  try {
+    return await readHidden(stdin);
+  } finally {
+    stdin.setRawMode(false);
+    stdin.pause();
+    stderr.write('\n');
+  }
 }
 
 /** Reads a stream until it ends or exceeds `maxBytes`. The caller detects an overflow by the result's length. */

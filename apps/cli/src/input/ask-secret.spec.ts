@@ -1,0 +1,45 @@
+import { describe, expect, it } from '@jest/globals';
+import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
+import { readMemorable, readNewPassphrase, readPassphrase } from './ask-secret.js';
+
+const RTF = '{\\rtf1\\ansi the red canoe}';
+
+describe('when memorable information comes as markup', () => {
+  it('throws FILE_INVALID for a new backup', async () => {
+    await expect(readMemorable('-', fakeTerminal(RTF), { isNew: true })).rejects.toMatchObject({
+      code: 'FILE_INVALID',
+      message: 'memorable file is rich text (RTF): save it as plain text',
+    });
+  });
+
+  it('warns and passes it on, for a backup that an earlier release made with it', async () => {
+    const terminal = fakeTerminal(RTF);
+    expect(await readMemorable('-', terminal, { isNew: false })).toBe(RTF);
+    expect(terminal.said.err).toContain('save it as plain text');
+  });
+
+  it('lets a person stop before it costs a guess', async () => {
+    const reading = readMemorable('-', fakeTerminal(RTF, ['']), { isNew: false });
+    await expect(reading).rejects.toMatchObject({ code: 'NOT_CONFIRMED' });
+  });
+});
+
+describe('when a new secret could not be typed again', () => {
+  it.each([
+    ['FILE_INVALID', '-'],
+    ['USAGE', undefined],
+  ])('throws %s', async (code, file) => {
+    const entering = (text: string) => fakeTerminal(text, [text, text]);
+    await expect(readNewPassphrase(file, entering('two\nlines'), 'passphrase')).rejects.toMatchObject({ code });
+    await expect(readMemorable(file, entering('M\ufffdwen'), { isNew: true })).rejects.toMatchObject({ code });
+  });
+});
+
+describe('when a passphrase file ends in a blank line', () => {
+  it.each([
+    ['passphrase', ' otter\r\n'],
+    ['vault-password', ' otter'],
+  ] as const)('reads an existing %s as %j', async (...[what, text]) => {
+    expect(await readPassphrase('-', fakeTerminal(' otter\r\n\r\n'), what)).toBe(text);
+  });
+});

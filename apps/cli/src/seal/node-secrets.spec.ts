@@ -1,0 +1,49 @@
+import { describe, expect, it } from '@jest/globals';
+import { NodeError } from '../command/cli-error.js';
+import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
+import { readNodeSecrets, withPassphrase } from './node-secrets.js';
+
+const TYPED = 'neun Reiher über der Mühle';
+const UTF16 = Buffer.from(`\ufeff${TYPED}\r\n`, 'utf16le');
+const LEGACY = Buffer.from(`${TYPED}\r\n`, 'latin1');
+/** How release ef02b19f read a passphrase file. */
+const misread = (file: Buffer): string => file.toString('utf8').split(/\r?\n/)[0]!;
+
+/** Unseals a node that has the given passphrase, and returns the warnings. */
+async function unseal(file: Buffer, passphrase: string): Promise<string[]> {
+  const secrets = await readNodeSecrets(
+    '-',
+    { ...fakeTerminal(), readStandardInput: async () => Buffer.from(file) },
+    '',
+  );
+  const submit = async (text: string): Promise<void> => {
+    if (text !== passphrase) throw new NodeError('UNSEAL_REFUSED', 'wrong passphrase or unseal keys');
+  };
+  const warnings: string[] = [];
+  await withPassphrase((await secrets.next(''))!, secrets, submit, (text) => warnings.push(text));
+  return warnings;
+}
+
+describe("when a node's passphrase comes from a file", () => {
+  it('reads UTF-16 as typed', async () => {
+    expect(await unseal(UTF16, TYPED)).toEqual([]);
+  });
+
+  it.each([
+    ['UTF-16', UTF16],
+    ['a legacy code page', LEGACY],
+  ])('opens what an earlier release set from %s, and says to set it again', async (_title, file) => {
+    expect(await unseal(file, misread(file))).toEqual([expect.stringContaining('Set it again')]);
+  });
+
+  it('names the encoding if a file in a legacy code page is wrong', async () => {
+    await expect(unseal(LEGACY, TYPED)).rejects.toThrow('not UTF-8');
+  });
+});
+
+describe('when several unseal keys are pasted at the prompt', () => {
+  it('takes each line', async () => {
+    const secrets = await readNodeSecrets(undefined, fakeTerminal('', ['one\ntwo']), '');
+    expect([await secrets.next(''), await secrets.next(''), await secrets.next('')]).toEqual(['one', 'two', null]);
+  });
+});
