@@ -109,6 +109,8 @@ export { dropClaim } from './claimant/drop-claim.js';
 export { withoutMetadata } from './claimant/image-metadata.js';
 export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/open-claim.js';
 export { recover, type Recovered, type RecoverInput } from './claimant/recover.js';
+export { recallGuess, type RecalledGuess, type RecallGuessInput } from './claimant/recall-guess.js';
+export { openItems, type InheritedItem, type OpenedItems, type OpenItemsInput } from './executor/open-items.js';
 export type { Ownership } from './claimant/recovery/take-over.js';
 export { sendEvidence } from './claimant/send-evidence.js';
 export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';

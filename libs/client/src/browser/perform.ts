@@ -4,6 +4,7 @@ import { addEvidence } from '../claimant/add-evidence.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { dropClaim } from '../claimant/drop-claim.js';
 import { openClaim } from '../claimant/open-claim.js';
+import { recallGuess } from '../claimant/recall-guess.js';
 import { recover, type Recovered } from '../claimant/recover.js';
 import { sendEvidence } from '../claimant/send-evidence.js';
 import { withdrawClaim } from '../claimant/withdraw-claim.js';
@@ -111,6 +112,7 @@ function bindOperations(call: CallContext): Operations {
       for (const { bytes } of recovered.secrets) bytes.wipe();
       return { ...recovered, secrets: [] };
     },
+    recallGuess: (input) => recallGuess(context, input),
     withdrawClaim: (claimId) => withdrawClaim(context, claimId),
     dropClaim: (claimId) => dropClaim(context, claimId),
     exportState: (passphrase) => exportState(context, passphrase),
