@@ -9,7 +9,7 @@ import type { Person } from './draft.js';
 interface IdentityFormProps {
   readonly initial: Person;
   /** Whose name the labels ask for. Defaults to `own`, or to `owner` in a form without a contact field. */
-  readonly whose?: 'own' | 'owner' | 'beneficiary';
+  readonly whose?: 'own' | 'owner' | 'beneficiary' | 'deceased';
   /** Omit to hide the contact field. */
   readonly contactHint?: string;
   /** Called on every keystroke. */

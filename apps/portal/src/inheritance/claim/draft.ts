@@ -1,22 +1,60 @@
 import type { OpenClaimInput } from '@wardkeep/client';
 import type { ClaimOverview } from '@wardkeep/client/browser';
-import { normalizeIdentity, type IdentityInput, type StatementId } from '@wardkeep/protocol';
-import { NOBODY, type Person } from '../../backups/enrolment/draft.js';
+import {
+  encodeClaimContact,
+  normalizeIdentity,
+  parseClaimContact,
+  parseMailAddress,
+  type IdentityInput,
+  type StatementId,
+} from '@wardkeep/protocol';
+import { NOBODY } from '../../backups/enrolment/draft.js';
+import type { ScannedPaper } from '../../links/scanned-paper.js';
 
 /** A name other than the one in the deceased's latest documents. */
 export type OtherName = Pick<IdentityInput, 'surname' | 'givenNames'>;
 
 export const MAX_OTHER_NAMES = 2;
 
-export interface HeirsDraft {
-  readonly dead: IdentityInput;
-  readonly otherNames: readonly OtherName[];
-  readonly self: Person;
+/** The person who opens or joins a claim. */
+export interface Claimant {
+  readonly identity: IdentityInput;
+  readonly email: string;
+  readonly phone: string;
 }
 
-export const NO_DRAFT: HeirsDraft = Object.freeze({ dead: NOBODY.identity, otherNames: [], self: NOBODY });
+export interface HeirsDraft {
+  readonly dead: IdentityInput;
+  /** True if a letter or kit supplied `dead`, so that nobody has to type it. */
+  readonly isFromPaper: boolean;
+  readonly otherNames: readonly OtherName[];
+  readonly self: Claimant;
+}
+
+export const NO_DRAFT: HeirsDraft = Object.freeze({
+  dead: NOBODY.identity,
+  isFromPaper: false,
+  otherNames: [],
+  self: { identity: NOBODY.identity, email: '', phone: '' },
+});
 
 const isNamed = ({ surname, givenNames }: OtherName): boolean => `${surname}${givenNames}`.trim() !== '';
+
+export const fullName = ({ surname, givenNames }: OtherName): string => `${givenNames} ${surname}`.trim();
+
+/** Fills in the names that a letter or kit carries. What the claimant typed about themselves is kept. */
+export function withPaper(draft: HeirsDraft, paper: Pick<ScannedPaper, 'owner' | 'beneficiary'> | null): HeirsDraft {
+  if (!paper?.owner) return { ...draft, isFromPaper: false };
+  const { owner, beneficiary } = paper;
+  const { self } = draft;
+  const isSame = fullName(owner) === fullName(draft.dead) && owner.dateOfBirth === draft.dead.dateOfBirth;
+  return {
+    dead: owner,
+    isFromPaper: true,
+    otherNames: isSame ? draft.otherNames : [],
+    self: isNamed(self.identity) ? self : { ...self, identity: { ...self.identity, ...beneficiary } },
+  };
+}
 
 /** Combines each non-empty other name with the date of birth. */
 function identitiesOf({ dead, otherNames }: Pick<HeirsDraft, 'dead' | 'otherNames'>): readonly IdentityInput[] {
@@ -28,19 +66,29 @@ export function checkOtherNames(draft: Pick<HeirsDraft, 'dead' | 'otherNames'>, 
   for (const identity of identitiesOf(draft)) normalizeIdentity(identity, now);
 }
 
+/** The contact text of a claim or join. Nodes find the address and the language of their emails in it. */
+export function contactOf({ email, phone }: Claimant, language: string): string {
+  const parts = [parseMailAddress(email) ?? '', phone.trim()].filter((part) => part !== '');
+  return encodeClaimContact(parts.join(', '), language);
+}
+
 /** @param continues - id of a claim that was opened on a lost device */
 export function claimOf(
   draft: HeirsDraft,
+  language: string,
   continues: StatementId | null = null,
 ): Pick<OpenClaimInput, 'identity' | 'heir' | 'contact'> {
   const { dead, self } = draft;
   const heir = { identity: self.identity, otherNames: identitiesOf(draft), ...(continues !== null && { continues }) };
-  return { identity: dead, heir, contact: self.contact };
+  return { identity: dead, heir, contact: contactOf(self, language) };
 }
 
 export function draftOf({ sent }: Pick<ClaimOverview, 'sent'>): HeirsDraft {
   if (!sent?.heir) return NO_DRAFT;
   const { identity, heir, contact } = sent;
   const otherNames = heir.otherNames.map(({ surname, givenNames }) => ({ surname, givenNames }));
-  return { dead: identity, otherNames, self: { identity: heir.identity, contact } };
+  const { text, mail } = parseClaimContact(contact);
+  const email = mail ?? '';
+  const phone = text.replace(email, '').replace(/^[\s,]+|[\s,]+$/g, '');
+  return { dead: identity, isFromPaper: false, otherNames, self: { identity: heir.identity, email, phone } };
 }

@@ -16,16 +16,20 @@ type Found =
   /** `invite` is set if only one node vouches for the federation. It is joined after the fingerprint check. */
   | { readonly found: FederationView; readonly invite: string | null };
 
-/** An heir's first two steps: find the federation and compare its fingerprint. */
+/** A beneficiary's first two steps: find the federation and compare its fingerprint. */
 export function FindGuardians(props: {
-  readonly steps: number;
   readonly title: string;
   readonly text: string;
+  readonly checkText: string;
+  /** Called with the code that led to the federation; empty if there was none. */
+  readonly onCode?: (code: string) => void;
   readonly onFound: (federation: FederationView) => void;
+  /** Shown at the top of both steps. */
+  readonly notice?: ReactNode;
   readonly children?: ReactNode;
 }): React.JSX.Element {
   const { t } = useTranslation();
-  const { steps, title, text, onFound, children } = props;
+  const { title, text, checkText, onCode, onFound, notice, children } = props;
   const navigate = useNavigate();
   const overview = useOverview();
   const task = useTask();
@@ -33,14 +37,19 @@ export function FindGuardians(props: {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   if (place.found === null) {
     return (
-      <Page key="find" step={[1, steps]} title={title} text={text}>
+      <Page key="find" title={title} text={text}>
+        {notice}
         <InviteStep
           overview={overview.data}
-          onJoined={(federation, isKnown) => {
+          onJoined={(federation, isKnown, code) => {
+            onCode?.(code);
             if (isKnown) onFound(federation);
             else setPlace({ found: federation, invite: null });
           }}
-          onFound={(federation, invite) => setPlace({ found: federation, invite })}
+          onFound={(federation, invite) => {
+            onCode?.('');
+            setPlace({ found: federation, invite });
+          }}
         />
         {children}
       </Page>
@@ -52,7 +61,8 @@ export function FindGuardians(props: {
     else void task.run(async (client, options) => onFound(await client.join(invite, options)));
   };
   return (
-    <Page key="check" step={[2, steps]} title={t('heirs.checkTitle')} text={t('recover.checkText')}>
+    <Page key="check" title={t('heirs.checkTitle')} text={checkText}>
+      {notice}
       <ErrorNotice error={task.error} />
       <FederationCheck
         federation={found}

@@ -1,4 +1,4 @@
-import { requestPersistence, type FederationView } from '@wardkeep/client/browser';
+import type { FederationView } from '@wardkeep/client/browser';
 import { encodeClaimCode, findClaimCode } from '@wardkeep/protocol';
 import { ErrorNotice, Page, QrScanner, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -7,12 +7,12 @@ import { useNavigate, useParams } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useFreshOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
-import { IdentityForm } from '../../backups/enrolment/identity-form.js';
-import { useSessionPerson } from '../../backups/enrolment/session-state.js';
+import { useSessionState } from '../../backups/enrolment/session-state.js';
 import { usePlace } from '../../shell/use-place.js';
+import { contactOf, NO_DRAFT } from './draft.js';
 import { FindGuardians } from './find-guardians.js';
-
-const STEPS = 3;
+import { GuardianList } from './guardian-list.js';
+import { SelfForm } from './who-form.js';
 
 function ScanClaim(): React.JSX.Element {
   const { t } = useTranslation();
@@ -39,58 +39,59 @@ function ScanClaim(): React.JSX.Element {
 }
 
 function Join({ claimId }: { readonly claimId: string }): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
   const navigate = useNavigate();
   const task = useTask();
   const readOverview = useFreshOverview();
   /** Empty until a federation is chosen. */
   const [{ federation }, setPlace] = usePlace<{ readonly federation?: FederationView }>('step', {});
-  const [person, keepPerson, forgetPerson] = useSessionPerson(undefined, claimId);
+  const [self, keepSelf, forgetSelf] = useSessionState(`wardkeep-joining${claimId}`, NO_DRAFT.self);
   if (federation === undefined) {
     return (
       <FindGuardians
-        steps={STEPS}
         title={t('heirs.findTitle')}
         text={t('joining.findText')}
+        checkText={t('joining.checkText')}
         onFound={(found) => setPlace({ federation: found })}
       />
     );
   }
   if (task.isRunning) {
     return (
-      <Page key="run" title={t('recover.runTitle')} text={t('joining.runText')}>
+      <Page key="run" title={t('heirs.runTitle')} text={t('joining.runText')}>
         <GuardianProgress progress={task.progress} federation={federation} />
       </Page>
     );
   }
   return (
     <UnsavedInputGuard isStored={false}>
-      <Page key="identity" step={[STEPS, STEPS]} title={t('heirs.selfTitle')} text={t('heirs.selfText')}>
+      <Page key="identity" title={t('heirs.selfTitle')} text={t('heirs.selfText')}>
         <ErrorNotice error={task.error} />
-        <IdentityForm
-          initial={person}
-          contactHint={t('heirs.contactHint')}
+        <SelfForm
+          self={self}
           next={t('joining.go')}
-          onTyped={keepPerson}
+          emailHint={t('joining.emailHint')}
+          onTyped={keepSelf}
           onBack={() => void navigate(-1)}
-          onDone={({ identity, contact }) =>
+          onDone={() =>
             void task.run(async (client, options) => {
               const { federationId } = federation;
-              await client.joinClaim({ claim: encodeClaimCode(claimId), identity, contact, federationId }, options);
-              void requestPersistence();
-              forgetPerson();
+              const details = { identity: self.identity, contact: contactOf(self, i18n.language) };
+              await client.joinClaim({ claim: encodeClaimCode(claimId), ...details, federationId }, options);
+              forgetSelf();
               // The next page redirects if the claim is not in the overview.
               await readOverview();
               await navigate(`/heirs/joined/${claimId}`, { replace: true });
             })
           }
         />
+        <GuardianList federation={federation} />
       </Page>
     </UnsavedInputGuard>
   );
 }
 
-/** Joins another heir's claim from this device. */
+/** Joins another beneficiary's claim from this device. */
 export default function JoinPage(): React.JSX.Element {
   const { claimId } = useParams();
   return claimId === undefined ? <ScanClaim /> : <Join claimId={claimId} />;

@@ -1,22 +1,20 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { encodeClaimCode } from '@wardkeep/protocol';
-import { ConfirmByHold, CopyText, ErrorNotice, Page } from '@wardkeep/ui';
+import { ConfirmByHold, CopyText, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useNavigate, useParams } from 'react-router';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { POLL_MS } from '../../recovery/use-claim-status.js';
-import { VoteList } from '../../recovery/vote-progress.js';
+import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
-import { heirsStage } from './heirs-stage.js';
-import { MissingList } from './missing-list.js';
-import { Timeline } from './timeline.js';
-import { WordsCard } from './words-card.js';
+import { heirsStatus } from './claim-status.js';
+import { StatusPage } from './status-page.js';
 
-/** Status of a claim that this device has joined, with the device's own six words. */
+/** Status of a claim that this device has joined, with the device's own verification words. */
 export default function JoinedPage(): React.JSX.Element {
   const { t } = useTranslation();
   const navigate = useNavigate();
@@ -34,20 +32,15 @@ export default function JoinedPage(): React.JSX.Element {
   const federation = overview.data.federations.find((each) => each.federationId === join?.federationId);
   if (join === undefined || federation === undefined) return <Navigate replace to="/" />;
   const report = status.data;
-  const stage = report === undefined ? 'votes' : heirsStage(report);
-  const isMeeting = stage === 'votes' || stage === 'missing';
   return (
-    <Page title={t('joining.joinedTitle')} text={t('joining.joinedText')}>
-      {status.error === null ? null : (
-        <ErrorNotice error={status.error}>
-          <Button onClick={() => void status.refetch()}>{t('shell.tryAgain')}</Button>
-        </ErrorNotice>
-      )}
-      {isMeeting ? <WordsCard words={join.words} say={t('joining.say', { words: join.words.join(' ') })} /> : null}
-      {isMeeting ? null : <Text fw={600}>{t(`heirs.titles.${stage}`)}</Text>}
-      {report === undefined ? null : <Timeline openedAt={join.joinedAt} report={report} />}
-      <MissingList heirs={report?.heirs ?? []} />
-      <VoteList federation={federation} report={report} />
+    <StatusPage
+      hasJoined
+      status={heirsStatus(report, status.dataUpdatedAt)}
+      report={report}
+      federation={federation}
+      words={join.words}
+      top={<StaleStatusNotice status={status} onRetry={() => void status.refetch()} />}
+    >
       <details className="ward-details">
         <summary>{t('joining.lost')}</summary>
         <Stack gap="sm">
@@ -73,6 +66,6 @@ export default function JoinedPage(): React.JSX.Element {
           />
         </Stack>
       </details>
-    </Page>
+    </StatusPage>
   );
 }

@@ -1,17 +1,19 @@
-import { Anchor, Text, TextInput } from '@mantine/core';
-import { requestPersistence, type FederationView } from '@wardkeep/client/browser';
-import { findClaimCode } from '@wardkeep/protocol';
-import { AS_TYPED, ErrorNotice, Page, UnsavedInputGuard } from '@wardkeep/ui';
-import { useState } from 'react';
+import { Alert, Anchor, Button, Stack, Text, TextInput } from '@mantine/core';
+import type { FederationView } from '@wardkeep/client/browser';
+import { findClaimCode, isClosedStatus } from '@wardkeep/protocol';
+import { AS_TYPED, ErrorNotice, Icon, Page, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
-import { GuardianProgress } from '../../device/guardian-progress.js';
-import { useFreshOverview } from '../../device/use-overview.js';
-import { useTask } from '../../device/use-task.js';
 import { useSessionState } from '../../backups/enrolment/session-state.js';
+import { GuardianProgress } from '../../device/guardian-progress.js';
+import { useFreshOverview, useOverview } from '../../device/use-overview.js';
+import { useTask } from '../../device/use-task.js';
+import { findPaper } from '../../links/scanned-paper.js';
 import { usePlace } from '../../shell/use-place.js';
-import { claimOf, NO_DRAFT } from './draft.js';
+import { claimOf, fullName, type HeirsDraft, NO_DRAFT, withPaper } from './draft.js';
 import { FindGuardians } from './find-guardians.js';
+import { GuardianList } from './guardian-list.js';
 import { DeadForm, SelfForm } from './who-form.js';
 
 /** Empty until a federation is chosen. */
@@ -20,27 +22,81 @@ interface Place {
   readonly federation?: FederationView;
 }
 
-const STEPS = 4;
+/** Leads back to this device's claims, because people return by scanning the letter again. */
+function ExistingClaims(): React.JSX.Element {
+  const { t } = useTranslation();
+  const claims = useOverview().data?.claims ?? [];
+  return (
+    <>
+      {claims.map(({ claimId, status, sent }) =>
+        !sent?.heir || isClosedStatus(status) ? null : (
+          <Alert key={claimId} variant="light" role="note" icon={<Icon name="info" />}>
+            <Stack gap="xs" align="flex-start">
+              <Text size="sm">{t('heirs.existing', { name: fullName(sent.identity) })}</Text>
+              <Button component={Link} to={`/heirs/${claimId}`}>
+                {t('heirs.toExisting')}
+              </Button>
+            </Stack>
+          </Alert>
+        ),
+      )}
+    </>
+  );
+}
+
+/** Shows whose inheritance is claimed, so that nobody mistakes the form below it for the deceased's. */
+function Deceased({
+  draft,
+  onChange,
+}: {
+  readonly draft: HeirsDraft;
+  readonly onChange: () => void;
+}): React.JSX.Element {
+  const { t, i18n } = useTranslation();
+  const { dateOfBirth } = draft.dead;
+  const day = Date.parse(dateOfBirth);
+  // A date of birth is a calendar day in no time zone, and its day or month may be XX.
+  const format = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'long', timeZone: 'UTC' });
+  const born = /X/i.test(dateOfBirth) || Number.isNaN(day) ? dateOfBirth : format.format(day);
+  return (
+    <SectionCard title={t('heirs.sent.dead')}>
+      <Text style={{ overflowWrap: 'anywhere' }}>{t('heirs.born', { name: fullName(draft.dead), born })}</Text>
+      <div>
+        <Button variant="default" onClick={onChange}>
+          {t('heirs.changeDead')}
+        </Button>
+      </div>
+    </SectionCard>
+  );
+}
 
 /** Opens an inheritance claim. */
 export default function OpenPage(): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
   const navigate = useNavigate();
   const task = useTask();
   const readOverview = useFreshOverview();
   const [{ who, federation }, setPlace] = usePlace<Place>('step', {});
-  const [draft, keep, forget] = useSessionState('wardkeep-heirs', NO_DRAFT);
+  const [draft, keep, forget] = useSessionState('wardkeep-inheritance', NO_DRAFT);
   const [code, setCode] = useState('');
   const [earlier, setEarlier] = useState('');
   const continues = findClaimCode(earlier);
   const isEarlierWrong = continues === null && earlier.trim() !== '';
+  // A known federation is found in the same event as its code, before `draft` has been updated.
+  const isFromPaper = useRef(draft.isFromPaper);
   if (federation === undefined) {
     return (
       <FindGuardians
-        steps={STEPS}
         title={t('heirs.findTitle')}
         text={t('heirs.findText')}
-        onFound={(found) => setPlace({ who: 'dead', federation: found })}
+        checkText={t('heirs.checkText')}
+        notice={<ExistingClaims />}
+        onCode={(text) => {
+          const filled = withPaper(draft, findPaper(text));
+          isFromPaper.current = filled.isFromPaper;
+          keep(filled);
+        }}
+        onFound={(found) => setPlace({ who: isFromPaper.current ? 'self' : 'dead', federation: found })}
       >
         <Text size="sm">
           {t('heirs.orJoin')}{' '}
@@ -59,12 +115,11 @@ export default function OpenPage(): React.JSX.Element {
       const { claimId } = await client.openClaim(
         {
           federationId: federation.federationId,
-          ...claimOf(draft, continues),
+          ...claimOf(draft, i18n.language, continues),
           ...(admissionCode === '' ? {} : { admissionCode }),
         },
         options,
       );
-      void requestPersistence();
       forget();
       // The next page redirects if the claim is not in the overview.
       await readOverview();
@@ -73,49 +128,58 @@ export default function OpenPage(): React.JSX.Element {
   };
   if (task.isRunning) {
     return (
-      <Page key="run" title={t('recover.runTitle')} text={t('heirs.runText')}>
+      <Page key="run" title={t('heirs.runTitle')} text={t('heirs.runText')}>
         <GuardianProgress progress={task.progress} federation={federation} />
       </Page>
     );
   }
-  if (who === 'dead') {
+  if (who === 'dead' || fullName(draft.dead) === '') {
     return (
       <UnsavedInputGuard key="dead" isStored={false}>
-        <Page step={[3, STEPS]} title={t('heirs.deadTitle')} text={t('heirs.deadText')}>
+        <Page title={t('heirs.deadTitle')} text={t('heirs.deadText')}>
           <DeadForm draft={draft} onTyped={keep} onBack={back} onDone={() => setPlace({ who: 'self', federation })} />
+          <GuardianList federation={federation} />
         </Page>
       </UnsavedInputGuard>
     );
   }
   return (
     <UnsavedInputGuard key="self" isStored={false}>
-      <Page step={[4, STEPS]} title={t('heirs.selfTitle')} text={t('heirs.selfText')}>
+      <Page title={t('heirs.selfTitle')} text={t('heirs.selfText')}>
         <ErrorNotice error={task.error} />
-        <SelfForm draft={draft} onTyped={keep} onBack={back} onDone={open} next={t('recover.open')}>
+        <SelfForm
+          self={draft.self}
+          onTyped={(self) => keep({ ...draft, self })}
+          onBack={back}
+          onDone={open}
+          next={t('heirs.send')}
+          emailHint={t('heirs.emailHint')}
+        >
+          <Deceased draft={draft} onChange={() => setPlace({ who: 'dead', federation })} />
           <details className="ward-details">
             <summary>{t('heirs.hasCode')}</summary>
-            <TextInput
-              label={t('recover.code')}
-              description={t('heirs.codeHint')}
-              {...AS_TYPED}
-              value={code}
-              autoComplete="off"
-              onChange={(event) => setCode(event.currentTarget.value)}
-            />
-          </details>
-          <details className="ward-details">
-            <summary>{t('heirs.again')}</summary>
-            <TextInput
-              label={t('heirs.againCode')}
-              description={t('heirs.againHint')}
-              error={isEarlierWrong ? t('heirs.againWrong') : null}
-              {...AS_TYPED}
-              value={earlier}
-              autoComplete="off"
-              onChange={(event) => setEarlier(event.currentTarget.value)}
-            />
+            <Stack gap="md">
+              <TextInput
+                label={t('heirs.code')}
+                description={t('heirs.codeHint')}
+                {...AS_TYPED}
+                value={code}
+                autoComplete="off"
+                onChange={(event) => setCode(event.currentTarget.value)}
+              />
+              <TextInput
+                label={t('heirs.againCode')}
+                description={t('heirs.againHint')}
+                error={isEarlierWrong ? t('heirs.againWrong') : null}
+                {...AS_TYPED}
+                value={earlier}
+                autoComplete="off"
+                onChange={(event) => setEarlier(event.currentTarget.value)}
+              />
+            </Stack>
           </details>
         </SelfForm>
+        <GuardianList federation={federation} />
       </Page>
     </UnsavedInputGuard>
   );

@@ -1,16 +1,10 @@
-import { Button, Fieldset, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Fieldset, Stack, TextInput } from '@mantine/core';
+import { isMailAddress } from '@wardkeep/protocol';
 import { AS_TYPED, ErrorNotice, Icon, useNow } from '@wardkeep/ui';
-import { useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IdentityForm } from '../../backups/enrolment/identity-form.js';
-import { checkOtherNames, MAX_OTHER_NAMES, type HeirsDraft, type OtherName } from './draft.js';
-
-interface WhoFormProps {
-  readonly draft: HeirsDraft;
-  readonly onTyped: (draft: HeirsDraft) => void;
-  readonly onBack: () => void;
-  readonly onDone: () => void;
-}
+import { checkOtherNames, type Claimant, MAX_OTHER_NAMES, type HeirsDraft, type OtherName } from './draft.js';
 
 function OtherNames(props: {
   readonly names: readonly OtherName[];
@@ -25,12 +19,12 @@ function OtherNames(props: {
       {names.map((name, at) => (
         <Fieldset key={at} legend={t('heirs.otherName', { number: at + 1 })}>
           <Stack gap="sm">
-            {(['surname', 'givenNames'] as const).map((part) => (
+            {(['givenNames', 'surname'] as const).map((part) => (
               <TextInput
                 key={part}
                 {...AS_TYPED}
                 autoComplete="off"
-                label={t(`identity.${part}`)}
+                label={t(`identity.deceased.${part}`)}
                 value={name[part]}
                 onChange={(event) => change(at, { [part]: event.currentTarget.value })}
               />
@@ -54,7 +48,14 @@ function OtherNames(props: {
 }
 
 /** Asks for the deceased's identity, including other names. */
-export function DeadForm({ draft, onTyped, onBack, onDone }: WhoFormProps): React.JSX.Element {
+export function DeadForm(props: {
+  readonly draft: HeirsDraft;
+  readonly onTyped: (draft: HeirsDraft) => void;
+  readonly onBack: () => void;
+  readonly onDone: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const { draft, onTyped, onBack, onDone } = props;
   const now = useNow();
   const [error, setError] = useState<unknown>(null);
   const done = (): void => {
@@ -67,33 +68,78 @@ export function DeadForm({ draft, onTyped, onBack, onDone }: WhoFormProps): Reac
     onDone();
   };
   return (
-    <IdentityForm
-      initial={{ identity: draft.dead, contact: '' }}
-      onTyped={({ identity }) => onTyped({ ...draft, dead: identity })}
-      onBack={onBack}
-      onDone={done}
-    >
-      <OtherNames names={draft.otherNames} onChange={(otherNames) => onTyped({ ...draft, otherNames })} />
-      <ErrorNotice error={error} />
-    </IdentityForm>
+    <>
+      <Alert color="yellow" variant="light" role="note" icon={<Icon name="warning" />}>
+        {t(draft.isFromPaper ? 'heirs.nameFromPaper' : 'heirs.nameMustMatch')}
+      </Alert>
+      <IdentityForm
+        whose="deceased"
+        initial={{ identity: draft.dead, contact: '' }}
+        onTyped={({ identity }) => onTyped({ ...draft, dead: identity })}
+        onBack={onBack}
+        onDone={done}
+      >
+        <OtherNames names={draft.otherNames} onChange={(otherNames) => onTyped({ ...draft, otherNames })} />
+        <ErrorNotice error={error} />
+      </IdentityForm>
+    </>
   );
 }
 
-/** Asks for the claimant's identity and contact. */
-export function SelfForm(
-  props: WhoFormProps & { readonly next: string; readonly children?: React.ReactNode },
-): React.JSX.Element {
+/** Together with the language tag, these fit the 200 characters of a claim's contact text. */
+const MAX_EMAIL_LENGTH = 140;
+const MAX_PHONE_LENGTH = 50;
+
+/** Asks for the claimant's identity, email address and phone number. */
+export function SelfForm(props: {
+  readonly self: Claimant;
+  readonly onTyped: (self: Claimant) => void;
+  readonly onBack: () => void;
+  readonly onDone: () => void;
+  readonly next: string;
+  readonly emailHint: string;
+  readonly children?: ReactNode;
+}): React.JSX.Element {
   const { t } = useTranslation();
-  const { draft, onTyped, onBack, onDone, next, children } = props;
+  const { self, onTyped, onBack, onDone, next, emailHint, children } = props;
+  const emailField = useRef<HTMLInputElement>(null);
+  const [isSent, setSent] = useState(false);
+  // An empty field is accepted, because not everyone has email.
+  const isEmailWrong = self.email.trim() !== '' && !isMailAddress(self.email);
+  const done = (): void => {
+    setSent(true);
+    if (isEmailWrong) emailField.current?.focus();
+    else onDone();
+  };
   return (
     <IdentityForm
-      initial={draft.self}
-      contactHint={t('heirs.contactHint')}
+      whose="own"
+      initial={{ identity: self.identity, contact: '' }}
       next={next}
-      onTyped={(self) => onTyped({ ...draft, self })}
+      onTyped={({ identity }) => onTyped({ ...self, identity })}
       onBack={onBack}
-      onDone={onDone}
+      onDone={done}
     >
+      <TextInput
+        {...AS_TYPED}
+        ref={emailField}
+        label={t('heirs.email')}
+        description={emailHint}
+        error={isSent && isEmailWrong ? t('heirs.emailWrong') : null}
+        inputMode="email"
+        autoComplete="email"
+        maxLength={MAX_EMAIL_LENGTH}
+        value={self.email}
+        onChange={(event) => onTyped({ ...self, email: event.currentTarget.value })}
+      />
+      <TextInput
+        type="tel"
+        label={t('heirs.phone')}
+        autoComplete="tel"
+        maxLength={MAX_PHONE_LENGTH}
+        value={self.phone}
+        onChange={(event) => onTyped({ ...self, phone: event.currentTarget.value })}
+      />
       {children}
     </IdentityForm>
   );

@@ -1,0 +1,125 @@
+import { describe, expect, it } from '@jest/globals';
+import { guardianMark, heirsStatus, type HeirsReport } from './claim-status.js';
+
+const NOW = 100;
+const responding = (...outcomes: string[]) => outcomes.map((outcome, at) => ({ index: at + 1, outcome }));
+const report = (change: object = {}): HeirsReport =>
+  ({
+    status: 'open',
+    approvals: [],
+    rejections: [],
+    approvalsNeeded: 2,
+    heirs: [],
+    backups: [],
+    guardians: responding('ok', 'ok', 'ok'),
+    evidence: { admittedBy: [] },
+    ...change,
+  }) as unknown as HeirsReport;
+/** Each item is given as its unmet condition and date. Its id is its position. */
+const approved = (items: readonly (readonly [string | null, number?])[], change: object = {}): HeirsReport => {
+  const heirs = items.map(([missing, at = null], place) => ({
+    backupId: String(place),
+    committedAt: place,
+    missing,
+    at,
+  }));
+  return report({ status: 'approved', approvals: [1, 2], heirs, ...change });
+};
+const JOINED = { backups: undefined, evidence: undefined };
+
+function said(given: HeirsReport | undefined): string[] {
+  const { stage, items } = heirsStatus(given, NOW);
+  return [stage, ...items.map(({ condition }) => condition)];
+}
+
+describe('when a claim is not approved yet', () => {
+  it('says nothing before the guardians have responded', () => {
+    expect(heirsStatus(undefined, NOW)).toEqual({ stage: 'unknown', items: [], isLive: true });
+  });
+
+  it('asks for a first call only until a guardian has admitted the claim', () => {
+    expect(said(report())).toEqual(['talk']);
+    expect(said(report({ evidence: { admittedBy: [1] }, approvals: [1] }))).toEqual(['votes']);
+    expect(said(report(JOINED))).toEqual(['votes']);
+  });
+});
+
+describe('when a claim is approved', () => {
+  it.each([
+    ['NOT_MATCHED', 'confirming'],
+    ['EVIDENCE_MISSING', 'missing'],
+    ['DEATH_UNCHECKED', 'missing'],
+    ['JOINS_TOO_FEW', 'missing'],
+    ['EXECUTOR_NOT_NAMED', 'not-named'],
+    ['DELAY_NOT_OVER', 'waiting'],
+    ['OWNER_NOT_SILENT', 'waiting'],
+    ['HELD', 'waiting'],
+    ['CLAIM_VETOED', 'vetoed'],
+    ['CLAIM_EXPIRED', 'expired'],
+  ])('turns %s into the stage %s', (...[code, stage]) => {
+    expect(said(approved([[code, 200]]))).toEqual([stage, code]);
+  });
+
+  it('has a general text for the condition of a newer node', () => {
+    expect(said(approved([['SOMETHING_NEW']]))).toEqual(['missing', 'OTHER']);
+  });
+
+  it('names no date that is unknown or past', () => {
+    expect(said(approved([['HELD']]))).toEqual(['waiting', 'DATE_UNKNOWN']);
+    expect(said(approved([['DELAY_NOT_OVER', NOW]]))).toEqual(['waiting', 'ALMOST_READY']);
+  });
+
+  it('calls an item neither missing nor ready while only some guardians would release it', () => {
+    const backups = [{ backupId: '0', status: 'waiting' }];
+    expect(said(approved([[null]], { backups }))).toEqual(['waiting', 'ALMOST_READY']);
+  });
+
+  it('does not say to wait while another item needs action', () => {
+    expect(said(approved([['DELAY_NOT_OVER', 200], ['JOINS_TOO_FEW']]))[0]).toBe('missing');
+  });
+
+  it('is not held up by a backup that may be a namesake’s', () => {
+    expect(said(approved([['NOT_MATCHED'], ['DELAY_NOT_OVER', 200]]))[0]).toBe('waiting');
+  });
+
+  it('opens what is ready, and still lists the other items', () => {
+    const backups = [
+      { backupId: '1', status: 'released' },
+      { backupId: 'unlisted', status: 'releasable', committedAt: 9 },
+    ];
+    const given = approved([['CLAIM_VETOED'], [null]], { backups });
+    expect(said(given)).toEqual(['open', 'CLAIM_VETOED', 'READY', 'READY']);
+    expect(heirsStatus(given, NOW).items.map(({ versions }) => versions.length)).toEqual([0, 1, 1]);
+  });
+
+  it('tells a joined beneficiary that the wait is over', () => {
+    expect(said(approved([[null]], JOINED))).toEqual(['open', 'READY']);
+  });
+
+  it('says that nothing was found only if enough guardians respond', () => {
+    expect(said(approved([]))).toEqual(['nothing-found']);
+    expect(said(approved([], { guardians: responding('ok', 'unreachable', 'unreachable') }))).toEqual(['unknown']);
+  });
+});
+
+describe('when a claim has ended', () => {
+  it.each(['rejected', 'withdrawn', 'expired', 'vetoed'])('lists no waiting item once it is %s', (...[status]) => {
+    const given = approved([['DELAY_NOT_OVER', 200]], { status });
+    expect(heirsStatus(given, NOW)).toEqual({ stage: status, items: [], isLive: false });
+  });
+
+  it('asks for nothing more if each item ended in its own way', () => {
+    const given = approved([['CLAIM_EXPIRED'], ['CLAIM_VETOED']]);
+    expect(heirsStatus(given, NOW)).toMatchObject({ stage: 'vetoed', isLive: false });
+  });
+});
+
+describe('when guardians are listed', () => {
+  const given = report({ approvals: [1], rejections: [2], guardians: responding('ok', 'ok', 'ok', 'unreachable') });
+
+  it('shows votes while they matter, and never says that a guardian is waiting', () => {
+    const marks = (stage: 'votes' | 'waiting') => [1, 2, 3, 4].map((index) => guardianMark(index, stage, given));
+    expect(marks('votes')).toEqual(['approved', 'rejected', null, 'offline']);
+    expect(marks('waiting')).toEqual([null, null, null, 'offline']);
+  });
+});

@@ -1,0 +1,123 @@
+/** What the pages may truthfully say about an inheritance claim. */
+import type { ClaimedBackupStatus, ClaimStatusReport, ClaimSummary, HeirsBackupStatus } from '@wardkeep/client';
+import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
+
+/** A beneficiary who joined the claim receives neither `backups` nor `evidence`. */
+export type HeirsReport = Pick<
+  ClaimSummary,
+  'status' | 'approvals' | 'approvalsNeeded' | 'rejections' | 'decisions' | 'expiresAt' | 'heirs' | 'guardians'
+> &
+  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence'>>;
+
+/** The stage that each condition of an item implies, most pressing first. The claim is in the first that occurs. */
+const STAGE_BY_CONDITION = {
+  READY: 'open',
+  EVIDENCE_MISSING: 'missing',
+  DEATH_UNCHECKED: 'missing',
+  JOINS_TOO_FEW: 'missing',
+  OTHER: 'missing',
+  ALMOST_READY: 'waiting',
+  DATE_UNKNOWN: 'waiting',
+  DELAY_NOT_OVER: 'waiting',
+  OWNER_NOT_SILENT: 'waiting',
+  HELD: 'waiting',
+  NOT_MATCHED: 'confirming',
+  EXECUTOR_NOT_NAMED: 'not-named',
+  CLAIM_VETOED: 'vetoed',
+  CLAIM_EXPIRED: 'expired',
+} as const;
+
+type Condition = keyof typeof STAGE_BY_CONDITION;
+
+export type Stage =
+  | 'unknown'
+  | 'talk'
+  | 'votes'
+  | 'nothing-found'
+  | (typeof STAGE_BY_CONDITION)[Condition]
+  | ClosedStatus;
+
+/** One backup under the name of the deceased. */
+export interface Item extends Omit<HeirsBackupStatus, 'missing'> {
+  /** From 1, oldest first. */
+  readonly number: number;
+  readonly condition: Condition;
+  /** True if the guardians have all that they need, so that at most a wait remains. */
+  readonly isComplete: boolean;
+  /** The versions that this device can open now. There are several only after guardians overrode the owner's key. */
+  readonly versions: readonly ClaimedBackupStatus[];
+}
+
+export interface Status {
+  readonly stage: Stage;
+  readonly items: readonly Item[];
+  /** False once nothing more can be opened under this claim. */
+  readonly isLive: boolean;
+}
+
+const isCondition = (code: string): code is Condition => Object.hasOwn(STAGE_BY_CONDITION, code);
+const isReleasable = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
+
+/** @param hasJoined - a joined device never learns whether enough guardians would release the item */
+function conditionOf({ missing, at }: HeirsBackupStatus, hasJoined: boolean, now: number): Condition {
+  if (missing === null) return hasJoined ? 'READY' : 'ALMOST_READY';
+  if (!isCondition(missing)) return 'OTHER';
+  if (STAGE_BY_CONDITION[missing] !== 'waiting') return missing;
+  if (at === null) return 'DATE_UNKNOWN';
+  return at <= now ? 'ALMOST_READY' : missing;
+}
+
+function itemsOf({ heirs, backups }: HeirsReport, now: number): readonly Item[] {
+  const releasable = (backups ?? []).filter(isReleasable);
+  const unlisted = releasable.map(({ backupId, committedAt }): HeirsBackupStatus => {
+    return { backupId, committedAt, missing: null, at: null, joined: null, together: null };
+  });
+  return [...(heirs ?? []), ...unlisted]
+    .filter(({ backupId }, at, all) => all.findIndex((each) => each.backupId === backupId) === at)
+    .sort((a, b) => a.committedAt - b.committedAt)
+    .map((backup, at) => {
+      const versions = releasable.filter(({ backupId }) => backupId === backup.backupId);
+      const condition = versions.length > 0 ? 'READY' : conditionOf(backup, backups === undefined, now);
+      const isComplete = condition === 'READY' || STAGE_BY_CONDITION[condition] === 'waiting';
+      return { ...backup, number: at + 1, condition, isComplete, versions };
+    });
+}
+
+function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
+  const { approvals, approvalsNeeded, evidence, guardians } = report;
+  if (items.some(({ condition }) => condition === 'READY')) return 'open';
+  if (approvals.length < approvalsNeeded) return evidence?.admittedBy.length === 0 ? 'talk' : 'votes';
+  const found = Object.entries(STAGE_BY_CONDITION).find(([code]) => items.some(({ condition }) => condition === code));
+  if (found !== undefined) return found[1];
+  // An empty list proves nothing while too few guardians respond.
+  return guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded ? 'unknown' : 'nothing-found';
+}
+
+/**
+ * @param report - undefined until the guardians have responded
+ * @param now - when the report was fetched, in milliseconds since 1970
+ */
+export function heirsStatus(report: HeirsReport | undefined, now: number): Status {
+  if (report === undefined) return { stage: 'unknown', items: [], isLive: true };
+  if (isClosedStatus(report.status)) return { stage: report.status, items: [], isLive: false };
+  const items = itemsOf(report, now);
+  const stage = stageOf(report, items);
+  return { stage, items: isMeeting(stage) ? [] : items, isLive: !isClosedStatus(stage) };
+}
+
+/** Whether the claim still needs approvals. */
+export const isMeeting = (stage: Stage): boolean => stage === 'talk' || stage === 'votes';
+
+/** What to say beside a guardian's name. Null if there is nothing to say, as for a guardian who has not voted. */
+export function guardianMark(
+  index: number,
+  stage: Stage,
+  report: HeirsReport | undefined,
+): 'approved' | 'rejected' | 'offline' | null {
+  if (report === undefined) return null;
+  const isAmong = (indexes: readonly number[]): boolean => indexes.includes(index);
+  const showsVotes = isMeeting(stage) || stage === 'confirming' || stage === 'missing' || stage === 'rejected';
+  if (showsVotes && isAmong(report.approvals)) return 'approved';
+  if (showsVotes && isAmong(report.rejections)) return 'rejected';
+  return report.guardians.some((each) => each.index === index && each.outcome === 'unreachable') ? 'offline' : null;
+}

@@ -1,0 +1,177 @@
+import { Button, Stack, Text } from '@mantine/core';
+import type { ClaimStatusReport } from '@wardkeep/client';
+import type { FederationView } from '@wardkeep/client/browser';
+import type { BackupSecret } from '@wardkeep/protocol';
+import { Hint, Icon, LeaveQuestion, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
+import { Facts } from '../../shell/facts.js';
+import type { Item } from './claim-status.js';
+import { GuardianList } from './guardian-list.js';
+import { ItemList } from './item-list.js';
+import { SeedGuide } from './seed-guide.js';
+import type { OpenedItem } from './use-opening.js';
+
+/** Kinds of secret that can hold a will. */
+const DOCUMENTS: ReadonlySet<string> = new Set(['note', 'file', 'message']);
+
+const isMessage = ({ kind }: BackupSecret): boolean => kind === 'message';
+
+/** The owner's message to the beneficiaries. Unlike other secrets, it is shown immediately. */
+function Message({
+  secret,
+  onKept,
+}: {
+  readonly secret: BackupSecret;
+  readonly onKept: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const [text] = useState(() => asText(secret) ?? '');
+  return (
+    <SectionCard title={secret.label === '' ? t('left.message') : secret.label}>
+      <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }} translate="no">
+        {text}
+      </Text>
+      <div>
+        <Button
+          variant="light"
+          leftSection={<Icon name="download" />}
+          onClick={() => {
+            saveFile(`${secret.label === '' ? t('left.message') : secret.label}.txt`, 'text/plain', text);
+            onKept();
+          }}
+        >
+          {t('left.save')}
+        </Button>
+      </div>
+    </SectionCard>
+  );
+}
+
+/** The secrets of one item, which are wiped when it leaves the screen. */
+function Secrets(props: {
+  readonly secrets: readonly BackupSecret[];
+  readonly onTaken: (secret: BackupSecret) => void;
+  readonly onKept: (secret: BackupSecret) => void;
+}): React.JSX.Element {
+  const { secrets, onTaken, onKept } = props;
+  useWipeOnUnmount(secrets);
+  return (
+    <>
+      {secrets.filter(isMessage).map((secret, at) => (
+        <Message key={at} secret={secret} onKept={() => onKept(secret)} />
+      ))}
+      {secrets
+        .filter((secret) => !isMessage(secret))
+        .map((secret, at) => (
+          <SecretCard key={at} secret={secret} onTaken={() => onTaken(secret)} onKept={() => onKept(secret)} />
+        ))}
+    </>
+  );
+}
+
+interface ReceiptProps {
+  readonly opened: readonly OpenedItem[];
+  readonly federation: FederationView;
+  readonly report: ClaimStatusReport;
+}
+
+/** A printable record for the estate: who received what, and who approved. It contains no secret. */
+function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { sent, approvals, words } = report;
+  const names = federation.guardians.filter(({ index }) => approvals.some((each) => each === index));
+  const lines = opened.map(({ manifestId, secrets, createdAt, openedAt }) => (
+    <div key={manifestId}>
+      {t('left.line', {
+        labels: format.list(secrets.map(({ label }) => label)),
+        saved: format.date(createdAt),
+        opened: format.time(openedAt),
+      })}
+    </div>
+  ));
+  return (
+    <details className="ward-details">
+      <summary>{t('left.receipt')}</summary>
+      <Stack gap="md">
+        <Text size="sm">{t('left.receiptText')}</Text>
+        <Facts
+          facts={[
+            [t('left.of'), sent?.display ?? ''],
+            [t('left.to'), sent?.heir?.display ?? ''],
+            [t('left.what'), lines],
+            [t('left.approvedBy'), format.list(names.map(({ name }) => name))],
+            [t('left.federation'), federation.name],
+            [t('heirs.words'), words.join(' ')],
+          ]}
+        />
+        <Button
+          className="ward-no-print"
+          variant="default"
+          leftSection={<Icon name="print" />}
+          onClick={() => window.print()}
+        >
+          {t('left.print')}
+        </Button>
+      </Stack>
+    </details>
+  );
+}
+
+/** The inherited secrets and what to do with them. Leaving the page asks for confirmation and then wipes them. */
+export function OpenedPage(
+  props: ReceiptProps & {
+    readonly items: readonly Item[];
+    /** The form for items that are still closed. */
+    readonly children: ReactNode;
+  },
+): React.JSX.Element {
+  const { t } = useTranslation();
+  const { opened, items, federation, report, children } = props;
+  const [taken, setTaken] = useState<ReadonlySet<BackupSecret>>(new Set());
+  const [kept, setKept] = useState<ReadonlySet<BackupSecret>>(new Set());
+  const secrets = opened.flatMap((item) => item.secrets);
+  const hidden = secrets.filter((secret) => !isMessage(secret));
+  const openIds = new Set(opened.map(({ backupId }) => backupId));
+  const others = items.filter(({ backupId }) => !openIds.has(backupId));
+  return (
+    <Page title={t('left.title')}>
+      <Stack gap="lg" className="ward-no-print">
+        <div>
+          <Text fw={650} size="lg" role="status">
+            {t('left.count', { count: openIds.size, total: openIds.size + others.length })}
+          </Text>
+          <Text c="dimmed">{t('left.text')}</Text>
+        </div>
+        {opened.map(({ manifestId, secrets: own }) => (
+          <Secrets
+            key={manifestId}
+            secrets={own}
+            onTaken={(secret) => setTaken((before) => new Set(before).add(secret))}
+            onKept={(secret) => setKept((before) => new Set(before).add(secret))}
+          />
+        ))}
+        {secrets.some(({ kind }) => DOCUMENTS.has(kind)) ? <Hint>{t('left.notLegal')}</Hint> : null}
+        <ItemList title={t('left.notOpened')} items={others} />
+        {children}
+        <SeedGuide secrets={secrets} />
+        <GuardianList federation={federation} />
+      </Stack>
+      <Receipt opened={opened} federation={federation} report={report} />
+      <Button
+        className="ward-no-print"
+        size="lg"
+        variant="default"
+        component={Link}
+        to="/"
+        data-sure={hidden.every((secret) => taken.has(secret) || kept.has(secret))}
+      >
+        {t('left.done')}
+      </Button>
+      <LeaveQuestion what="left" isNeeded={hidden.some((secret) => !kept.has(secret))} />
+    </Page>
+  );
+}

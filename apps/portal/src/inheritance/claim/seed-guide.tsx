@@ -1,0 +1,33 @@
+import { Alert, List, Text } from '@mantine/core';
+import type { BackupSecret } from '@wardkeep/protocol';
+import { Icon, SectionCard } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+
+const STEPS = ['write', 'restore', 'move'] as const;
+
+/** Explains wallet seeds and vault shares to someone who has never used a wallet. Renders nothing for other secrets. */
+export function SeedGuide({ secrets }: { readonly secrets: readonly BackupSecret[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const has = (...kinds: string[]): boolean => secrets.some(({ kind }) => kinds.includes(kind));
+  const hasSeed = has('bip39', 'seed');
+  if (!hasSeed && !has('vault-share')) return null;
+  return (
+    <SectionCard title={t(hasSeed ? 'left.seed.title' : 'left.vault.title')}>
+      {hasSeed ? (
+        <>
+          <Text>{t('left.seed.text')}</Text>
+          <List type="ordered" spacing="xs">
+            {STEPS.map((step) => (
+              <List.Item key={step}>{t(`left.seed.steps.${step}`)}</List.Item>
+            ))}
+          </List>
+        </>
+      ) : null}
+      {has('bip39-passphrase') ? <Text>{t('left.seed.passphrase')}</Text> : null}
+      {has('vault-share') ? <Text>{t('left.vault.text')}</Text> : null}
+      <Alert color="yellow" variant="light" role="note" icon={<Icon name="warning" />}>
+        {t(hasSeed ? 'left.seed.warning' : 'left.vault.warning')}
+      </Alert>
+    </SectionCard>
+  );
+}

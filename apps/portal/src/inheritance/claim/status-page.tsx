@@ -1,0 +1,61 @@
+import { Text } from '@mantine/core';
+import type { FederationView } from '@wardkeep/client/browser';
+import { LIMITS } from '@wardkeep/protocol';
+import { Page, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { StorageWarning } from '../../shell/storage-warning.js';
+import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-status.js';
+import { GuardianList } from './guardian-list.js';
+import { ItemList } from './item-list.js';
+import { PhraseWarning } from './phrase-warning.js';
+
+const DAYS_TO_OPEN = LIMITS.readySeconds / 86_400;
+
+/** Stages whose usual text is not true for someone who joined another person's claim. */
+const DIFFERS_IF_JOINED: ReadonlySet<Stage> = new Set(['votes', 'waiting', 'open', 'not-named']);
+
+/** The page of a claim that this device opened or joined. The guardians' contacts are on it at every stage. */
+export function StatusPage(props: {
+  readonly status: Status;
+  readonly report: HeirsReport | undefined;
+  readonly federation: FederationView;
+  /** This device's verification words. */
+  readonly words: readonly string[];
+  readonly hasJoined?: boolean;
+  /** Notices and the next action. */
+  readonly top: ReactNode;
+  /** Folded sections. */
+  readonly children: ReactNode;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { status, report, federation, words, hasJoined = false, top, children } = props;
+  const { stage, items, isLive } = status;
+  const facts = {
+    needed: report?.approvalsNeeded,
+    date: report === undefined ? '' : format.date(report.expiresAt),
+    days: DAYS_TO_OPEN,
+  };
+  const text = hasJoined && DIFFERS_IF_JOINED.has(stage) ? `joining.texts.${stage}` : `heirs.texts.${stage}`;
+  const canOpen = stage === 'open' && !hasJoined;
+  // A beneficiary can join after the approvals, and must then still be identified.
+  const showsWords = isMeeting(stage) || stage === 'missing' || (hasJoined && stage === 'confirming');
+  const listed = canOpen ? items.filter(({ condition }) => condition !== 'READY') : items;
+  return (
+    <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
+      {top}
+      <ItemList title={t(canOpen ? 'heirs.otherItems' : 'heirs.items')} items={listed} />
+      <GuardianList federation={federation} stage={stage} report={report} />
+      {showsWords ? (
+        <SectionCard title={t('heirs.meeting')}>
+          <Text>{t(hasJoined ? 'joining.bring' : 'heirs.bring')}</Text>
+          <PublicWords kind="verification" words={words} label={t('heirs.words')} />
+          <PhraseWarning />
+        </SectionCard>
+      ) : null}
+      {isLive && !canOpen && stage !== 'unknown' ? <StorageWarning /> : null}
+      <div>{children}</div>
+    </Page>
+  );
+}
