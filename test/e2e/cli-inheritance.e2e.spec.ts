@@ -118,6 +118,17 @@ describe('when an heir claims', () => {
     expect(readFileSync(file('got'), 'utf8')).toBe('legal winner thank year');
   });
 
+  it('opens all backups into a folder, and spends no guess on a phrase that cannot be right', async () => {
+    mkdirSync(file('all'));
+    const all = (out: string, phrase: string) =>
+      wardkeep(['claim', 'recover', '--all', '--out', file(out), '--memorable-file', phrase, ...state('laptop')]);
+    expect(await all('no-folder', file('phrase'))).toMatchObject({ code: 2, json: { code: 'USAGE' } });
+    expect(await all('all', write('third', 'another song'))).toMatchObject({ code: 3, json: { guessesLeft: 9 } });
+    const { json } = await all('all', file('phrase'));
+    expect(json).toMatchObject({ ok: true, opened: 1, closed: [] });
+    expect(readFileSync(json.secrets[0].file, 'utf8')).toBe('legal winner thank year');
+  });
+
   it('lets a guardian ask for more time', async () => {
     const held = await mustDo('case', 'hold', claimId, '--reason', 'The son calls back on Monday', ...dir(3));
     expect(held.case.heirs.holds).toMatchObject([{ guardian: 3, reason: 'The son calls back on Monday' }]);

@@ -1,8 +1,11 @@
 import { readState, recover, type ClientContext, type Ownership, type Recovered } from '@wardkeep/client';
 import { parseEnvelopeOf } from '@wardkeep/protocol';
+import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
+import { confirmPhrase } from '../inheritance/confirm-phrase.js';
+import { recoverAll } from '../inheritance/recover-all.js';
 import { readMemorable } from '../input/ask-secret.js';
 import { SecretFiles, MAX_SECRETS, writeSecrets, writtenLines, type WrittenSecret } from './secret-files.js';
 
@@ -13,6 +16,7 @@ interface RecoverOptions {
   readonly memorableFile?: string | undefined;
   readonly out: string;
   readonly keepKeys: boolean;
+  readonly all: boolean;
 }
 
 /** Runs `claim recover`. The secrets are on disk before the owner key or the backup changes. */
@@ -27,10 +31,23 @@ export async function runRecover(call: Call<RecoverOptions>): Promise<CommandOut
 }
 
 async function recoverInto(outputs: SecretFiles, call: Call<RecoverOptions>): Promise<CommandOutcome> {
-  const { state, claim, memorableFile } = call.options;
-  const mayNeedNone =
-    memorableFile === undefined && (await withDevice(call, state, (context) => isInheritanceClaim(context, claim)));
-  const ask = (): Promise<string> => readMemorable(memorableFile, call.terminal, { isNew: false });
+  const { state, claim, backup, memorableFile, all } = call.options;
+  const isHeir = await withDevice(call, state, (context) => isInheritanceClaim(context, claim));
+  const mayNeedNone = isHeir && memorableFile === undefined;
+  // Standard input can be read only once.
+  let asked: Promise<string> | undefined;
+  const read = async (): Promise<string> => {
+    const typed = await readMemorable(memorableFile, call.terminal, { isNew: false });
+    return isHeir ? confirmPhrase(typed, call.terminal) : typed;
+  };
+  const ask = (): Promise<string> => (asked ??= read());
+  if (all) {
+    if (!isHeir || !outputs.isFolder || backup !== undefined)
+      throw new CliError('USAGE', '--all needs an inheritance claim, an existing folder as --out, and no --backup');
+    const opened = await recoverAll(call, outputs, ask);
+    // If nothing could be tried, the attempt below reports why.
+    if (opened !== null) return opened;
+  }
   try {
     return await recoverWith(mayNeedNone ? null : await ask(), outputs, call);
   } catch (error) {

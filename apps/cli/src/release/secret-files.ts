@@ -21,7 +21,7 @@ export class SecretFiles {
   private constructor(
     private readonly out: string,
     private readonly reservation: string,
-    private readonly isFolder: boolean,
+    readonly isFolder: boolean,
   ) {}
 
   /**

@@ -1,0 +1,74 @@
+import {
+  claimStatus,
+  openItems,
+  recallGuess,
+  recover,
+  WrongMemorableError,
+  type ClaimedBackupStatus,
+  type OpenedItems,
+} from '@wardkeep/client';
+import { CliError } from '../command/cli-error.js';
+import type { Call, CommandOutcome } from '../command/define-command.js';
+import { withDevice } from '../command/device-state.js';
+import { failureOf } from '../command/failure.js';
+import { writeSecrets, writtenLines, type SecretFiles, type WrittenSecret } from '../release/secret-files.js';
+
+function reasonOf({ manifestId, guessesLeft }: ClaimedBackupStatus, result: OpenedItems): string {
+  const failure = result.failed.find((each) => each.manifestId === manifestId);
+  if (failure !== undefined) return failureOf(failure.error).code;
+  if (result.wrong.includes(manifestId)) return 'WRONG_MEMORABLE';
+  return guessesLeft === 0 ? 'PATH_LOCKED' : 'NOT_TRIED';
+}
+
+/**
+ * Runs `claim recover --all`: opens every releasable backup of an inheritance, at the cost of at most one wrong guess.
+ *
+ * @param ask - reads the phrase; called only if a backup needs one
+ * @returns null if no backup is releasable, or none could be tried
+ * @throws WrongMemorableError or the first failure, if nothing was opened
+ */
+export async function recoverAll(
+  call: Call<{ readonly state?: string | undefined; readonly claim?: string | undefined }>,
+  outputs: SecretFiles,
+  ask: () => Promise<string>,
+): Promise<CommandOutcome | null> {
+  const { state, claim } = call.options;
+  const { claimId, backups } = await withDevice(call, state, (context) => claimStatus(context, claim));
+  const ready = backups.filter(({ status }) => status === 'releasable' || status === 'released');
+  const needed = (['phrase', 'memorable'] as const).find((kind) => ready.some(({ unlock }) => unlock === kind));
+  const items = ready.filter(({ unlock }) => unlock === needed || unlock === 'quorum');
+  const input = needed === undefined ? null : { claimId, memorable: await ask() };
+  const secrets: WrittenSecret[] = [];
+  const result = await withDevice(call, state, async (context) =>
+    openItems({
+      items,
+      known: input === null ? [] : await recallGuess(context, input),
+      async open({ manifestId }) {
+        const recovered = await recover(context, { claimId, ...input, backup: manifestId });
+        try {
+          secrets.push(...(await writeSecrets(recovered.secrets, outputs)));
+        } finally {
+          for (const { bytes } of recovered.secrets) bytes.wipe();
+        }
+      },
+    }),
+  );
+  if (call.signal.aborted) throw new CliError('INTERRUPTED', 'interrupted');
+  if (result.opened.length === 0) {
+    if (result.failed[0] !== undefined) throw result.failed[0].error;
+    const wrong = result.counted ?? items.find(({ manifestId }) => result.wrong.includes(manifestId));
+    if (wrong === undefined) return null;
+    throw new WrongMemorableError(wrong.guessesLeft);
+  }
+  const closed = ready
+    .filter(({ manifestId }) => !result.opened.includes(manifestId))
+    .map((backup) => ({ backupId: backup.backupId, reason: reasonOf(backup, result) }));
+  return {
+    json: { opened: result.opened.length, secrets, closed },
+    text: [
+      ...writtenLines(secrets),
+      `${String(result.opened.length)} of ${String(ready.length)} opened.`,
+      ...closed.map(({ backupId, reason }) => `Not opened (${reason}); to try it alone, pass --backup ${backupId}`),
+    ],
+  };
+}
