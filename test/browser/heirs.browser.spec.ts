@@ -1,36 +1,42 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeClaimCode } from '@wardkeep/protocol';
+import { generateSecretPhrase } from '@wardkeep/client';
+import { encodeClaimCode, encodePaperCode, parseInvite } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, untilKnown } from '../e2e/claims/index.js';
+import { caseOn, untilKnown, untilReplicated } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   approveHeirs,
+  BrowserTime,
   englishOn,
   findGuardians,
   goOn,
   hold,
+  Journey,
   launchChromium,
   leaveWill,
   type LeftBackup,
   matchHeirs,
   Person,
   Reviewer,
+  SIZES,
   skipPollingWaits,
   textOfDownload,
   typeHeir,
   typeIdentity,
 } from './harness/index.js';
+import { setDisplay } from './harness/screens.js';
 
 const DEAD = { surname: 'Keller', givenNames: 'Ada Maria', dateOfBirth: '1931-02-03' };
 const HEIR = { surname: 'Frei', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
 const OTHER = { surname: 'Gerber', givenNames: 'Clara', dateOfBirth: '1985-06-07' };
 const PHRASE = 'the old mill at dawn';
-const SEED = 'the key of the boat is under the third stone';
+const OLDER_PHRASE = 'a heron on the jetty';
+const NOTE = 'the key of the boat is under the third stone';
 const MESSAGE = 'Dear Bruno, sell the boat and keep the dog.';
 const PLACE = '47.3769 N 8.5417 E';
 const QUORUM = [1, 2] as const;
 
-/** A photo as a telephone takes it: what is drawn is nothing, and what it says of the place is left out on the way. */
+/** An empty photo whose metadata has a location. */
 const PHOTO = Buffer.concat([
   Buffer.from([0xff, 0xd8, 0xff, 0xe1, 0, 2 + PLACE.length]),
   Buffer.from(PLACE),
@@ -41,6 +47,7 @@ let browser: Browser;
 let federation: RunningFederation;
 let alone: LeftBackup;
 let both: LeftBackup;
+let older: LeftBackup;
 const people: Person[] = [];
 const reviewer = new Reviewer();
 
@@ -65,73 +72,84 @@ beforeAll(async () => {
     together: 1,
     secrets: { 'A message to Bruno': MESSAGE },
   });
-  both = await leaveWill(federation, { dead: DEAD, executors, phrase: PHRASE, together: 2, secrets: { boat: SEED } });
+  both = await leaveWill(federation, { dead: DEAD, executors, phrase: PHRASE, together: 2, secrets: { boat: NOTE } });
+  older = await leaveWill(federation, {
+    dead: DEAD,
+    executors,
+    phrase: OLDER_PHRASE,
+    together: 2,
+    secrets: { shed: NOTE },
+  });
 });
 afterAll(async () => {
   await browser?.close();
   await federation?.close();
 }, 30_000);
 
-describe('when somebody has died, and two executors come for what is left', () => {
+let page: Page;
+const url = (): string => federation.at(1).url;
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
+const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+const look = (name: string): Promise<void> => reviewer.look(page, `heirs-${name}`);
+
+describe('when two beneficiaries without a letter claim items with different phrases', () => {
   let heir: Person;
-  let page: Page;
   let joining: Page;
   let claimId: string;
-  const url = (): string => federation.at(1).url;
-  const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
-  const heading = (name: string): Promise<void> =>
-    expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
-  const look = (name: string): Promise<void> => reviewer.look(page, `heirs-${name}`);
+  const typePhrase = (phrase: string): Promise<void> => page.getByLabel('Secret phrase').fill(phrase);
 
-  it('asks the guardians from the address of one alone', async () => {
+  it('starts from one guardian’s address, and warns that the name must be complete', async () => {
     heir = await newPerson();
     page = await heir.open(url());
-    await page.getByRole('link', { name: /^Somebody has died/ }).click();
-    await heading('Who were their guardians?');
+    await page.getByRole('link', { name: /^Claim an inheritance/ }).click();
     await findGuardians(page, url());
     await heading('Who has died?');
+    await says('The name must match their passport in full');
     await typeIdentity(page, { ...DEAD, givenNames: 'Ada Mario' });
-    await page.getByRole('button', { name: 'Add another name' }).click();
-    await page.getByRole('group', { name: 'Another name (1)' }).getByLabel('Surname').fill('Meier');
+    await press('Add another name');
+    await page.getByRole('group', { name: 'Other name 1' }).getByLabel('Their surname').fill('Meier');
+    await look('deceased');
     await goOn(page);
     await typeHeir(page, HEIR);
-    await page.getByRole('button', { name: 'Ask the guardians' }).click();
-    await heading('Now call a guardian');
-    await says('A guardian has to talk to you first.');
-    await says('the death certificate,');
+    await page.getByLabel('Your email address').fill('bruno at example.org');
+    await press('Send claim');
+    await says('Enter one address');
+    await page.getByLabel('Your email address').fill('bruno@example.org');
+    await press('Send claim');
+    await says('Call one guardian by');
   });
 
-  it('corrects a slip with another claim, and withdraws the first', async () => {
+  it('corrects a typo with another claim, and withdraws the first', async () => {
     const first = page.url().split('/').at(-1) ?? '';
-    await page.getByRole('link', { name: 'This is wrong: open a corrected claim' }).click();
-    expect(await page.getByRole('group', { name: 'Another name (1)' }).getByLabel('Surname').inputValue()).toBe(
-      'Meier',
-    );
-    await page.getByLabel('Given names').first().fill(DEAD.givenNames);
+    await page.getByText('Check or correct details').click();
+    await page.getByRole('link', { name: 'Correct these details' }).click();
+    expect(await page.getByRole('group', { name: 'Other name 1' }).getByLabel('Surname').inputValue()).toBe('Meier');
+    await page.getByLabel('Their given names').first().fill(DEAD.givenNames);
     await goOn(page);
-    await page.getByRole('button', { name: 'Send the corrected claim' }).click();
+    expect(await page.getByLabel('Your email address').inputValue()).toBe('bruno@example.org');
+    await press('Send corrected claim');
     await page.waitForURL((now) => !now.hash.includes(first));
-    await heading('Now call a guardian');
+    await says('Call one guardian by');
     claimId = page.url().split('/').at(-1) ?? '';
-    await look('talk');
     await untilKnown(federation, claimId, QUORUM);
     await waitFor('the first to be withdrawn', async () => (await caseOn(federation, 1, first)).status === 'withdrawn');
   });
 
-  it('goes on from the start page once a guardian has talked to the heir', async () => {
+  it('continues from the start page once a guardian has admitted the claim', async () => {
     await federation.at(1).post(`/admin/v1/cases/${claimId}/admission`, {});
     page = await heir.replace(page, url());
-    await page.getByRole('link', { name: /^Go on with what somebody has left/ }).click();
-    await heading('The guardians check');
-    await says('The guardians can decide until');
+    await page.getByRole('link', { name: /^Continue your inheritance claim/ }).click();
+    await says('You need 2 approvals by');
   });
 
   it('sends a photo without the place where it was taken', async () => {
-    await page.getByLabel('What do you want to add?').selectOption('Death certificate');
+    await page.getByText('Documents: none added').click();
+    await page.getByLabel('Type of document').selectOption('Death certificate');
     const file = { name: 'certificate.jpg', mimeType: 'image/jpeg', buffer: PHOTO };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByRole('button', { name: 'Add to the claim' }).click();
-    await says('3 of 3 guardians have it');
+    await says('Received by 3 of 3 guardians');
     const [document] = (await caseOn(federation, 1, claimId)).evidence;
     expect(document).toMatchObject({ kind: 'death', mediaType: 'image/jpeg' });
     const { content } = await federation.at(1).get(`/admin/v1/cases/${claimId}/evidence/${document.digest}`);
@@ -140,108 +158,208 @@ describe('when somebody has died, and two executors come for what is left', () =
     expect(seen).toEqual(Buffer.concat([PHOTO.subarray(0, 2), PHOTO.subarray(-9)]));
   });
 
-  it('lets the other executor join from a link, with words of her own', async () => {
+  it('lets the other beneficiary join from a link, with her own verification words', async () => {
     const other = await newPerson();
     joining = await other.open(`${url()}/#${encodeClaimCode(claimId)}`);
     await joining.getByRole('link', { name: 'Join this claim' }).click();
     await findGuardians(joining, url());
     await typeHeir(joining, OTHER);
     await joining.getByRole('button', { name: 'Join the claim' }).click();
-    await expect(joining.getByRole('heading', { name: 'You have joined' })).toBeVisible();
-    await expect(joining.getByText('0 of 2 approvals')).toBeVisible();
-    const words = await joining.getByRole('list', { name: 'Your six words' }).getByRole('listitem').allInnerTexts();
-    const plain = words.map((word) => word.replace(/[^a-z]/g, '')).join(' ');
+    await expect(joining.getByText('You have joined the claim')).toBeVisible();
+    const words = await joining.getByRole('list', { name: 'Verification words' }).getByRole('listitem').allInnerTexts();
+    expect(words).toHaveLength(6);
     await reviewer.look(joining, 'heirs-joined');
-    page = await heir.reopen(page);
-    await says(`Has joined with the words: ${plain}`);
+    await skipPollingWaits(page, says('Other beneficiaries (1 joined)'));
+    await page.getByText('Other beneficiaries (1 joined)').click();
+    await says(`Joined with the verification words: ${words.map((word) => word.trim()).join(' ')}`);
   });
 
-  it('says what is missing for each of two backups', async () => {
+  it('says what each item still needs', async () => {
     for (const index of QUORUM) await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR });
-    await skipPollingWaits(page, heading('Something is still missing'));
-    await skipPollingWaits(page, says('What the guardians have found: 2 backups'));
-    await says('More guardians have to confirm that this was the person');
-    await look('missing');
+    await skipPollingWaits(page, says('The waiting period starts when the guardians confirm'));
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, [both], [claimId]);
-    await skipPollingWaits(page, says('1 of 2 people who must come together are here.'));
-    await skipPollingWaits(
-      joining,
-      expect(joining.getByText('1 of 2 people who must come together are here.')).toBeVisible(),
-    );
+    const tooFew = '2 beneficiaries must take part, and the guardians have confirmed 1.';
+    await skipPollingWaits(page, says(tooFew));
+    await heading('Your claim needs something more');
+    await look('missing');
+    await skipPollingWaits(joining, expect(joining.getByText(tooFew)).toBeVisible());
   });
 
-  it('opens what guardians alone open, shows the message, and gives a receipt', async () => {
+  it('spends one try on a wrong phrase, and none when it is typed again after a reload', async () => {
     const view = await caseOn(federation, 1, claimId);
     const persons = [claimId, view.heirs.joins[0].joinId as string];
-    for (const index of QUORUM) await matchHeirs(federation, index, claimId, [alone, both], persons);
-    await skipPollingWaits(page, heading('You can open it now'));
-    await skipPollingWaits(
-      page,
-      waitFor('both to be open', async () => (await page.getByRole('radio').count()) === 2),
-    );
-    await look('open');
-    // Newest first.
-    await page.getByRole('radio').last().check();
-    expect(await page.getByLabel('Executor phrase').count()).toBe(0);
-    await page.getByRole('button', { name: 'Open it' }).click();
-    await heading('What was left to you');
-    await heading('A message to Bruno');
+    for (const index of QUORUM) await matchHeirs(federation, index, claimId, [alone, both, older], persons);
+    await skipPollingWaits(page, says('Open 3 items'));
+    await skipPollingWaits(joining, expect(joining.getByText('can now open the items')).toBeVisible());
+    await typePhrase('the new mill');
+    await press('Open 3 items');
+    await says('That doesn’t open item 2');
+    await says('One try was used.');
+    // The first item needs no phrase.
+    await says('1 of 3 opened');
     await says(MESSAGE);
+    await look('wrong');
+    page = await heir.reopen(page);
+    await typePhrase('The new mill.');
+    await press('Open 3 items');
+    await says('No try was used.');
+    await says('At least 9 tries left for each item');
+    await says('Try it on item 3');
+  });
+
+  it('opens each item with its own phrase, and gives a receipt', async () => {
+    await typePhrase(PHRASE.toUpperCase());
+    await press('Open 2 items');
+    await says('That doesn’t open item 3');
+    await press('Try it on item 2');
+    await says('2 of 3 opened');
+    expect(await textOfDownload(page, 'Save as file')).toBe(NOTE);
+    await typePhrase(OLDER_PHRASE);
+    await press('Open the item');
+    await says('3 of 3 opened');
+    await heading('shed');
+    expect(await page.getByLabel('Secret phrase').count()).toBe(0);
+    expect(await page.getByText(/wallet seed|renewed/).count()).toBe(0);
+    await page.getByText('Receipt', { exact: true }).click();
     await says('KELLER');
     await says('Guardian 1 and Guardian 2');
-    await look('left');
-    expect(await page.getByText(/owner now|renewed/).count()).toBe(0);
-    await page.getByRole('link', { name: 'I have it, leave this page' }).click();
+    await page.getByRole('link', { name: 'Finish' }).click();
+    await expect(page.getByRole('dialog')).toBeVisible();
   });
 
-  it('counts a wrong executor phrase, and opens with the right one', async () => {
-    await page.getByRole('link', { name: /^Go on with what somebody has left/ }).click();
-    await page.getByRole('radio').first().check();
-    await page.getByLabel('Executor phrase').fill('the new mill');
-    await page.getByRole('button', { name: 'Open it' }).click();
-    await says('That was not it');
-    const isRefused = () => page.getByRole('button', { name: 'Open it' }).isDisabled();
-    expect(await isRefused()).toBe(true);
-    await page.getByRole('radio').last().check();
-    expect(await isRefused()).toBe(false);
-    await page.getByRole('radio').first().check();
-    expect(await isRefused()).toBe(true);
-    await page.getByLabel('Executor phrase').fill(PHRASE.toUpperCase());
-    await page.getByRole('button', { name: 'Open it' }).click();
-    await heading('boat');
-    expect(await textOfDownload(page, 'Save as a file')).toBe(SEED);
-    await page.getByRole('link', { name: 'I have it, leave this page' }).click();
-  });
-
-  it('speaks Spanish, goes on with a claim from another device, and withdraws it', async () => {
+  it('speaks Spanish, continues a claim from another device, and withdraws it', async () => {
     const spaniard = await newPerson({ locale: 'es-ES' });
     const claimed = await spaniard.open(`${url()}/#/heirs`);
-    await expect(claimed.getByRole('heading', { name: '¿Quiénes eran sus guardianes?' })).toBeVisible();
+    await expect(claimed.getByRole('heading', { name: 'Solicitar una herencia' })).toBeVisible();
     expect(await englishOn(claimed)).toEqual([]);
-    page = await heir.reopen(page);
-    await page.getByRole('link', { name: /^Somebody has died/ }).click();
-    await page.getByRole('button', { name: 'Valley mint' }).click();
+    page = await heir.replace(page, `${url()}/#/heirs`);
+    await says('This device already has a claim for the inheritance of Ada Maria Keller.');
+    await press('Valley mint');
     await typeIdentity(page, DEAD);
     await goOn(page);
     await typeHeir(page, HEIR);
-    await page.getByText('You have asked before, on a device that is lost').click();
-    const earlier = page.getByLabel('Code of the first claim');
+    await page.getByText('I have a code').click();
+    const earlier = page.getByLabel('Code of your earlier claim');
     await earlier.fill('wc1 something');
-    await says('This holds no whole code of a claim.');
+    await says('This isn’t a complete claim code.');
     await earlier.fill(`See ${encodeClaimCode(claimId)}`);
-    await page.getByRole('button', { name: 'Ask the guardians' }).click();
-    await heading('Now call a guardian');
+    await press('Send claim');
+    await says('Call one guardian by');
     const second = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, second, QUORUM);
     expect((await caseOn(federation, 1, second)).heirs.continues).toBe(claimId);
-    await page.getByText('Withdraw this claim').first().click();
-    await says('What the person has left stays with them');
-    await hold(page, 'Withdraw this claim');
+    await page.getByText('Withdraw claim').first().click();
+    await says('The items stay with the guardians');
+    await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
     await waitFor('it to be withdrawn', async () => (await caseOn(federation, 1, second)).status === 'withdrawn');
+    await Promise.all(people.map(({ context }) => context.close()));
+  });
+});
+
+// Last, because it moves the nodes' clocks.
+describe('when a beneficiary has a letter for a seed and a will', () => {
+  const dead = { surname: 'Okafor', givenNames: 'Grace Ngozi', dateOfBirth: '1944-09-17' };
+  const seed = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
+  const phrase = generateSecretPhrase();
+  const DAY_SECONDS = 86_400;
+
+  it('gets from the letter to both secrets in 6 screens, 7 fields and 700 words', async () => {
+    const will = { dead, executors: [HEIR], phrase, together: 1, waitingSeconds: DAY_SECONDS };
+    const items = [
+      await leaveWill(federation, { ...will, secrets: { 'Wallet seed': seed } }),
+      await leaveWill(federation, { ...will, secrets: { 'My will': 'The house goes to Bruno.' } }),
+    ];
+    const { surname, givenNames } = HEIR;
+    const invite = parseInvite(federation.plainInvite());
+    const letter = encodePaperCode({ invite, kind: 'letter', owner: dead, beneficiary: { surname, givenNames } });
+    const time = new BrowserTime(federation);
+    const heir = await Person.with(browser, { viewport: SIZES.phone });
+    people.push(heir);
+    await time.follow(heir);
+    page = await heir.open(`${url()}/#/letter/${letter}`);
+    const journey = await Journey.start(page);
+    const read = async (name: string): Promise<void> => {
+      await says('call Guardian 3');
+      await journey.read(page);
+      await look(name);
+      await setDisplay(page, 'phone', 'light');
+    };
+    const comeBackUntil = (text: string): Promise<unknown> =>
+      waitFor(
+        text,
+        async () => {
+          page = await heir.reopen(page);
+          await page.getByText('call Guardian 3').waitFor();
+          await page.getByRole('heading', { name: 'Your claim', exact: true }).waitFor({ state: 'detached' });
+          return page.getByText(text).first().isVisible();
+        },
+        60_000,
+      );
+
+    await heading('Check the guardians');
+    await page.getByRole('checkbox').check();
+    await read('check');
+    await goOn(page);
+    await says('Grace Ngozi Okafor, born');
+    // The letter fills in the beneficiary's name too. It is typed here so that the count holds for any letter.
+    expect(await page.getByLabel('Your surname').inputValue()).toBe(surname);
+    await typeHeir(page, HEIR);
+    await read('details');
+    await press('Send claim');
+    await says('Call one guardian by');
+    await says('Never tell anyone the secret phrase, not even a guardian.');
+    await read('talk');
+
+    const claimId = page.url().split('/').at(-1) ?? '';
+    await untilKnown(federation, claimId, QUORUM);
+    await approveHeirs(federation, 1, claimId, { dead, heir: HEIR });
+    await comeBackUntil('1 of 2 approvals');
+    await journey.read(page);
+    await approveHeirs(federation, 2, claimId, { dead, heir: HEIR });
+    await untilReplicated(federation);
+    await comeBackUntil('Item 2');
+    await journey.read(page);
+    for (const index of QUORUM) await matchHeirs(federation, index, claimId, items, [claimId]);
+    await comeBackUntil('Waiting until');
+    await read('waiting');
+
+    // The wait is doubled, because no warning reached the owner.
+    await time.pass((2 * DAY_SECONDS + 600) * 1000);
+    await comeBackUntil('Open 2 items');
+    await page.getByLabel('Secret phrase').fill(phrase);
+    await read('open');
+    await press('Open 2 items');
+    await says('2 of 2 opened');
+    await says('What is a wallet seed?');
+    await says('A will stored here does not replace a legal will.');
+    for (const name of ['Wallet seed', 'My will'])
+      await page.getByRole('region', { name, exact: true }).getByRole('button', { name: 'Show' }).click();
+    await says('sausage');
+    await says('The house goes to Bruno.');
+    await read('left');
+
+    const { screens, fields, words } = await journey.end(page);
+    console.log('COUNT', journey.screens, words);
+    expect(screens).toBeLessThanOrEqual(6);
+    expect(fields).toBeLessThanOrEqual(7);
+    expect(words).toBeLessThanOrEqual(700);
+    page = await heir.reopen(page);
   });
 
-  it('fits every screen, and has complained about nothing', () => {
+  it('finds a typo in the phrase without spending a try', async () => {
+    await page.getByLabel('Secret phrase').fill(phrase.replace(/^\w+/, 'qqqq'));
+    await press('Open 2 items');
+    await says('Check word 1. No try was used.');
+    await look('typo');
+    await press('Try it as typed');
+    await says('That doesn’t open items 1 and 2');
+    await says('10 tries left');
+  });
+});
+
+describe('when every screen has been seen', () => {
+  it('fits a phone, passes axe and has logged no error', () => {
     expect(reviewer.faults).toEqual([]);
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });

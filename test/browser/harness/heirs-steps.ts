@@ -13,7 +13,9 @@ interface Will {
   /** Null where guardians alone open it. */
   readonly phrase: string | null;
   readonly together: number;
-  /** Texts by name; one that is called a message is one. */
+  /** Defaults to one second. */
+  readonly waitingSeconds?: number;
+  /** Texts by label. A label with “message” makes a message, and one with “seed” a wallet seed. */
   readonly secrets: Readonly<Record<string, string>>;
 }
 
@@ -26,15 +28,16 @@ export interface LeftBackup {
 /** Has somebody leave something in a trial federation: heirs wait for seconds. */
 export async function leaveWill(federation: RunningFederation, will: Will): Promise<LeftBackup> {
   const device = await joinedDevice(federation);
-  const { dead, phrase, together } = will;
+  const { dead, phrase, together, waitingSeconds = 1 } = will;
   const { named, told } = await nameExecutors(
     device,
     will.executors.map((identity) => ({ identity })),
   );
   const secrets = Object.entries(will.secrets).map(([label, text]) => {
-    return { label, kind: label.includes('message') ? 'message' : 'note', bytes: SecretBytes.from(utf8(text)) };
+    const kind = label.includes('message') ? 'message' : label.includes('seed') ? 'bip39' : 'note';
+    return { label, kind, bytes: SecretBytes.from(utf8(text)) };
   });
-  const policy = { ...DEFAULT_INHERITANCE, executors: named, together, waitingSeconds: 1 };
+  const policy = { ...DEFAULT_INHERITANCE, executors: named, together, waitingSeconds };
   const { backupId } = await enrol(device, {
     identity: dead,
     memorable: null,
@@ -47,18 +50,18 @@ export async function leaveWill(federation: RunningFederation, will: Will): Prom
 
 /** Finds the guardians by the address of one, and says that the words were compared. */
 export async function findGuardians(page: Page, url: string): Promise<void> {
-  await page.getByLabel(/^Invite code/).fill(url);
+  await page.getByLabel(/^Code or guardian/).fill(url);
   await goOn(page);
-  await page.getByRole('heading', { name: 'Are these the guardians?' }).waitFor();
+  await page.getByRole('heading', { name: 'Check the guardians' }).waitFor();
   await page.getByRole('checkbox').check();
   await goOn(page);
 }
 
 /** Types who somebody is who claims or joins. */
 export async function typeHeir(page: Page, identity: IdentityInput): Promise<void> {
-  await page.getByRole('heading', { name: 'Who are you?' }).waitFor();
+  await page.getByRole('heading', { name: 'Your details' }).waitFor();
   await typeIdentity(page, identity);
-  await page.getByLabel('How guardians reach you').fill('+41 44 123 45 67');
+  await page.getByLabel('Your email address').fill('beneficiary@example.org');
 }
 
 /** A guardian has met the heirs, and has looked into the register of deaths. */
