@@ -1,7 +1,7 @@
 import { skipToken, useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import type { CheckUpResult, EpochTransition } from '@wardkeep/client';
 import type { FederationView } from '@wardkeep/client/browser';
-import { useCallback } from 'react';
+import { useCallback, useId } from 'react';
 import { portalClient } from '../device/client.js';
 
 const FRESH_MS = 60_000;
@@ -21,15 +21,16 @@ export function useCheckUp(federationId: FederationView['federationId']): CheckU
     queryFn: skipToken,
     gcTime: Infinity,
   });
+  // Each page asks anew and never shows another's result: the owner may have vetoed or renewed in the meantime.
+  const page = useId();
   const checkUp = useQuery({
-    queryKey: ['check-up', federationId],
+    queryKey: ['check-up', federationId, page],
     // Not aborted when the page is left, or a change of guardians could be stored but never reported.
     queryFn: async () => {
       const found = await portalClient().checkUp(federationId);
       if (found.moved !== null) queries.setQueryData(['moved', federationId], found.moved);
       return found;
     },
-    // A later page must not show this result: the owner may have vetoed or renewed in the meantime.
     gcTime: 0,
     staleTime: FRESH_MS,
     refetchInterval: FRESH_MS,

@@ -1,6 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client';
-import { claimStage, guessesLeft, likelyBackup, openBackups, openedBefore, waitEndsAt } from './claim-stage.js';
+import {
+  claimStage,
+  guessesLeft,
+  lastKnownStage,
+  likelyBackup,
+  openBackups,
+  openedBefore,
+  waitEndsAt,
+} from './claim-stage.js';
 
 const backup = (status: ClaimedBackupStatus['status'], committedAt = 1, releasableAt: number | null = null) =>
   ({ status, committedAt, releasableAt }) as ClaimedBackupStatus;
@@ -19,6 +27,11 @@ describe('when somebody comes back to a claim', () => {
 
   it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)('says that it is %s', (status) => {
     expect(claimStage(report(status, backup('releasable')), NOW)).toBe(status);
+  });
+
+  it('asks for no meeting on a claim that was last seen approved or closed', () => {
+    const statuses = ['open', 'approved', 'released', 'rejected'] as const;
+    expect(statuses.map(lastKnownStage)).toEqual(['votes', 'unknown', 'unknown', 'rejected']);
   });
 
   it('says that every backup was vetoed', () => {

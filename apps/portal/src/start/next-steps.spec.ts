@@ -52,6 +52,12 @@ describe('when somebody comes back', () => {
     ]);
   });
 
+  it('does not invite a beneficiary to continue a closed claim', () => {
+    const closed = { ...claim('a', 3), status: 'vetoed', sent: { heir: {} } } as unknown as ClaimOverview;
+    const steps = nextSteps(overview({ claims: [closed], enrolments: [enrolment('c', 1)] }), 0);
+    expect(steps.map(({ kind }) => kind)).toEqual(['enrolment', 'heirsEnded']);
+  });
+
   it('asks for a check-up after three months, for what is still wanted', () => {
     const day = 86_400_000;
     const federations = [{ federationId: 'f', name: 'Valley', checkedAt: 5 * day }] as unknown as FederationView[];
