@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ClientContext } from '@wardkeep/client';
+import { encodePaperCode, parseInvite } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import {
   approve,
@@ -20,9 +21,11 @@ import {
   goHome,
   goToPath,
   hold,
+  Journey,
   launchChromium,
   Person,
   Reviewer,
+  SIZES,
   takeOver,
   textOfDownload,
 } from './harness/index.js';
@@ -121,47 +124,48 @@ describe('when somebody waits for a claim', () => {
     claimantPage = page;
     await show(open);
     await says('1 of 2 approvals');
-    await says('Never tell anyone your memorable information.');
+    await says('Never tell anyone your memorable information');
     await look('claim-votes');
     await show(rejected);
     await heading('The guardians have said no');
-    await says('Talk to your guardians about why.');
-    await says('Your papers did not match the claim: “The photo is of somebody else”');
-    await says('did not decide');
-    expect(await page.getByText('waits for you').count()).toBe(0);
+    await says('Ask them why.');
+    await says('Your documents did not match the claim: “The photo is of somebody else”');
+    await says('No decision');
+    expect(await page.getByText('Pending').count()).toBe(0);
     await expect(page.getByRole('link', { name: 'Open a new claim' })).toBeVisible();
-    await page.getByText('What has happened so far').click();
-    await says(/^You sent the claim with the words: \w+( \w+){5}$/);
-    await says('Too many guardians had said no');
+    await page.getByText('History').click();
+    await says(/^You sent the claim\. Verification words: \w+( \w+){5}$/);
+    await says('The claim was declined');
     await look('claim-rejected');
     await page.getByRole('link', { name: 'Wardkeep' }).click();
-    await page.getByRole('link', { name: /^See why your guardians said no/ }).click();
+    await page.getByRole('link', { name: /^Your recovery was declined/ }).click();
     await heading('The guardians have said no');
   });
 
   it('forgets a claim when told to', async () => {
-    await page.getByText('Forget this claim').first().click();
-    await says('The approvals are lost.');
+    await page.getByText('Remove from this device').first().click();
+    await says('or use its approvals.');
     await look('claim-forget');
-    await hold(page, 'Forget this claim');
+    await hold(page, 'Remove from this device');
     await heading('What do you want to do?');
-    expect(await page.getByRole('link', { name: /Go on with your recovery/ }).count()).toBe(6);
+    expect(await page.getByRole('link', { name: /Continue your recovery/ }).count()).toBe(6);
   });
 
   it('shows what guardians were sent, and opens a corrected claim while nobody has voted', async () => {
     await show(open);
-    await says('A guardian has voted already.');
+    await page.getByText('Details you sent').click();
+    await says('A guardian has already decided.');
     await show(slip);
-    await says('What your guardians were sent');
+    await page.getByText('Details you sent').click();
     await look('claim-sent');
-    await page.getByRole('link', { name: 'This is wrong: open a corrected claim' }).click();
-    await heading('What was wrong?');
+    await page.getByRole('link', { name: 'Correct these details' }).click();
+    await heading('Correct your claim');
     await page.getByLabel('Given names').fill('Beatrix');
     await look('claim-correct');
   });
 
   it('leaves the first claim alone until guardians have the corrected one, and keeps what was typed', async () => {
-    const send = page.getByRole('button', { name: 'Send the corrected claim' });
+    const send = page.getByRole('button', { name: 'Send corrected claim' });
     await claimant.context.route('**/v1/claims', (route) => route.abort());
     await send.click();
     await expect(page.getByRole('alert').getByText('Details')).toBeVisible();
@@ -173,42 +177,45 @@ describe('when somebody waits for a claim', () => {
 
   it('says that the first claim could not be withdrawn, and leads there', async () => {
     await claimant.context.route('**/v1/statements', (route) => route.abort());
-    await page.getByRole('button', { name: 'Send the corrected claim' }).click();
+    await page.getByRole('button', { name: 'Send corrected claim' }).click();
+    await page.getByText('Details you sent').click();
     await says(/BEATRIX/);
-    await heading('Read six words to your guardians');
+    await heading('Call your guardians');
     await says('Your first claim could not be withdrawn');
     await look('claim-corrected');
     await claimant.context.unroute('**/v1/statements');
-    const first = page.getByRole('link', { name: 'To the first claim' });
+    const first = page.getByRole('link', { name: 'Open the first claim' });
     await first.click();
     // Either claim can be withdrawn on its page.
     await expect(first).toBeHidden();
-    await page.getByText('Withdraw this claim').first().click();
-    await hold(page, 'Withdraw this claim');
+    await page.getByText('Withdraw claim').first().click();
+    await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
     await untilWithdrawn(slip);
   });
 
   it('withdraws a claim, so that guardians need not look at it any more', async () => {
     await show(wrong);
-    await page.getByText('Withdraw this claim').first().click();
-    await says('no try is spent');
+    await page.getByText('Withdraw claim').first().click();
+    await says('remaining attempts are not affected');
     await look('claim-withdraw');
-    await hold(page, 'Withdraw this claim');
+    await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
     await untilWithdrawn(wrong);
   });
 
   it('sends guardians a document that is added later, since one of them has talked to the claimant', async () => {
     await show(open);
-    await says(/has asked for copies of your papers/);
+    await page.getByText('Documents: none added').click();
+    await says('The guardians can now receive documents.');
     const buffer = Buffer.from('%PDF-1.7 a passport');
     await page.locator('input[type=file]').setInputFiles({ name: 'passport.pdf', mimeType: 'application/pdf', buffer });
     await page.getByRole('link', { name: 'Wardkeep' }).click();
-    const question = page.getByRole('dialog', { name: 'Leave without your documents?' });
-    await question.getByRole('button', { name: 'Stay here' }).click();
+    const question = page.getByRole('dialog', { name: 'Leave without sending your documents?' });
+    await question.getByRole('button', { name: 'Stay on this page' }).click();
     await page.getByRole('button', { name: 'Add to the claim' }).click();
-    await says('3 of 3 guardians have it');
+    await says('Received by 3 of 3 guardians');
+    await says('Documents: delivered');
     await look('claim-documents');
   });
 
@@ -221,14 +228,14 @@ describe('when somebody waits for a claim', () => {
     await approve(federation, first, claimId, victim.identity);
     await browserOf(victim.device);
     await goToPath(page, '/backups');
-    await hold(page.getByRole('alert', { name: 'Somebody is claiming to be you' }), 'Stop this claim');
-    await says('The claim is stopped');
+    await hold(page.getByRole('alert', { name: 'Someone is claiming to be you' }), 'Stop this claim');
+    await says('Claim stopped');
     for (const index of others) await approve(federation, index, claimId, victim.identity);
     await page.close();
     await browserOf(thief);
     await goToPath(page, `/claims/${claimId}`);
     await heading("The owner's device has stopped this");
-    await says('after meeting you again they can take that right from the device');
+    await says('they can block that device');
     await look('claim-vetoed');
     await page.close();
   });
@@ -238,7 +245,7 @@ describe('when somebody waits for a claim', () => {
     await heading('Approved. Now wait');
     expect(await page.getByRole('timer').innerText()).toMatch(/^23:\d\d:\d\d$/);
     await says(/^[A-Z][a-z]+day, .*\d:\d\d.*, your time$/);
-    await says('You may close this page and come back.');
+    await says('You can close this page and return later.');
     await look('claim-delay');
   });
 
@@ -246,60 +253,60 @@ describe('when somebody waits for a claim', () => {
     await time.pass(25 * HOUR);
     await showAnew(unknown);
     await heading('No backup was found');
-    await says('Open a new claim, with the name as it was.');
+    await says('start again with that name.');
     await look('claim-nothing-found');
   });
 
   it('counts wrong guesses, and says what to do when none is left', async () => {
     await show(guessed);
-    await heading('What only you know');
-    await says('10 tries left');
+    await heading('Open your backup');
+    await says('10 attempts left');
     await look('claim-guess');
     await guess('the red boat');
-    await says('That was not it');
-    await says('9 tries left');
+    await says('That does not match');
+    await says('9 attempts left');
     await look('claim-wrong-guess');
     const raw = await RawClaimant.of(device, guessed);
     for (let attempt = 2; attempt < 10; attempt++) {
       await raw.ticketsOf(QUORUM, raw.attempt(other.manifestId, attempt, RawClaimant.guess().alpha));
     }
     await showAnew(guessed);
-    await says('1 try left');
+    await says('1 attempt left');
     await guess('the green boat');
-    await says('No tries left');
-    await says('Meet them again and ask them; then come back to this page.');
+    await says('No attempts left');
+    await says('Ask to meet them again');
     expect(await page.getByRole('button', { name: 'Try it' }).count()).toBe(0);
     await look('claim-locked');
   });
 
   it('hides what was recovered until it is asked for', async () => {
     await show(approved);
-    await page.getByRole('checkbox', { name: /^Then renew the backup/ }).uncheck();
+    await page.getByText('Options').click();
+    await page.getByRole('checkbox', { name: /^Renew the backup/ }).uncheck();
     await guess(person.memorable);
-    await heading('You have it back');
+    await heading('Backup recovered');
     await says('The backup was not renewed');
     const words = page.getByRole('list', { name: 'wallet' }).getByRole('listitem');
     expect(await words.count()).toBe(0);
     await look('claim-recovered');
     await page.getByRole('button', { name: 'Show' }).click();
-    const numbered = person.seed.split(' ').map((word, at) => `${String(at + 1)}${word}`);
-    expect(await words.allTextContents()).toEqual(numbered);
-    await says('It hides itself after a minute.');
+    expect(await words.allTextContents()).toEqual(person.seed.split(' '));
+    await says('Hides after one minute.');
     await look('claim-shown');
     await page.getByRole('button', { name: 'Hide' }).click();
     expect(await words.count()).toBe(0);
     await claimant.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: 'Copy' }).click();
-    await says('The clipboard is emptied in a minute');
+    await says('tries to clear the clipboard in a minute');
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(person.seed);
-    expect(await textOfDownload(page, 'Save as a file')).toBe(person.seed);
+    expect(await textOfDownload(page, 'Save as file')).toBe(person.seed);
   });
 
   it('says that it has ended after 30 days', async () => {
     await time.pass(31 * 24 * HOUR);
     await showAnew(open);
     await heading('This claim has ended');
-    await says('Claims live 30 days.');
+    await says('It was not completed in time.');
     await look('claim-expired');
   });
 
@@ -307,7 +314,7 @@ describe('when somebody waits for a claim', () => {
     await page.getByLabel('Language').selectOption('es');
     expect(await englishOn(page)).toEqual([]);
     for (const [claimId, title] of [
-      [approved, 'Lo que solo usted sabe'],
+      [approved, 'Abra su copia'],
       [guessed, 'Esta solicitud ha terminado'],
     ] as const) {
       await showAnew(claimId);
@@ -315,12 +322,53 @@ describe('when somebody waits for a claim', () => {
       expect(await englishOn(page)).toEqual([]);
     }
     await look('claim-expired-spanish');
-    await page.getByRole('link', { name: 'Abrir otra solicitud' }).click();
+    await page.getByRole('link', { name: 'Abrir una nueva solicitud' }).click();
     await page.getByRole('button', { name: 'Valley mint' }).click();
-    await heading('\u00bfQui\u00e9n es usted?');
-    await page.getByText('Documentos, o un c\u00f3digo').click();
+    await heading('Recupere su propia copia');
+    await page.getByText('Documentos o c\u00f3digo').click();
     expect(await englishOn(page)).toEqual([]);
     await look('claim-identity-spanish');
+  });
+});
+
+describe('when an owner recovers with a recovery kit', () => {
+  it('needs at most 5 screens, 4 fields and 450 words', async () => {
+    const { identity, memorable, seed } = await enrolled();
+    const kit = encodePaperCode({ invite: parseInvite(federation.plainInvite()), kind: 'kit', owner: identity });
+    const owner = await Person.with(browser);
+    people.push(owner);
+    await time.follow(owner);
+    page = await owner.open(`${federation.at(1).url}/#${kit}`);
+    const journey = await Journey.start(page);
+    await heading('Recover your own backup');
+    await page.getByRole('checkbox', { name: /matches/ }).check();
+    await page.getByLabel('How guardians can reach you').fill('ada@example.org');
+    await page.getByRole('button', { name: 'Start recovery' }).click();
+    await says('0 of 2 approvals');
+    await says('This browser may erase your key');
+    await journey.read(page);
+    const claimId = page.url().split('/').at(-1) ?? '';
+    await untilKnown(federation, claimId, QUORUM);
+    for (const index of QUORUM) await approve(federation, index, claimId, identity);
+    await page.reload();
+    await expect(page.getByRole('timer')).toBeVisible();
+    await says('This browser may erase your key');
+    await journey.read(page);
+    await time.pass(25 * HOUR);
+    page = await owner.reopen(page);
+    await page.setViewportSize(SIZES.phone);
+    await guess(memorable);
+    await page.getByRole('button', { name: 'Show', exact: true }).click();
+    await says('This browser may erase your key');
+    expect(await page.getByRole('list', { name: 'wallet' }).getByRole('listitem').allTextContents()).toEqual(
+      seed.split(' '),
+    );
+    const { screens, fields, words } = await journey.end(page);
+    console.log('JOURNEY', JSON.stringify(journey.screens), words);
+    expect(screens).toBe(5);
+    expect(fields).toBeLessThanOrEqual(4);
+    expect(words).toBeLessThanOrEqual(450);
+    await look('claim-renewed');
   });
 });
 

@@ -63,7 +63,8 @@ describe('when somebody says that a living owner has died', () => {
     const identity = newIdentity();
     await newOwner(identity);
     await claimOf(identity);
-    await goToPath(page, '/backups');
+    await page.goto(federation.at(1).url);
+    await page.getByRole('link', { name: /^Someone is claiming your inheritance/ }).click();
     await expect(page.getByRole('alert', { name: 'Somebody says that you have died' })).toBeVisible();
     await look('alarm-of-heirs');
     await holdSpaceOn(page, 'Stop this claim');
@@ -93,7 +94,7 @@ describe('when somebody says that a living owner has died', () => {
     await says('Alguien ha recibido esto como su heredero');
     expect(await englishOn(page)).toEqual([]);
     await page.goto(`${federation.at(1).url}/#/`);
-    await says('Alguien ha recibido su copia como su heredero');
+    await says('Se entregó una copia como herencia');
   });
 
   it('asks for a sign of life where a guardian has only heard it', async () => {
@@ -108,8 +109,8 @@ describe('when somebody says that a living owner has died', () => {
       await page.waitForTimeout(500);
     }
     await look('death-heard');
-    await page.getByRole('button', { name: 'I am here' }).click();
-    await says('Your guardians know that you were here');
+    await page.getByRole('button', { name: 'Check in' }).click();
+    await says('You checked in on');
     expect(await alert.count()).toBe(0);
   });
 

@@ -26,7 +26,7 @@ const reviewer = new Reviewer();
 const start = (): string => `${federation.at(1).url}/`;
 const served = async (): Promise<PortalResponse> =>
   (await fetch(`${start()}v1/portal`)).json() as Promise<PortalResponse>;
-const newVersion = () => page.getByRole('status', { name: 'There is a new version of this portal' });
+const newVersion = () => page.getByRole('status', { name: 'A portal update is available' });
 const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 
 /** A page that is not the one that was built, and can be told from it. */
@@ -79,9 +79,9 @@ describe('when somebody keeps the portal on their device', () => {
   });
 
   it('keeps what the guardian says that it serves', async () => {
-    await page.getByText('Who serves this page?').click();
-    await page.getByRole('button', { name: 'Keep it on this device' }).click();
-    await says('This device keeps the version');
+    await page.getByText('About this page').click();
+    await page.getByRole('button', { name: 'Keep an offline copy' }).click();
+    await says('Your offline copy has this digest');
     await says((await served()).digest);
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready;
@@ -105,7 +105,7 @@ describe('when the guardian serves other bytes', () => {
     const digest = await serveChanged('other');
     await page.reload();
     await expect(newVersion().getByText(digest)).toBeVisible();
-    await expect(newVersion().getByText('No other guardian that this device knows serves it')).toBeVisible();
+    await expect(newVersion().getByText('No other guardian was found to offer this version')).toBeVisible();
     expect(await marksOf(page, 'other')).toBe(0);
     await reviewer.look(page, 'kept-new-version');
   });
@@ -120,15 +120,15 @@ describe('when the guardian serves other bytes', () => {
 
   it('refuses with PORTAL_INVALID what is not what the guardian lists', async () => {
     await serveChanged('other', 'worse');
-    await page.getByRole('button', { name: 'Take the new version' }).click();
-    await expect(page.getByRole('alert', { name: 'This version cannot be had here' })).toBeVisible();
+    await page.getByRole('button', { name: 'Update the portal' }).click();
+    await expect(page.getByRole('alert', { name: 'This version of the portal could not be verified' })).toBeVisible();
     await page.reload();
     expect([await marksOf(page, 'other'), await marksOf(page, 'worse')]).toEqual([0, 0]);
   });
 
   it('takes the new version when it is told to', async () => {
     await serveChanged('other');
-    await page.getByRole('button', { name: 'Take the new version' }).click();
+    await page.getByRole('button', { name: 'Update the portal' }).click();
     await expect(page.locator('meta[name=other]')).toBeAttached();
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     expect(await newVersion().count()).toBe(0);
@@ -137,7 +137,7 @@ describe('when the guardian serves other bytes', () => {
   it('says which other guardians have a version', async () => {
     federation.proxyAt(1).reset();
     await page.reload();
-    await expect(newVersion().getByText('Also served by Guardian 2 and Guardian 3.')).toBeVisible();
+    await expect(newVersion().getByText('Also offered by Guardian 2 and Guardian 3.')).toBeVisible();
   });
 });
 
@@ -158,7 +158,7 @@ describe('when the portal is installed as an app', () => {
     const stolen = { status: 200, headers: type, body: Buffer.from(THIEF) };
     federation.proxyAt(2).on('/worker.js', async () => stolen);
     await app.reload();
-    await expect(app.getByRole('alert', { name: /changes how your copy of this portal is kept/ })).toBeVisible();
+    await expect(app.getByRole('alert', { name: /is changing how your offline copy works/ })).toBeVisible();
     // Time enough for the thief, if anything let it.
     await app.waitForTimeout(2000);
     expect(await app.getByRole('alert').count()).toBe(1);
@@ -186,7 +186,7 @@ describe('when no guardian can be reached', () => {
     }, 91 * 86_400_000);
     await page.goto(start());
     await page.reload();
-    await expect(page.getByRole('link', { name: /^Look after your backup/ })).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Review your backups/ })).toBeVisible();
   });
 
   it('says so when the copy is gone, before it shows what the guardian serves', async () => {

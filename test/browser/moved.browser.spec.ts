@@ -12,7 +12,7 @@ const reviewer = new Reviewer();
 let page: Page;
 
 const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
-const HOLD = '3 of 3 guardians have proven that they hold their part';
+const HOLD = '3 of 3 guardians confirmed that they hold their part';
 
 /** Opens the owner's backups in a tab whose first check-up ends so. */
 async function backupsWhere(instead: ToldInstead): Promise<void> {
@@ -52,7 +52,7 @@ describe('when a check-up finds that guardians have changed', () => {
     await says(HOLD);
     const text = await notice().innerText();
     expect(text).toContain('Guardian 2 and Guardian 3 have joined. 1 guardian has left.');
-    expect(text).toContain('you need not protect it again');
+    expect(text).toContain('you do not need to protect anything again');
     await lookTwice('backups-moved');
   });
 
@@ -64,9 +64,18 @@ describe('when a check-up finds that guardians have changed', () => {
   });
 
   it('leads to a new kit by the keyboard', async () => {
-    await pressOn(page, 'Print a new owner');
+    await pressOn(page, 'Print a new recovery kit');
     await page.waitForURL('**/kit/**');
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  });
+
+  it('carries a change that the start page found over to the backups page', async () => {
+    page = await owner.replace(page);
+    await tellOnce(page, 'checkUp', { fields: { moved: { from: 1, to: 2, left: [7], joined: [] } } });
+    await page.goto(federation.at(1).url);
+    await page.getByRole('link', { name: /^Your guardians have changed/ }).click();
+    await says(HOLD);
+    expect(await notice().innerText()).toContain('1 guardian has left.');
   });
 
   it('names nobody where all have stayed and only their keys are new', async () => {
@@ -79,12 +88,12 @@ describe('when a check-up finds that guardians have changed', () => {
 });
 
 describe('when a guardian was restored on its operator’s word', () => {
-  const notice = () => page.getByRole('status', { name: "Guardian 2 was restored on its operator's word alone" });
+  const notice = () => page.getByRole('status', { name: 'Guardian 2 was restored without the usual confirmation' });
 
   it('says how many more guesses somebody may have had, where that can be', async () => {
     await backupsWhere({ fields: { attended: { guardians: [2], moreGuesses: 10 } } });
     await says(HOLD);
-    expect(await notice().innerText()).toContain('may have had up to 10 more guesses');
+    expect(await notice().innerText()).toContain('up to 10 extra guesses');
     await lookTwice('backups-attended');
     await backupsWhere({ fields: { attended: { guardians: [2], moreGuesses: 0 } } });
     await says(HOLD);
@@ -99,7 +108,7 @@ describe('when a check-up fails because of a change', () => {
     const message = 'guardian 2 is in another epoch than this device';
     const fields = { code: 'FEDERATION_MOVED', index: 2, reason: 'EPOCH_OVER' };
     await backupsWhere({ error: { name: 'MovedError', message, fields } });
-    await expect(alert('Your guardians have changed').getByText('This was not done')).toBeVisible();
+    await expect(alert('Your guardians have changed').getByText('This step was not completed')).toBeVisible();
     await lookTwice('backups-federation-moved');
     await page.getByRole('button', { name: 'Check again' }).click();
     await says(HOLD);
@@ -114,8 +123,8 @@ describe('when a check-up fails because of a change', () => {
     const split = alert('Your guardians contradict each other');
     await split.getByText('Details', { exact: true }).click();
     const text = await split.innerText();
-    expect(text).toContain('cannot stop a claim');
-    expect(text).toContain('Call guardians that you know');
+    expect(text).toContain('or stop claims');
+    expect(text).toContain('Call guardians you know');
     expect(text).toContain(message);
     await lookTwice('backups-federation-split');
   });

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto';
-import { encodeInvite } from '@wardkeep/protocol';
-import type { Browser, Page } from 'playwright-core';
+import { encodeInvite, encodePaperCode, parseInvite } from '@wardkeep/protocol';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
@@ -39,9 +39,9 @@ let page: Page;
 let resident: Page;
 
 /** Closes the browsers of earlier people, except the resident's: an open page keeps polling and rendering. */
-async function newPerson(): Promise<Person> {
+async function newPerson(options: BrowserContextOptions = {}): Promise<Person> {
   await Promise.all(people.slice(1).map(({ context }) => context.close()));
-  const person = await Person.with(browser);
+  const person = await Person.with(browser, options);
   people.push(person);
   return person;
 }
@@ -72,16 +72,17 @@ async function openBackups(owner: Page): Promise<void> {
   await goHome(page);
   await goToPath(page, '/backups');
   // Until then what stands below still moves.
-  await says('3 of 3 guardians have proven that they hold their part');
+  await says('3 of 3 guardians confirmed that they hold their part');
 }
 
 /** What the device of an owner remembers, saved under {@link PASSPHRASE}. */
 async function savedBy(owner: Page): Promise<string> {
   await openBackups(owner);
-  await page.getByRole('link', { name: 'Move to a new phone' }).click();
-  await page.getByLabel('Passphrase for the file').fill(PASSPHRASE);
+  await page.getByRole('link', { name: 'Move your keys' }).click();
+  await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
+  await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
   const text = await textOfDownload(page, 'Save the file');
-  await says('The file is saved.');
+  await says('The key file is ready.');
   return text;
 }
 
@@ -98,21 +99,25 @@ describe('when the owner looks after it', () => {
     await goToPath(page, '/recover');
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await typeIdentity(page, IDENTITY);
-    await page.getByRole('button', { name: 'Ask the guardians' }).click();
-    await heading('Read six words to your guardians');
+    await page.getByRole('button', { name: 'Start recovery' }).click();
+    await heading('Call your guardians');
     const own = page.url().split('/').at(-1) ?? '';
     // Owners are told of claims that a guardian has approved.
     for (const each of [claimId, own]) {
       await untilKnown(federation, each, [1, 2, 3]);
       await approve(federation, 1, each, IDENTITY);
     }
-    await goToPath(page, '/backups');
-    await expect(page.getByRole('alert', { name: 'Somebody is claiming to be you' })).toBeVisible();
+    await goHome(page);
+    const warning = page.getByRole('link', { name: /^Someone is trying to recover your backup/ });
+    await expect(warning).toBeVisible();
+    await look('start-alarm');
+    await warning.click();
+    await expect(page.getByRole('alert', { name: 'Someone is claiming to be you' })).toBeVisible();
     await says('If this was not you, stop it now, then call your guardians.');
-    await says('Your own recovery is open');
+    await says('Your own claim is open');
     await look('alarms');
     await holdSpaceOn(page, 'Stop this claim');
-    await says('The claim is stopped');
+    await says('Claim stopped');
     await look('alarm-stopped');
   });
 
@@ -132,7 +137,7 @@ describe('when the owner looks after it', () => {
     await page.getByRole('link', { name: 'To my backup' }).click();
     await heading('wallet');
     await says(/version 2/);
-    expect(await page.getByText('Somebody is claiming to be you').count()).toBe(0);
+    expect(await page.getByText('Someone is claiming to be you').count()).toBe(0);
   });
 });
 
@@ -141,50 +146,111 @@ describe('when the owner moves to a new phone', () => {
     const text = await savedBy(resident);
     await look('move-saved');
     page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
-    await says('No backup on this device');
+    await says('No backups on this device');
     await look('backups-none');
-    await page.getByRole('link', { name: 'Move to a new phone' }).click();
+    await page.getByRole('link', { name: 'Move your keys' }).click();
     const file = { name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
     await page.locator('input[type=file]').setInputFiles(file);
-    await page.getByLabel('Its passphrase').fill('four words on papyrus');
-    await page.getByRole('button', { name: 'Take it over' }).click();
-    await says('The passphrase does not open it');
+    await page.getByLabel('Passphrase of the file').fill('four words on papyrus');
+    await page.getByRole('button', { name: 'Import keys' }).click();
+    await says('The passphrase is wrong');
     await look('move-wrong-passphrase');
-    await page.getByLabel('Its passphrase').fill(PASSPHRASE);
-    await page.getByRole('button', { name: 'Take it over' }).click();
-    await says('This device has taken over');
+    await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
+    await page.getByRole('button', { name: 'Import keys' }).click();
+    await says('Keys imported');
     await look('moved');
-    await page.getByRole('link', { name: 'My backup' }).click();
-    await says('3 of 3 guardians have proven that they hold their part');
+    await page.getByRole('link', { name: 'Go to the start page' }).click();
+    await page.getByRole('link', { name: /^My backups/ }).click();
+    await says('3 of 3 guardians confirmed that they hold their part');
   });
 
   it('asks before it gives up what the new one remembers', async () => {
     const text = await savedBy(resident);
-    await page.getByLabel('Or paste what is in it').fill(text);
-    await page.getByLabel('Its passphrase').fill(PASSPHRASE);
-    await page.getByRole('button', { name: 'Take it over' }).click();
-    await says('This device remembers something already');
+    await page.getByLabel('Or paste its contents').fill(text);
+    await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
+    await page.getByRole('button', { name: 'Import keys' }).click();
+    await says('This device already has Wardkeep data');
     await look('move-taken');
-    await page.getByRole('checkbox', { name: /^Give up what this device remembers/ }).check();
-    await page.getByRole('button', { name: 'Take it over' }).click();
-    await says('This device has taken over');
-    await page.getByRole('link', { name: 'My backup' }).click();
-    await says('3 of 3 guardians have proven that they hold their part');
+    await page.getByRole('checkbox', { name: /^Erase this device's keys/ }).check();
+    await page.getByRole('button', { name: 'Import keys' }).click();
+    await says('Keys imported');
+    await page.getByRole('link', { name: 'Go to the start page' }).click();
+    await page.getByRole('link', { name: /^My backups/ }).click();
+    await says('3 of 3 guardians confirmed that they hold their part');
+  });
+});
+
+describe('when the browser may erase its storage', () => {
+  const warning = () => page.getByRole('status', { name: 'This browser may erase your key' });
+  const userAgent = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_0 like Mac OS X) AppleWebKit/605.1.15 Safari/604.1';
+
+  it('warns on the start page until a key file is saved', async () => {
+    page = await newOwner();
+    await warning().getByText('Save a key file').click();
+    await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
+    await page.getByLabel('Repeat the passphrase').fill('four words on papyrus');
+    await says('The passphrases do not match.');
+    expect(await page.getByRole('button', { name: 'Save file' }).isDisabled()).toBe(true);
+    await look('storage-warning');
+    await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
+    expect(await textOfDownload(page, 'Save file')).toMatch(/^wardkeep/);
+    await says('The key file is ready.');
+    await page.reload();
+    await says('reports no open claim');
+    expect(await warning().count()).toBe(0);
+  });
+
+  it('does not warn once the browser has agreed to keep it', async () => {
+    page = await newOwner();
+    await expect(warning()).toBeVisible();
+    await page.addInitScript(() => {
+      navigator.storage.persist = () => Promise.resolve(true);
+    });
+    await page.reload();
+    await says('reports no open claim');
+    await expect(warning()).toBeHidden();
+  });
+
+  it('has an iPhone install first, hands over the scanned code, and continues on request', async () => {
+    const person = await newPerson({ userAgent, permissions: ['clipboard-read', 'clipboard-write'] });
+    const kit = encodePaperCode({ invite: parseInvite(federation.plainInvite()), kind: 'kit', owner: IDENTITY });
+    page = await person.open(`${federation.at(1).url}/#${kit}`);
+    await heading('Add Wardkeep to your Home Screen first');
+    await says('choose “Recover a backup”');
+    await look('install-first');
+    await page.getByRole('button', { name: 'Copy code' }).click();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    await page.getByRole('button', { name: 'Continue in the browser anyway' }).click();
+    await heading('Recover your own backup');
+    await look('recover');
+
+    const installed = await newPerson({ userAgent });
+    await installed.context.addInitScript(() => {
+      const real = window.matchMedia.bind(window);
+      window.matchMedia = (query) => real(query.includes('standalone') ? 'all' : query);
+    });
+    page = await installed.open(federation.at(1).url);
+    await heading('What do you want to do?');
+    await look('start');
+    await page.getByRole('link', { name: /^Recover a backup/ }).click();
+    await page.getByRole('textbox').fill(copied);
+    await goOn(page);
+    expect(await page.getByLabel('Your given names').inputValue()).toBe(IDENTITY.givenNames);
   });
 });
 
 describe('when the owner gives it up', () => {
   it('tells the guardians, and says so from then on', async () => {
     await openBackups(await newOwner());
-    await page.getByRole('link', { name: 'Give up' }).click();
-    await says('After that nobody can recover it');
+    await page.getByRole('link', { name: 'Delete backup' }).click();
+    await says('After that, nobody can recover it');
     await look('give-up');
-    await hold(page, 'Give up this backup');
-    await heading('The guardians know');
+    await hold(page, 'Delete this backup');
+    await heading('Deletion scheduled');
     await look('given-up');
     await page.getByRole('link', { name: 'Continue' }).click();
-    await says(/^You have given this up/);
-    expect(await page.getByRole('link', { name: 'Give up' }).count()).toBe(0);
+    await says(/^You deleted this backup/);
+    expect(await page.getByRole('link', { name: 'Delete backup' }).count()).toBe(0);
     await look('backups-given-up');
     await page.getByLabel('Language').selectOption('es');
     expect(await englishOn(page)).toEqual([]);
@@ -192,8 +258,8 @@ describe('when the owner gives it up', () => {
 
   it('counts how long the button was held, not when a busy page hears of it', async () => {
     await openBackups(await newOwner());
-    await page.getByRole('link', { name: 'Give up' }).click();
-    await page.getByRole('button', { name: 'Give up this backup' }).hover();
+    await page.getByRole('link', { name: 'Delete backup' }).click();
+    await page.getByRole('button', { name: 'Delete this backup' }).hover();
     await page.mouse.down();
     await expect(page.locator('[data-holding=true]')).toBeVisible();
     const busy = page.evaluate(() => {
@@ -202,16 +268,16 @@ describe('when the owner gives it up', () => {
     });
     await sleep(1800);
     await Promise.all([busy, page.mouse.up()]);
-    await heading('The guardians know');
+    await heading('Deletion scheduled');
   });
 
   it('does nothing when the button is let go too early', async () => {
     await openBackups(resident);
-    await page.getByRole('link', { name: 'Give up' }).click();
-    await pressBriefly(page, 'Give up this backup', 700);
+    await page.getByRole('link', { name: 'Delete backup' }).click();
+    await pressBriefly(page, 'Delete this backup', 700);
     await sleep(1500);
-    await says('After that nobody can recover it');
-    expect(await page.getByRole('heading', { name: 'The guardians know' }).count()).toBe(0);
+    await says('After that, nobody can recover it');
+    expect(await page.getByRole('heading', { name: 'Deletion scheduled' }).count()).toBe(0);
   });
 });
 
@@ -223,7 +289,7 @@ describe('when somebody shows a code', () => {
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
     await takePicture(code);
-    await heading('Are these your guardians?');
+    await heading('Recover your own backup');
     await says('Valley mint');
   });
 
@@ -245,8 +311,8 @@ describe('when somebody shows a code', () => {
     await goToPath(page, '/protect');
     await page.getByLabel('Invite code').fill(foreign);
     await goOn(page);
-    await says('This invite leads to other guardians than it names');
-    await says('Do not go on. Ask a guardian you know for a new invite.');
+    await says('This code leads to the wrong guardians');
+    await says('Do not continue. Ask a guardian you know for a new invite or their current address.');
     await look('invite-of-others');
   });
 

@@ -6,11 +6,13 @@ import {
   addOperator,
   approveCase,
   enrolNote,
+  goHome,
   hold,
   launchChromium,
   openClaim,
   Person,
   signIn,
+  typeIdentity,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'L\u00f6we', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -58,8 +60,12 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     claimant = await newPerson();
     page = await claimant.open(`${federation.at(1).url}/#/recover`);
     await page.getByRole('button', { name: `Guardians of ${new URL(federation.at(1).url).host}` }).click();
-    await expect(page.getByRole('heading', { name: 'Are these your guardians?' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Recover your own backup' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Valley mint' })).toBeVisible();
+    await typeIdentity(page, IDENTITY);
+    expect(await page.getByRole('button', { name: 'Start recovery' }).isDisabled()).toBe(true);
+    await expect(page.getByRole('link', { name: 'Claim an inheritance' })).toBeVisible();
+    page = await claimant.replace(page, `${federation.at(1).url}/#/recover`);
     await page.getByRole('link', { name: 'Wardkeep' }).click();
   });
 
@@ -67,19 +73,19 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await federation.at(3).kill9();
     claimId = await openClaim(page, federation.at(2).url, IDENTITY);
     await expect(page.getByText('0 of 2 approvals')).toBeVisible();
-    await expect(page.getByText('offline now')).toBeVisible();
+    await expect(page.getByText('Offline')).toBeVisible();
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
   it('goes on from the start page after the tab was closed', async () => {
-    const words = await page.getByRole('list', { name: 'Your six words' }).innerText();
+    const words = await page.getByRole('list', { name: 'Verification words' }).innerText();
     page = await claimant.replace(page, federation.at(1).url);
-    await page.getByRole('link', { name: /Go on with your recovery/ }).click();
-    expect(await page.getByRole('list', { name: 'Your six words' }).innerText()).toBe(words);
+    await page.getByRole('link', { name: /Continue your recovery/ }).click();
+    expect(await page.getByRole('list', { name: 'Verification words' }).innerText()).toBe(words);
   });
 
   it('is approved by two guardians in their own pages', async () => {
-    const words = await page.getByRole('list', { name: 'Your six words' }).innerText();
+    const words = await page.getByRole('list', { name: 'Verification words' }).innerText();
     const guardians = await newPerson();
     await untilKnown(federation, claimId, [1, 2]);
     await Promise.all(
@@ -97,37 +103,37 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     page = await claimant.reopen(page);
     await page.getByLabel('Memorable information').fill('the red boat');
     await page.getByRole('button', { name: 'Try it' }).click();
-    await expect(page.getByText('That was not it')).toBeVisible();
-    await expect(page.getByText('9 tries left')).toBeVisible();
+    await expect(page.getByText('That does not match')).toBeVisible();
+    await expect(page.getByText('9 attempts left')).toBeVisible();
     page = await claimant.reopen(page);
-    await expect(page.getByText('9 tries left')).toBeVisible();
+    await expect(page.getByText('9 attempts left')).toBeVisible();
   });
 
   it('has the secret back, hidden until asked for, and renews it with all guardians back', async () => {
     await federation.startAll([3]);
     page = await claimant.replace(page, federation.at(1).url);
-    await page.getByRole('link', { name: /Go on with your recovery/ }).click();
+    await page.getByRole('link', { name: /Continue your recovery/ }).click();
     await page.getByLabel('Memorable information').fill(`  ${MEMORABLE.toUpperCase()} `);
     await page.getByRole('button', { name: 'Try it' }).click();
-    await expect(page.getByRole('heading', { name: 'You have it back' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Backup recovered' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
-    await expect(page.getByText('The backup is renewed')).toBeVisible();
+    await expect(page.getByText('Backup renewed')).toBeVisible();
     const filled = page.getByRole('main').locator('.mantine-Button-root:not([data-variant]):visible');
-    expect(await filled.allInnerTexts()).toEqual(['Show', 'Save as a file']);
+    expect(await filled.allInnerTexts()).toEqual(['Show', 'Save as file']);
   });
 
   it('asks before the secret is left behind, whichever way', async () => {
-    const question = page.getByRole('dialog', { name: 'You have not saved it yet' });
+    const question = page.getByRole('dialog', { name: 'Leave without saving your backup?' });
     for (const leave of [
       () => page.getByRole('link', { name: "Owner's kit" }).click(),
       () => page.getByRole('link', { name: 'Wardkeep' }).click(),
-      () => page.getByRole('link', { name: 'I have it, leave this page' }).click(),
+      () => page.getByRole('link', { name: 'Finish' }).click(),
       () => page.evaluate(() => window.history.back()),
     ]) {
       await leave();
       await expect(question).toBeVisible();
-      await question.getByRole('button', { name: 'Stay here' }).click();
-      await expect(page.getByRole('heading', { name: 'You have it back' })).toBeVisible();
+      await question.getByRole('button', { name: 'Stay on this page' }).click();
+      await expect(page.getByRole('heading', { name: 'Backup recovered' })).toBeVisible();
       expect(page.url()).toContain(claimId);
     }
   });
@@ -135,10 +141,10 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   it('still asks once it is copied, for the clipboard is emptied again', async () => {
     await claimant.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: 'Copy' }).click();
-    await expect(page.getByText('The clipboard is emptied in a minute')).toBeVisible();
+    await expect(page.getByText('tries to clear the clipboard in a minute')).toBeVisible();
     await page.getByRole('link', { name: "Owner's kit" }).click();
-    const question = page.getByRole('dialog', { name: 'You have not saved it yet' });
-    await question.getByRole('button', { name: 'Stay here' }).click();
+    const question = page.getByRole('dialog', { name: 'Leave without saving your backup?' });
+    await question.getByRole('button', { name: 'Stay on this page' }).click();
     const asked = page.waitForEvent('dialog');
     await page.evaluate(() => setTimeout(() => window.location.reload()));
     const dialog = await asked;
@@ -151,45 +157,48 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     expect(await page.getByRole('radio').count()).toBe(0);
     expect(await page.getByRole('checkbox').count()).toBe(0);
     await page.getByRole('button', { name: 'Try it' }).click();
-    await expect(page.getByRole('heading', { name: 'You have it back' })).toBeVisible();
-    await expect(page.getByText('The backup is renewed')).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Backup recovered' })).toBeVisible();
+    await expect(page.getByText('This device already manages the backup')).toBeVisible();
   });
 
   it('lets go who has seen or saved it', async () => {
     await page.getByRole('button', { name: 'Show' }).click();
     expect(await page.locator('pre').innerText()).toBe(NOTE);
-    await page.getByRole('link', { name: 'I have it, leave this page' }).click();
-    await expect(page.getByRole('heading', { name: 'My backup' })).toBeVisible();
+    await page.getByRole('link', { name: 'Finish' }).click();
+    await expect(page.getByRole('heading', { name: 'My backups' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
   });
 
   it('tells the phone that was replaced, and whom to call if that was somebody else', async () => {
     const phone = await owner.open(`${federation.at(1).url}/#/backups`);
-    await expect(phone.getByText(/by a claim that 2 guardians had approved/)).toBeVisible();
+    await expect(phone.getByText(/with the approval of 2 guardians/)).toBeVisible();
     await expect(phone.getByText('If that was not you, call your guardians now')).toBeVisible();
-    expect(await phone.getByText('guardians have proven').count()).toBe(0);
+    expect(await phone.getByText('guardians confirmed').count()).toBe(0);
     expect(await phone.getByRole('link', { name: 'Change or renew' }).count()).toBe(0);
     await phone.close();
   });
 
   it("says at another guardian's address where the backup may be", async () => {
     const phone = await owner.open(`${federation.at(2).url}/#/backups`);
-    await expect(phone.getByText('No backup on this device')).toBeVisible();
-    await expect(phone.getByText(`This one is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
+    await expect(phone.getByText('No backups on this device')).toBeVisible();
+    await expect(phone.getByText(`and this is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
     await phone.close();
   });
 
-  it('warns of a second claim under My backup, and stops it', async () => {
+  it('warns of a second claim on the start page, and stops it', async () => {
     const thief = await newPerson();
     const theirs = await thief.open(federation.at(2).url);
     const second = await openClaim(theirs, federation.at(2).url, IDENTITY);
     await untilKnown(federation, second, [1, 2]);
     await approve(federation, 2, second, IDENTITY);
-    page = await claimant.reopen(page);
-    await hold(page.getByRole('alert', { name: 'Somebody is claiming to be you' }), 'Stop this claim');
-    await expect(page.getByText('The claim is stopped')).toBeVisible();
-    await page.reload();
-    await expect(page.getByText('3 of 3 guardians have proven that they hold their part')).toBeVisible();
+    page = await claimant.replace(page, federation.at(1).url);
+    await page.getByRole('link', { name: /^Someone is trying to recover your backup/ }).click();
+    await hold(page.getByRole('alert', { name: 'Someone is claiming to be you' }), 'Stop this claim');
+    await expect(page.getByText('Claim stopped')).toBeVisible();
+    await goHome(page);
+    await expect(page.getByText('Valley mint reports no open claim by anyone else.')).toBeVisible();
+    await page.getByRole('link', { name: /^My backups/ }).click();
+    await expect(page.getByText('3 of 3 guardians confirmed that they hold their part')).toBeVisible();
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 

@@ -17,7 +17,7 @@ const reviewer = new Reviewer();
 const code = () => old.getByRole('img', { name: /^Code \d+ of \d+$/ });
 const labelOfCode = async (): Promise<string> => (await code().getAttribute('aria-label')) ?? '';
 const wordsShown = (): Promise<string[]> =>
-  old.getByRole('list', { name: 'Six words' }).getByRole('listitem').allInnerTexts();
+  old.getByRole('list', { name: 'One-time password' }).getByRole('listitem').allInnerTexts();
 const says = (text: string): Promise<void> => expect(fresh.getByText(text)).toBeVisible();
 const takePhoto = (buffer: Buffer | undefined): Promise<void> =>
   fresh
@@ -55,7 +55,7 @@ afterAll(async () => {
 
 describe('when the old device shows what it remembers', () => {
   const show = async (): Promise<void> => {
-    await old.getByRole('link', { name: 'Show it to the new device' }).click();
+    await old.getByRole('link', { name: 'Send to a new device' }).click();
     await old.getByRole('button', { name: 'Show the codes' }).click();
     await expect(code()).toBeVisible();
   };
@@ -64,7 +64,7 @@ describe('when the old device shows what it remembers', () => {
     await show();
     // Checked at every frame: a locator polls in step with the codes, and can miss the second one in every round.
     await old.waitForFunction(() => document.querySelector('[role=img][aria-label^="Code 2 of"]') !== null);
-    await old.getByRole('button', { name: 'Stand still' }).click();
+    await old.getByRole('button', { name: 'Pause' }).click();
     const label = await labelOfCode();
     await old.waitForTimeout(600);
     expect(await labelOfCode()).toBe(label);
@@ -89,21 +89,21 @@ describe('when the old device shows what it remembers', () => {
 
 describe('when the new device reads the codes', () => {
   it('counts them, in any order', async () => {
-    await fresh.getByRole('link', { name: 'Scan it from the old device' }).click();
-    await says('No code was read yet.');
+    await fresh.getByRole('link', { name: 'Scan the old device' }).click();
+    await says('No codes scanned yet.');
     for (const [at, photo] of photos.toReversed().entries()) {
       await takePhoto(photo);
       if (at === photos.length - 1) break;
       await says(`${String(at + 1)} of ${String(photos.length)}`);
       if (at === 0) await lookTwice(fresh, 'transfer-scan');
     }
-    await says('All codes are here. Now type the six words that the old device shows.');
+    await says('All codes are scanned. Now type the one-time password from the old device.');
   });
 
   it('takes nothing over with other words', async () => {
-    await fresh.getByLabel('The six words of the old device').fill('legal winner thank year wave sausage');
-    await fresh.getByRole('button', { name: 'Take it over' }).click();
-    await says('The passphrase does not open it');
+    await fresh.getByLabel('Words shown on the old device').fill('legal winner thank year wave sausage');
+    await fresh.getByRole('button', { name: 'Import keys' }).click();
+    await says('The passphrase is wrong');
     await lookTwice(fresh, 'transfer-words');
   });
 
@@ -111,12 +111,13 @@ describe('when the new device reads the codes', () => {
     const words = (await wordsShown()).map(
       (word, at) => `${String(at + 1)}. ${word.replace(/\W|\d/g, '').toUpperCase()}`,
     );
-    await fresh.getByLabel('The six words of the old device').fill(words.join(' '));
-    await fresh.getByRole('button', { name: 'Take it over' }).click();
-    await says('This device has taken over');
+    await fresh.getByLabel('Words shown on the old device').fill(words.join(' '));
+    await fresh.getByRole('button', { name: 'Import keys' }).click();
+    await says('Keys imported');
     await reviewer.look(fresh, 'transfer-done');
-    await fresh.getByRole('link', { name: 'My backup' }).first().click();
-    await says('3 of 3 guardians have proven that they hold their part');
+    await fresh.getByRole('link', { name: 'Go to the start page' }).click();
+    await fresh.getByRole('link', { name: /^My backups/ }).click();
+    await says('3 of 3 guardians confirmed that they hold their part');
   });
 });
 

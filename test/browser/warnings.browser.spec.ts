@@ -44,25 +44,25 @@ afterAll(async () => {
 
 describe('when an owner types an e-mail address while protecting a secret', () => {
   it('rejects a malformed one, and says that no guardian can send to it yet', async () => {
-    await follow(/Protect something/);
+    await follow(/Protect a secret/);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await goOn(page);
     await page.getByRole('checkbox').check();
     await goOn(page);
     await typeNote(page, 'a note');
     await typeIdentity(page, identity);
-    await page.getByLabel('E-mail for warnings').fill('ada@example');
+    await page.getByLabel('Email for warnings').fill('ada@example');
     await goOn(page);
     await says('This is not an e-mail address.');
     await reviewer.look(page, 'warnings-typed');
-    await page.getByLabel('E-mail for warnings').fill('ada@example.org');
+    await page.getByLabel('Email for warnings').fill('ada@example.org');
     await goOn(page);
     await typeMemorable(page, 'the blue boat at Arosa');
     await says('ada@example.org');
     await press('Protect it now');
     await page.getByRole('heading', { name: 'It is protected' }).waitFor({ timeout: 60_000 });
     await follow('To my backup');
-    await says('Your guardians cannot e-mail you');
+    await says('Your guardians cannot email you');
   });
 
   it('shows operators the warning that waits and the reply of the server, and then delivers it', async () => {
@@ -93,19 +93,19 @@ describe('when an owner types an e-mail address while protecting a secret', () =
       await press('Save');
     };
     await save('Change the address', '');
-    await says('No e-mail warnings');
+    await says('Email warnings are off');
     await save('Add an address', 'new@example.org');
-    await says('Does mail reach you?');
+    await says('Confirm your email address');
     await press('Send me a code');
     await says(/^Sent by Guardian 2/);
     await reviewer.look(page, 'mail-unconfirmed');
     const mail = inbox.mails.find(({ to }) => to === 'new@example.org');
     await page.getByLabel('Code from the mail').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
     await press('Confirm');
-    await says('E-mail warnings are on');
-    await says('Cannot e-mail you: Guardian 1, Guardian 3.');
+    await says('Email warnings are on');
+    await says('Cannot email you: Guardian 1, Guardian 3.');
     await follow('Change the address');
-    await says(/the previous one also gets warnings for 30 days/);
+    await says(/previous address keeps getting warnings for 30 days/);
     await reviewer.look(page, 'warnings-change');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     expect(await englishOn(page)).toEqual([]);

@@ -2,16 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { enrolPerson, newIdentity } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import {
-  BrowserTime,
-  goToPath,
-  launchChromium,
-  openClaim,
-  Person,
-  Reviewer,
-  takeOver,
-  typeIdentity,
-} from './harness/index.js';
+import { BrowserTime, launchChromium, openClaim, Person, Reviewer, takeOver, typeIdentity } from './harness/index.js';
 
 const DAY = 86_400_000;
 
@@ -36,11 +27,12 @@ describe('when the clock of a phone is a day behind', () => {
     const owner = await Person.with(browser);
     const page = await takeOver(owner, federation.at(1).url, (await enrolPerson(federation)).device);
     await time.pass(DAY);
-    await goToPath(page, '/backups');
-    const notice = page.getByRole('alert', { name: 'The clock of this device is wrong' });
+    await page.reload();
+    await page.getByRole('link', { name: /^Could not check for claims/ }).click();
+    const notice = page.getByRole('alert', { name: "This device's clock is wrong" });
     await expect(notice).toBeVisible();
-    expect(await notice.innerText()).toMatch(/nobody can tell whether somebody claims your backup/);
-    expect(await page.getByText('have proven that they hold their part').count()).toBe(0);
+    expect(await notice.innerText()).toMatch(/they refused the check for claims/);
+    expect(await page.getByText('confirmed that they hold their part').count()).toBe(0);
     await reviewer.look(page, 'wrong-clock');
     expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
   });
@@ -52,13 +44,13 @@ describe('when the clock of a phone is a day behind', () => {
     await openClaim(page, federation.at(1).url, newIdentity());
     await expect(page.getByText('0 of 2 approvals')).toBeVisible();
     await time.pass(DAY);
-    const notice = page.getByRole('alert', { name: 'The clock of this device is wrong' });
+    const notice = page.getByRole('alert', { name: "This device's clock is wrong" });
     await expect(notice).toBeVisible();
     expect(await page.getByText('cannot be reached').count()).toBe(0);
     await page.goto(`${federation.at(1).url}/#/recover`);
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await typeIdentity(page, newIdentity());
-    await page.getByRole('button', { name: 'Ask the guardians' }).click();
+    await page.getByRole('button', { name: 'Start recovery' }).click();
     await expect(notice).toBeVisible();
     expect([...claimant.complaints, ...claimant.strangers]).toEqual([]);
   });

@@ -70,10 +70,13 @@ export async function enrolNote(page: Page, invite: string, { identity, memorabl
 /** From the start page to the six words; returns the id of the claim. */
 export async function openClaim(page: Page, invite: string, identity: IdentityInput): Promise<string> {
   await page.getByRole('link', { name: /^Recover/ }).click();
-  await takeInvite(page, invite);
+  await page.getByRole('textbox').fill(invite);
+  await goOn(page);
+  await page.getByRole('heading', { name: 'Recover your own backup' }).waitFor();
+  await page.getByRole('checkbox', { name: /fingerprint|matches/ }).check();
   await typeIdentity(page, identity);
-  await page.getByRole('button', { name: 'Ask the guardians' }).click();
-  await page.getByRole('heading', { name: 'Read six words to your guardians' }).waitFor();
+  await page.getByRole('button', { name: 'Start recovery' }).click();
+  await page.getByRole('heading', { name: 'Call your guardians' }).waitFor();
   return page.url().split('/').at(-1) ?? '';
 }
 
@@ -86,9 +89,9 @@ export async function openClaim(page: Page, invite: string, identity: IdentityIn
  */
 export async function takeOver(person: Person, url: string, device: Pick<ClientContext, 'store'>): Promise<Page> {
   const page = await person.open(`${url}/#/move`);
-  await page.getByLabel('Or paste what is in it').fill(await exportPlainState(device));
-  await page.getByRole('button', { name: 'Take it over' }).click();
-  await page.getByText('This device has taken over').waitFor();
+  await page.getByLabel('Or paste its contents').fill(await exportPlainState(device));
+  await page.getByRole('button', { name: 'Import keys' }).click();
+  await page.getByText('Keys imported').waitFor();
   await goHome(page);
   return page;
 }

@@ -41,6 +41,14 @@ describe('when the story of a claim is told', () => {
     ]);
   });
 
+  it('shows no end of a waiting period that was cut short', () => {
+    const approved = { approvals: [1, 2], decisions: [decision(1, 5), decision(2, 6)], delayEndsAt: 20 };
+    for (const status of ['vetoed', 'withdrawn', 'rejected'])
+      expect(told({ ...approved, status })).not.toContain('delay');
+    expect(told({ ...approved, status: 'expired', expiresAt: 10 })).not.toContain('delay');
+    expect(told({ ...approved, status: 'expired', expiresAt: 30 })).toContain('delay');
+  });
+
   it('goes on with guesses that were answered, and with the end', () => {
     const guesses = [{ status: 'wrong' }, { status: 'ticketing' }, { status: 'right' }];
     expect(told({}, guesses)).toEqual(['sent', 'wrong', 'right']);
