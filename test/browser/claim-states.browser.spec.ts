@@ -77,7 +77,7 @@ async function showAnew(claimId: string): Promise<void> {
 
 async function guess(memorable: string): Promise<void> {
   await page.getByLabel('Memorable information').fill(memorable);
-  await page.getByRole('button', { name: 'Try it' }).click();
+  await page.getByRole('button', { name: 'Open backup' }).click();
 }
 
 beforeAll(async () => {
@@ -127,7 +127,7 @@ describe('when somebody waits for a claim', () => {
     await says('Never tell anyone your memorable information');
     await look('claim-votes');
     await show(rejected);
-    await heading('The guardians have said no');
+    await heading('Your guardians declined this recovery');
     await says('Ask them why.');
     await says('Your documents did not match the claim: “The photo is of somebody else”');
     await says('No decision');
@@ -139,7 +139,7 @@ describe('when somebody waits for a claim', () => {
     await look('claim-rejected');
     await page.getByRole('link', { name: 'Wardkeep' }).click();
     await page.getByRole('link', { name: /^Your recovery was declined/ }).click();
-    await heading('The guardians have said no');
+    await heading('Your guardians declined this recovery');
   });
 
   it('forgets a claim when told to', async () => {
@@ -168,7 +168,7 @@ describe('when somebody waits for a claim', () => {
     const send = page.getByRole('button', { name: 'Send corrected claim' });
     await claimant.context.route('**/v1/claims', (route) => route.abort());
     await send.click();
-    await expect(page.getByRole('alert').getByText('Details')).toBeVisible();
+    await expect(page.getByRole('alert').getByText('Details', { exact: true })).toBeVisible();
     expect((await caseOn(federation, 1, slip)).status).toBe('open');
     await claimant.context.unroute('**/v1/claims');
     await page.reload();
@@ -234,7 +234,7 @@ describe('when somebody waits for a claim', () => {
     await page.close();
     await browserOf(thief);
     await goToPath(page, `/claims/${claimId}`);
-    await heading("The owner's device has stopped this");
+    await heading('This recovery was stopped');
     await says('they can block that device');
     await look('claim-vetoed');
     await page.close();
@@ -242,7 +242,7 @@ describe('when somebody waits for a claim', () => {
 
   it('counts the delay down', async () => {
     await show(approved);
-    await heading('Approved. Now wait');
+    await heading('Waiting period');
     expect(await page.getByRole('timer').innerText()).toMatch(/^23:\d\d:\d\d$/);
     await says(/^[A-Z][a-z]+day, .*\d:\d\d.*, your time$/);
     await says('You can close this page and return later.');
@@ -275,7 +275,7 @@ describe('when somebody waits for a claim', () => {
     await guess('the green boat');
     await says('No attempts left');
     await says('Ask to meet them again');
-    expect(await page.getByRole('button', { name: 'Try it' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Open backup' }).count()).toBe(0);
     await look('claim-locked');
   });
 
@@ -305,7 +305,7 @@ describe('when somebody waits for a claim', () => {
   it('says that it has ended after 30 days', async () => {
     await time.pass(31 * 24 * HOUR);
     await showAnew(open);
-    await heading('This claim has ended');
+    await heading('This recovery has expired');
     await says('It was not completed in time.');
     await look('claim-expired');
   });
@@ -315,7 +315,7 @@ describe('when somebody waits for a claim', () => {
     expect(await englishOn(page)).toEqual([]);
     for (const [claimId, title] of [
       [approved, 'Abra su copia'],
-      [guessed, 'Esta solicitud ha terminado'],
+      [guessed, 'Esta recuperación ha caducado'],
     ] as const) {
       await showAnew(claimId);
       await heading(title);

@@ -65,10 +65,10 @@ describe('when somebody says that a living owner has died', () => {
     await claimOf(identity);
     await page.goto(federation.at(1).url);
     await page.getByRole('link', { name: /^Someone is claiming your inheritance/ }).click();
-    await expect(page.getByRole('alert', { name: 'Somebody says that you have died' })).toBeVisible();
+    await expect(page.getByRole('alert', { name: 'Someone has reported your death' })).toBeVisible();
     await look('alarm-of-heirs');
     await holdSpaceOn(page, 'Stop this claim');
-    await says('Enough guardians know that you live.');
+    await says('Enough guardians know that you are alive.');
     await says('call Guardian 1');
   });
 
@@ -77,7 +77,7 @@ describe('when somebody says that a living owner has died', () => {
     await newOwner(identity);
     const claim = await claimOf(identity);
     await goToPath(page, '/backups');
-    const family = await page.getByRole('link', { name: 'Who gets it' }).getAttribute('href');
+    const family = await page.getByRole('link', { name: 'Inheritance' }).getAttribute('href');
     const backupId = family?.split('/').at(-2);
     const seen = ['death', 'identity'].map((kind) => ({ kind, digest: null }));
     const backups = [{ backupId, persons: [{ personId: claim.claimId, executorDigest: null }] }];
@@ -87,11 +87,11 @@ describe('when somebody says that a living owner has died', () => {
     await untilReleasable({ ...claim, words: [] });
     await recover(claim.device, { claimId: claim.claimId, memorable: EXECUTOR_PHRASE });
     await page.reload();
-    await says('Somebody has got this as your heir');
-    expect(await page.getByText('Somebody says that you have died').count()).toBe(0);
+    await says('This backup was released to a beneficiary');
+    expect(await page.getByText('Someone has reported your death').count()).toBe(0);
     await look('handed-to-heirs');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
-    await says('Alguien ha recibido esto como su heredero');
+    await says('Esta copia se ha entregado a un beneficiario');
     expect(await englishOn(page)).toEqual([]);
     await page.goto(`${federation.at(1).url}/#/`);
     await says('Se entregó una copia como herencia');
@@ -102,7 +102,7 @@ describe('when somebody says that a living owner has died', () => {
     await newOwner(identity);
     await federation.at(2).post('/admin/v1/death-notices', { identity });
     await goToPath(page, '/backups');
-    const alert = page.getByRole('alert', { name: 'A guardian has heard that you have died' });
+    const alert = page.getByRole('alert', { name: 'A guardian was told that you have died' });
     // Nodes look for the person in the background.
     while ((await alert.count()) === 0) {
       await page.getByRole('button', { name: 'Check again' }).click();
@@ -118,7 +118,7 @@ describe('when somebody says that a living owner has died', () => {
     const stranger = await Person.with(browser);
     people.push(stranger);
     page = await stranger.open(`${federation.at(1).url}/#/backups`);
-    await says('Does somebody claim a backup of yours?');
+    await says('Is someone claiming your backup?');
     await says('call Guardian 1');
     await look('notice-elsewhere');
   });

@@ -113,7 +113,7 @@ describe('when the guardian serves other bytes', () => {
   it("prints the digest of the copy on the owner's kit", async () => {
     const { digest } = (await (await fetch(`${federation.at(1).directUrl}/v1/portal`)).json()) as PortalResponse;
     await page.getByRole('link', { name: /^My backup/ }).click();
-    await page.getByRole('link', { name: "Owner's kit" }).click();
+    await page.getByRole('link', { name: 'Recovery kit' }).click();
     await says(digest);
     await page.goto(start());
   });

@@ -81,7 +81,7 @@ async function savedBy(owner: Page): Promise<string> {
   await page.getByRole('link', { name: 'Move your keys' }).click();
   await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
   await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
-  const text = await textOfDownload(page, 'Save the file');
+  const text = await textOfDownload(page, 'Save file');
   await says('The key file is ready.');
   return text;
 }
@@ -125,9 +125,9 @@ describe('when the owner looks after it', () => {
     const identity = newIdentity();
     await openBackups(await newOwner(identity));
     await page.getByRole('link', { name: 'Change or renew' }).click();
-    await says('You need what you protect');
+    await says('You need the secret again');
     await look('change');
-    await page.getByRole('button', { name: 'Begin' }).click();
+    await page.getByRole('button', { name: 'Start' }).click();
     await typeNote(page, 'the new share');
     await typeIdentity(page, { ...identity, surname: 'Example' });
     await goOn(page);
@@ -284,7 +284,7 @@ describe('when the owner gives it up', () => {
 describe('when somebody shows a code', () => {
   it('finds the guardians by the picture of the code on the owner\u2019s kit', async () => {
     await openBackups(resident);
-    await page.getByRole('link', { name: "Owner's kit" }).click();
+    await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
@@ -296,7 +296,7 @@ describe('when somebody shows a code', () => {
   it('says that there is no code in another picture', async () => {
     page = await (await newPerson()).open(`${federation.at(3).url}/#/protect`);
     await takePicture(await page.screenshot());
-    await says('No QR code could be read in this picture.');
+    await says('No QR code was found in this photo.');
     await look('picture-without-code');
   });
 

@@ -102,7 +102,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   it('counts a wrong guess and says how many are left', async () => {
     page = await claimant.reopen(page);
     await page.getByLabel('Memorable information').fill('the red boat');
-    await page.getByRole('button', { name: 'Try it' }).click();
+    await page.getByRole('button', { name: 'Open backup' }).click();
     await expect(page.getByText('That does not match')).toBeVisible();
     await expect(page.getByText('9 attempts left')).toBeVisible();
     page = await claimant.reopen(page);
@@ -114,7 +114,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     page = await claimant.replace(page, federation.at(1).url);
     await page.getByRole('link', { name: /Continue your recovery/ }).click();
     await page.getByLabel('Memorable information').fill(`  ${MEMORABLE.toUpperCase()} `);
-    await page.getByRole('button', { name: 'Try it' }).click();
+    await page.getByRole('button', { name: 'Open backup' }).click();
     await expect(page.getByRole('heading', { name: 'Backup recovered' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
     await expect(page.getByText('Backup renewed')).toBeVisible();
@@ -125,7 +125,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   it('asks before the secret is left behind, whichever way', async () => {
     const question = page.getByRole('dialog', { name: 'Leave without saving your backup?' });
     for (const leave of [
-      () => page.getByRole('link', { name: "Owner's kit" }).click(),
+      () => page.getByRole('link', { name: 'Recovery kit' }).click(),
       () => page.getByRole('link', { name: 'Wardkeep' }).click(),
       () => page.getByRole('link', { name: 'Finish' }).click(),
       () => page.evaluate(() => window.history.back()),
@@ -142,7 +142,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await claimant.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: 'Copy' }).click();
     await expect(page.getByText('tries to clear the clipboard in a minute')).toBeVisible();
-    await page.getByRole('link', { name: "Owner's kit" }).click();
+    await page.getByRole('link', { name: 'Recovery kit' }).click();
     const question = page.getByRole('dialog', { name: 'Leave without saving your backup?' });
     await question.getByRole('button', { name: 'Stay on this page' }).click();
     const asked = page.waitForEvent('dialog');
@@ -156,7 +156,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await page.getByLabel('Memorable information').fill(MEMORABLE);
     expect(await page.getByRole('radio').count()).toBe(0);
     expect(await page.getByRole('checkbox').count()).toBe(0);
-    await page.getByRole('button', { name: 'Try it' }).click();
+    await page.getByRole('button', { name: 'Open backup' }).click();
     await expect(page.getByRole('heading', { name: 'Backup recovered' })).toBeVisible();
     await expect(page.getByText('This device already manages the backup')).toBeVisible();
   });

@@ -78,7 +78,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await reviewer.look(admin, 'mail-failing');
     await page.reload();
     await press('Send me a code');
-    await says('No guardian could send one now.');
+    await says('No guardian could send a code.');
     inbox.rejection = null;
     await press('Save', admin);
     await waitFor('the warning', () => inbox.warned().length > 0);
@@ -89,7 +89,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
   it('lets the owner remove it, add another and confirm that', async () => {
     const save = async (link: string, address: string): Promise<void> => {
       await follow(link);
-      await page.getByLabel('E-mail for notices').fill(address);
+      await page.getByLabel('Email (optional)').fill(address);
       await press('Save');
     };
     await save('Change the address', '');
@@ -100,7 +100,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await says(/^Sent by Guardian 2/);
     await reviewer.look(page, 'mail-unconfirmed');
     const mail = inbox.mails.find(({ to }) => to === 'new@example.org');
-    await page.getByLabel('Code from the mail').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
+    await page.getByLabel('Code from the email').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
     await press('Confirm');
     await says('Email warnings are on');
     await says('Cannot email you: Guardian 1, Guardian 3.');
