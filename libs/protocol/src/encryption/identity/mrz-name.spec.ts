@@ -1,5 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseMrzName } from './mrz-name.js';
+import { normalizeIdentity } from './normalize-identity.js';
+import { identityInputOf } from './typed-identity.js';
 
 const malformed = expect.objectContaining({ code: 'MRZ_MALFORMED' });
 
@@ -65,11 +67,24 @@ describe('parseMrzName', () => {
   it.each([
     ['nothing', ''],
     ['fillers only', '<<<<<'],
+    ['a space in the place of a filler', 'ERIKSSON<<ANNA MARIA'],
+    ['a space in a whole line', 'P<UTOERIKSSON<<ANNA MARIA<<<<<<<<<<<<<<<<<<<<'],
     ['a digit', 'ERIKSS0N<<ANNA'],
     ['an accent', 'MÜLLER<<ERIKA'],
     ['a passport of no state, cut off', 'P<QQQERIKSSON<<ANNA'],
     ['the second line of a passport', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'],
   ])('throws MRZ_MALFORMED for %s', (_, line) => {
     expect(() => parseMrzName(line)).toThrow(malformed);
+  });
+});
+
+describe('an identity that an older client stored with a space in its line', () => {
+  it.each([
+    ['ERIKSSON<<ANNA MARIA', 'v2|ANNAMARIA ERIKSSON|1974-08-12'],
+    ['P<UTOERIKS SON<<ANNA', 'v2|ANNA ERIKSSON|1974-08-12'],
+    ['Anna Maria Eriksson', 'v2|ANNA ERIKSSON MARIA|1974-08-12'],
+  ])('keeps the canonical form of %s', (surname, canonical) => {
+    const stored = identityInputOf({ surname, givenNames: '', dateOfBirth: '1974-08-12' });
+    expect(normalizeIdentity(stored, Date.UTC(2030, 0)).canonical).toBe(canonical);
   });
 });

@@ -35,16 +35,20 @@ interface MrzName {
  * The name line is the first line of a passport or visa (44 characters) or a TD2 document (36), and the third of a TD1
  * card (30).
  *
- * @param zone - spaces, case and the number of trailing fillers in a passport's line are ignored
- * @throws ProtocolError MRZ_MALFORMED if there is no name, or its start is ambiguous
+ * @param zone - case, spaces outside the name's words, and the number of trailing fillers in a passport's line are ignored
+ * @throws ProtocolError MRZ_MALFORMED if there is no name, its start is ambiguous, or a space lies between its letters
  */
 export function parseMrzName(zone: string): MrzName {
-  const line = nameLineOf(zone);
+  const { line, spaces } = nameLineOf(zone);
   if (!/^[A-Z<]+$/.test(line)) {
     throw new ProtocolError('MRZ_MALFORMED', 'line with the name must have the characters A to Z and < only');
   }
   const { field, places } = findNameField(line);
-  const names = field.replace(/<+$/, '');
+  // Such a space is either a typed filler or a scanner's error, and the two readings are different people.
+  if (spaces.some((at) => at > line.length - field.length && /^[A-Z]{2}$/.test(line.slice(at - 1, at + 1)))) {
+    throw new ProtocolError('MRZ_MALFORMED', 'name in the line must have no spaces: type < between its words');
+  }
+  const names = field.replace(/(?<!<)<+$/, '');
   const at = names.indexOf('<<');
   const [primary, secondary] = at === -1 ? [names, ''] : [names.slice(0, at), names.slice(at)];
   const [surname, givenNames] = [wordsOf(primary), wordsOf(secondary)];
@@ -59,9 +63,16 @@ export function parseMrzName(zone: string): MrzName {
  * @throws ProtocolError MRZ_MALFORMED as {@link parseMrzName}
  */
 export function findMrzName(text: string): MrzName | null {
-  const line = nameLineOf(text);
-  return /^[A-Z<]+$/.test(line) && line.includes('<<') ? parseMrzName(line) : null;
+  return isMrzName(text) ? parseMrzName(text) : null;
 }
+
+function isMrzName(text: string): boolean {
+  const { line } = nameLineOf(text);
+  return /^[A-Z<]+$/.test(line) && line.includes('<<');
+}
+
+/** Removes the spaces from an MRZ line, and leaves any other name as it is. */
+export const withoutMrzSpaces = (text: string): string => (isMrzName(text) ? text.replace(SPACE, '') : text);
 
 const wordsOf = (part: string): string =>
   part
@@ -76,15 +87,21 @@ const ZONES: ReadonlyMap<number, readonly [from: number, to: number]> = new Map(
   [90, [60, 90]],
 ]);
 
-function nameLineOf(zone: string): string {
+const SPACE = /[\p{White_Space}\p{Cf}]+/gu;
+
+/** `spaces` are the positions in the line before which the text had white space. */
+function nameLineOf(zone: string): { readonly line: string; readonly spaces: readonly number[] } {
   // OCR misreads two fillers as a guillemet.
-  const text = zone
-    .replace(/[\p{White_Space}\p{Cf}]+/gu, '')
+  const pieces = zone
+    .replace(/\p{Cf}+/gu, '')
     .replaceAll('«', '<<')
     .replaceAll('＜', '<')
-    .toUpperCase();
+    .toUpperCase()
+    .split(SPACE);
+  const text = pieces.join('');
   const [from, to] = ZONES.get(text.length) ?? [0, text.length];
-  return text.slice(from, to);
+  let at = -from;
+  return { line: text.slice(from, to), spaces: pieces.map(({ length }) => (at += length)) };
 }
 
 /** Passport codes that no name starts with, so that a line with missing fillers can be distinguished from a name. */

@@ -1,5 +1,6 @@
 /** Schemas and clean-up for identities and free text as users enter them. */
 import * as z from 'zod';
+import { withoutMrzSpaces } from './mrz-name.js';
 import type { IdentityInput } from './normalize-identity.js';
 import { CYRILLIC_LANGUAGES } from './transliteration/cyrillic.js';
 
@@ -31,8 +32,12 @@ export function plainIdentity(identity: IdentityInput): IdentityInput {
   return { ...identity, surname: plainText(identity.surname), givenNames: plainText(identity.givenNames) };
 }
 
-/** Converts a parsed {@link typedIdentity} for `normalizeIdentity` by dropping undefined fields. */
+/**
+ * Converts a stored or received {@link typedIdentity} for `normalizeIdentity`. Not for new input: older clients ignored
+ * spaces in a machine-readable line, so they are removed here to keep the lookup id that such a client derived.
+ */
 export function identityInputOf(typed: z.infer<typeof typedIdentity>): IdentityInput {
-  const { cyrillicLanguage, ...names } = typed;
-  return cyrillicLanguage === undefined ? names : { ...names, cyrillicLanguage };
+  const { cyrillicLanguage, dateOfBirth } = typed;
+  const names = { surname: withoutMrzSpaces(typed.surname), givenNames: withoutMrzSpaces(typed.givenNames) };
+  return cyrillicLanguage === undefined ? { ...names, dateOfBirth } : { ...names, dateOfBirth, cyrillicLanguage };
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type OverrideRequest, type ClaimantDetails, identityInputOf } from '@wardkeep/protocol';
+import { type OverrideRequest, type ClaimantDetails } from '@wardkeep/protocol';
 import { fromInput } from '../../../platform/problem/index.js';
 import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';
@@ -29,11 +29,10 @@ export class DocumentCheckService {
   /** @returns The digest that the typed identity matches. */
   async requireSame(
     claim: ClaimRow,
-    typed: ClaimantDetails['identity'],
+    identity: ClaimantDetails['identity'],
     digests: readonly string[],
     { nonce, names }: { readonly nonce: string; readonly names: readonly ClaimantDetails['identity'][] },
   ): Promise<string> {
-    const identity = identityInputOf(typed);
     for (const digest of digests) {
       const found = await fromInput(() => this.identities.compare(identity, digest, nonce));
       found?.fill(0);

@@ -1,12 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto';
-import {
-  buildClaim,
-  identityInputOf,
-  type PracticeResponse,
-  type PracticeRequest,
-  verificationWords,
-} from '@wardkeep/protocol';
+import { buildClaim, type PracticeResponse, type PracticeRequest, verificationWords } from '@wardkeep/protocol';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
@@ -38,7 +32,7 @@ export class PracticeService {
     const membership = await this.federation.current();
     const { name: contact } = this.federation.self(membership);
     const now = this.clock.now();
-    const input = { config: membership.current, identity: identityInputOf(identity), contact, now, practice: true };
+    const input = { config: membership.current, identity, contact, now, practice: true };
     const { claim, parcels, lookupId } = await fromInput(() => buildClaim(input, this.rng));
     lookupId.fill(0);
     await this.statements.publish(claim, [...parcels], (tx) =>

@@ -1,11 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto';
-import {
-  identityInputOf,
-  sealDeathNotice,
-  type DeathNoticeResponse,
-  type DeathNoticeRequest,
-} from '@wardkeep/protocol';
+import { sealDeathNotice, type DeathNoticeResponse, type DeathNoticeRequest } from '@wardkeep/protocol';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
@@ -36,7 +31,7 @@ export class DeathNoticeService {
     await this.readiness.ensure();
     const membership = await this.federation.current();
     const { index: guardian } = this.federation.self(membership);
-    const heard = { config: membership.current, guardian, identity: identityInputOf(identity), contact };
+    const heard = { config: membership.current, guardian, identity, contact };
     const { fields, parcels } = await fromInput(() => sealDeathNotice({ ...heard, now: this.clock.now() }, this.rng));
     const notice = await this.federation.sign('death-notice', fields);
     await this.statements.publish(notice, [...parcels], (tx) =>
