@@ -220,7 +220,7 @@ export {
 } from './encryption/identity/normalize-identity.js';
 export { CYRILLIC_LANGUAGES, type CyrillicLanguage } from './encryption/identity/transliteration/cyrillic.js';
 export { identityInputOf, plainIdentity, plainText, typedIdentity } from './encryption/identity/typed-identity.js';
-export { assessMemorable, type MemorableAssessment } from './encryption/memorable/assess-memorable.js';
+export { assessMemorable, memorableLevel, type MemorableAssessment } from './encryption/memorable/assess-memorable.js';
 export { normalizeMemorable, normalizeMemorableText } from './encryption/memorable/normalize-memorable.js';
 export { guessLimitOf, QUORUM_PHRASE } from './encryption/memorable/quorum-phrase.js';
 export { combineEncryptedKey, openBackup, requirePayload, type ReleasedBackup } from './encryption/open-backup.js';

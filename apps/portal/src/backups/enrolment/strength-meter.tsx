@@ -1,49 +1,72 @@
 import { List, Stack, Text } from '@mantine/core';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { FederationView } from '@wardkeep/client/browser';
-import { ErrorText } from '@wardkeep/ui';
+import { ErrorText, Hint } from '@wardkeep/ui';
+import { useDeferredValue, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { RENTED_CORES, type Strength } from './strength.js';
+import { loadGuessEstimator } from './guess-estimator.js';
+import { collusionTime, rate, RENTED_CORES, type Strength } from './strength.js';
 
 const FULL_BITS = 60;
+
+const guessEstimator = queryOptions({
+  queryKey: ['guess-estimator'],
+  queryFn: loadGuessEstimator,
+  staleTime: Infinity,
+  networkMode: 'always',
+});
 
 interface StrengthMeterProps {
   readonly strength: Strength;
   readonly federation: FederationView;
 }
 
-/** A strength bar, with text on what a single guardian, an outsider and colluding guardians could do. */
-export function StrengthMeter({ strength, federation }: StrengthMeterProps): React.JSX.Element | null {
+/** A strength bar, with folded text on what a single guardian, an outsider and colluding guardians could do. */
+export function StrengthMeter({ strength: typed, federation }: StrengthMeterProps): React.JSX.Element | null {
   const { t } = useTranslation('later');
-  if (strength.kind === 'empty') return null;
-  if (strength.kind === 'refused') {
-    return <ErrorText>{t('strength.refused')}</ErrorText>;
-  }
-  const { level, bits, warnings } = strength.assessment;
-  const { unit, count } = strength.search;
+  const { data: estimator, isPending } = useQuery(guessEstimator);
+  const strength = useDeferredValue(typed);
+  const rating = useMemo(
+    () => (strength.kind === 'assessed' ? rate(strength, estimator) : null),
+    [strength, estimator],
+  );
+  if (strength.kind === 'refused') return <ErrorText>{t('strength.refused')}</ErrorText>;
+  if (rating === null) return null;
+  const { level, bits, warnings } = rating;
+  // The word lists can only lower a rating, so a low one is shown at once.
+  if (isPending && level !== 'name' && level !== 'weak') return <Hint>{t('strength.checking')}</Hint>;
+  const { unit, count } = collusionTime(bits);
+  const needed = federation.size.recoverThreshold;
   const width = `${String(Math.max(4, Math.min(100, (bits / FULL_BITS) * 100)))}%`;
   return (
-    <Stack gap="sm" aria-live="polite">
-      <div className="portal-meter" data-level={level} aria-hidden>
-        <div style={{ width }} />
-      </div>
-      <Text fw={650}>{t(`strength.levels.${level}`)}</Text>
-      {warnings.length === 0 ? null : (
-        <List size="sm">
-          {warnings.map((warning) => (
-            <List.Item key={warning}>{t(`strength.warnings.${warning}`)}</List.Item>
-          ))}
-        </List>
-      )}
-      <Text size="sm">{t('strength.alone')}</Text>
-      <Text size="sm">
-        {level === 'name'
-          ? t('strength.collusionAtOnce', { needed: federation.size.recoverThreshold })
-          : t('strength.collusion', {
-              needed: federation.size.recoverThreshold,
-              cores: RENTED_CORES,
-              time: t(`strength.times.${unit}`, { count }),
-            })}
-      </Text>
-    </Stack>
+    <div>
+      <Stack gap="xs" aria-live="polite">
+        <div className="portal-meter" data-level={level} aria-hidden>
+          <div style={{ width }} />
+        </div>
+        <Text fw={650}>{t(`strength.levels.${level}`)}</Text>
+        {warnings.length === 0 ? null : (
+          <List size="sm">
+            {warnings.map((warning) => (
+              <List.Item key={warning}>{t(`strength.warnings.${warning}`)}</List.Item>
+            ))}
+          </List>
+        )}
+        {level === 'name' ? <Text size="sm">{t('strength.collusionAtOnce', { needed })}</Text> : null}
+        {estimator === undefined && !isPending ? <Hint>{t('strength.rough')}</Hint> : null}
+      </Stack>
+      <details className="ward-details">
+        <summary>{t('strength.details')}</summary>
+        <Stack gap="xs">
+          <Text size="sm">{t('strength.alone')}</Text>
+          {level === 'name' ? null : (
+            <Text size="sm">
+              {t('strength.collusion', { needed, cores: RENTED_CORES, time: t(`strength.times.${unit}`, { count }) })}
+            </Text>
+          )}
+          <Hint>{t('strength.credit')}</Hint>
+        </Stack>
+      </details>
+    </div>
   );
 }

@@ -1,5 +1,6 @@
-import { describe, expect, it } from '@jest/globals';
-import { collusionTime, strengthOf } from './strength.js';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { type GuessEstimator, loadGuessEstimator, MAX_ESTIMATED_LENGTH } from './guess-estimator.js';
+import { collusionTime, rate, strengthOf } from './strength.js';
 
 const identity = { surname: 'Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1974-08-12' };
 
@@ -17,16 +18,44 @@ describe('when guardians who collude search offline', () => {
 });
 
 describe('when memorable information is typed', () => {
-  it('says that the own name protects from nobody who colludes', () => {
-    const strength = strengthOf('anna eriksson', identity);
-    expect(strength).toMatchObject({ kind: 'assessed', assessment: { level: 'name' }, search: { unit: 'instant' } });
+  let estimator: GuessEstimator;
+  beforeAll(async () => {
+    estimator = await loadGuessEstimator();
+  }, 60_000);
+  const rated = (text: string, withLists = true) =>
+    rate({ kind: 'assessed', text, identity }, withLists ? estimator : undefined);
+
+  it.each([
+    ['anna eriksson', 'name'],
+    ['correct horse battery staple', 'weak'],
+    ['one two three four five six', 'weak'],
+    ['uno dos tres cuatro cinco seis', 'weak'],
+    ['walnut ferry quietly purple ladder', 'strong'],
+    ['nogal barcaza morada escalera trueno', 'strong'],
+  ])('rates “%s” as %s', (text, level) => expect(rated(text).level).toBe(level));
+
+  it.each(['1qaz2wsx3edc4rfv', 'p4ssw0rd1234', 'c0ntr4señ4'])('sees through %s only with the lists', (text) => {
+    expect([rated(text, false).level, rated(text).level]).toEqual([expect.stringMatching(/fair|strong/), 'weak']);
   });
 
-  it('says nothing about nothing', () => {
+  it('finds the name and the date of birth inside a word', () => {
+    expect(rated('eriksson12081974')).toMatchObject({
+      level: 'weak',
+      warnings: expect.arrayContaining(['CONTAINS_NAME', 'CONTAINS_BIRTH_DATE']),
+    });
+  });
+
+  it('matches only the beginning of a long text', () => {
+    const long = 'p4$$w0rd!1|7 '.repeat(78);
+    expect(estimator(long, identity)).toEqual(estimator(long.slice(0, MAX_ESTIMATED_LENGTH), identity));
+  });
+
+  it('gives no credit for case, which does not count', () => {
+    expect(strengthOf(' PaSSword ', identity)).toEqual({ kind: 'assessed', text: 'password', identity });
+  });
+
+  it('tells empty text from text that cannot be used', () => {
     expect(strengthOf('  ', identity)).toEqual({ kind: 'empty' });
-  });
-
-  it('says why something would be refused', () => {
-    expect(strengthOf('x'.repeat(100_000), identity)).toMatchObject({ kind: 'refused' });
+    expect(strengthOf('x'.repeat(100_000), identity)).toEqual({ kind: 'refused', code: 'MEMORABLE_TOO_LONG' });
   });
 });

@@ -1,4 +1,12 @@
-import { assessMemorable, ProtocolError, type IdentityInput, type MemorableAssessment } from '@wardkeep/protocol';
+import {
+  assessMemorable,
+  memorableLevel,
+  normalizeMemorableText,
+  ProtocolError,
+  type IdentityInput,
+  type MemorableAssessment,
+} from '@wardkeep/protocol';
+import type { GuessEstimator } from './guess-estimator.js';
 
 /** A duration in an everyday unit. `ages` means 1,000 years or more. */
 interface SearchTime {
@@ -31,18 +39,36 @@ export function collusionTime(bits: number, cores: number = RENTED_CORES): Searc
   return { unit: 'instant', count: 0 };
 }
 
-export type Strength =
-  | { readonly kind: 'empty' }
-  | { readonly kind: 'refused'; readonly code: string }
-  | { readonly kind: 'assessed'; readonly assessment: MemorableAssessment; readonly search: SearchTime };
+interface Usable {
+  readonly kind: 'assessed';
+  /** Normalised. */
+  readonly text: string;
+  readonly identity: IdentityInput;
+}
 
+export type Strength = { readonly kind: 'empty' } | { readonly kind: 'refused'; readonly code: string } | Usable;
+
+/** Checks that the text can be used at all. Its rating is advice, so no form waits for {@link rate}. */
 export function strengthOf(text: string, identity: IdentityInput): Strength {
   if (text.trim() === '') return { kind: 'empty' };
   try {
-    const assessment = assessMemorable(text, identity);
-    return { kind: 'assessed', assessment, search: collusionTime(assessment.bits) };
+    return { kind: 'assessed', text: normalizeMemorableText(text), identity };
   } catch (error) {
     if (error instanceof ProtocolError) return { kind: 'refused', code: error.code };
     throw error;
   }
+}
+
+/**
+ * Rates memorable information with zxcvbn, capped by `assessMemorable`. zxcvbn alone overrates well-known sentences
+ * and words of languages that it has no list for.
+ *
+ * @param estimator - undefined until it is loaded
+ */
+export function rate({ text, identity }: Usable, estimator: GuessEstimator | undefined): MemorableAssessment {
+  const cap = assessMemorable(text, identity);
+  if (estimator === undefined || cap.level === 'name') return cap;
+  const estimate = estimator(text, identity);
+  const bits = Math.min(estimate.bits, cap.bits);
+  return { bits, level: memorableLevel(bits), warnings: [...new Set([...estimate.warnings, ...cap.warnings])] };
 }

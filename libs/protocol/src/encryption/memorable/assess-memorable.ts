@@ -25,7 +25,7 @@ const OWN_WORD_BITS = 1;
 const OWN_DATE_BITS = 2;
 
 /**
- * Assesses memorable information for the strength meter.
+ * Assesses memorable information without word lists. The portal also consults zxcvbn.
  *
  * While fewer than t guardians collude, the threshold OPRF limits even a weak choice to ten guesses, each visible to
  * the guardians. The level describes the protection that remains if t or more collude. They can then search offline,
@@ -45,10 +45,11 @@ export function assessMemorable(text: string, identity?: IdentityInput): Memorab
   const bits = Math.round((ownBits + estimate.bits) * 10) / 10;
   if (rest === '') warnings.add('ONLY_OWNERS_DATA');
   if ([...normalized].length < SHORT_CHARACTERS) warnings.add('SHORT');
-  return { bits, level: rest === '' ? 'name' : levelOf(bits), warnings: [...warnings] };
+  return { bits, level: rest === '' ? 'name' : memorableLevel(bits), warnings: [...warnings] };
 }
 
-function levelOf(bits: number): MemorableLevel {
+/** The level for an estimate of log₂ guesses. */
+export function memorableLevel(bits: number): MemorableLevel {
   if (bits < MEMORABLE_LEVEL_BITS.fair) return 'weak';
   return bits < MEMORABLE_LEVEL_BITS.strong ? 'fair' : 'strong';
 }
