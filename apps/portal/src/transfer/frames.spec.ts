@@ -73,3 +73,19 @@ describe('when something else is read in between', () => {
     expect(collect([first.replace('ab:-', 'ab:_'), ...frames])).toBeNull();
   });
 });
+
+describe('when one scan of a frame is damaged', () => {
+  it('gives the original text after further rounds, or keeps waiting, but never another text', () => {
+    const text = 'ab:-'.repeat(400);
+    const frames = framesOf(text);
+    const edits = fc.tuple(fc.nat(2), fc.oneof(fc.nat(20), fc.nat(700)), fc.nat(2), fc.string({ maxLength: 2 }));
+    const outcomes = fc.sample(edits, { seed: 1, numRuns: 300 }).map(([which, at, removed, added]) => {
+      const frame = frames[which] ?? '';
+      const damaged = `${frame.slice(0, at)}${added}${frame.slice(at + removed)}`;
+      const collected = collect([damaged, ...frames, ...frames]);
+      expect(collected?.parts.size ?? 0).toBeLessThanOrEqual(frames.length);
+      return textOf(collected);
+    });
+    expect(new Set(outcomes)).toEqual(new Set([text, null]));
+  });
+});

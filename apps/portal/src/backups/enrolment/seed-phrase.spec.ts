@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { otherMnemonicLists } from '@wardkeep/crypto';
+import fc from 'fast-check';
 import { checkSeedPhrase, mayBeForeign } from './seed-phrase.js';
 
 const PHRASE = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
@@ -50,6 +51,41 @@ describe('when a seed phrase is typed', () => {
   it('says nothing about nothing', () => {
     expect(checkSeedPhrase(' \n')).toEqual({ status: 'empty', words: [] });
     expect(checkSeedPhrase('1. ')).toEqual({ status: 'empty', words: [] });
+  });
+});
+
+describe('when more than a seed is typed', () => {
+  it.each(['73059184#!', '7', '!!!', '.', 'Tr0ub4dor &3', 'zoo', 'my dog Rex', '🔑'])(
+    'reports %s after it',
+    (extra) => {
+      for (const seed of [PHRASE, numbered.join('\n')]) {
+        expect(checkSeedPhrase(`${seed}\r\n${extra}\n`)).toEqual({ status: 'extra', words: WORDS, seed, extra });
+      }
+    },
+  );
+
+  it.each([
+    [`${PHRASE}1984`, { status: 'extra', extra: '1984' }],
+    [`73059184#!\n${PHRASE}`, { status: 'stray', stray: '73059184#!' }],
+    [PHRASE.replace('wave', '42 wave'), { status: 'stray', stray: '42' }],
+    [PHRASE.replace('wave', 'wave$'), { status: 'stray', stray: '$' }],
+    [`${PHRASE} legal winner thank year`, { status: 'wrong-count' }],
+    [`${PHRASE} `.repeat(100), { status: 'too-long' }],
+  ])('does not accept %#', (text, expected) => expect(checkSeedPhrase(text)).toMatchObject(expected));
+
+  it('accepts nothing after the seed but white space', () => {
+    const extra = fc.string({ unit: 'grapheme', minLength: 1 }).filter((text) => /[^\s\p{Cf}]/u.test(text));
+    const holds = fc.property(extra, (text) => checkSeedPhrase(`${PHRASE} ${text}`).status !== 'valid');
+    expect(fc.check(holds, { seed: 1, numRuns: 300 }).counterexample).toBeNull();
+  });
+});
+
+describe('when the seed is from Electrum', () => {
+  const ELECTRUM = 'ocean ladder mirror cabin velvet orbit maple tunnel harbor lemon arrive wagon';
+
+  it('says so, also with a passphrase after it', () => {
+    expect(checkSeedPhrase(ELECTRUM)).toEqual({ status: 'electrum', words: ELECTRUM.split(' ') });
+    expect(checkSeedPhrase(`${ELECTRUM}\n1234`)).toMatchObject({ status: 'extra', extra: '1234' });
   });
 });
 

@@ -6,6 +6,8 @@ import {
   CODE_MARK,
   encodeSetParameters,
   ID_BYTES,
+  MAX_SHEETS,
+  MAX_UNPACKED_BYTES,
   OWN_LINES,
   pipeBytes,
   SHEET_VERSION,
@@ -105,6 +107,9 @@ function readHead(head: Bytes): Omit<KitRead, 'parts' | 'common'> & { readonly s
   if (version !== SHEET_VERSION) {
     throw new KitError('KIT_NOT_A_SHEET', `sheet must be of version ${SHEET_VERSION}, got ${version}`);
   }
+  if (needed < 2 || needed > count || count > MAX_SHEETS || sheet < 1 || sheet > count) {
+    throw new KitError('KIT_NOT_A_SHEET', 'sheet has an impossible number or threshold');
+  }
   const id = head.slice(6, 6 + ID_BYTES);
   return { id, words: wordsOfSet(id), needed, count, length: (high << 8) | low, sheet };
 }
@@ -138,12 +143,19 @@ export async function openKit(read: KitRead): Promise<OpenedKit> {
     const packed = await openWith(chosen, read, sealed);
     if (packed !== null) {
       const altered = await findAltered(chosen, read, sealed);
-      return { kit: await pipeBytes(packed, new DecompressionStream('deflate-raw')), altered };
+      return { kit: await unpack(packed), altered };
     }
     left -= 1;
     if (left === 0) break;
   }
   throw new KitError('KIT_ALTERED', `sheets ${sheets.join(', ')} are inconsistent: one of them was altered`);
+}
+
+async function unpack(packed: Bytes): Promise<Bytes> {
+  // The stream fails only for invalid deflate data, with an error that differs between runtimes.
+  const kit = await pipeBytes(packed, new DecompressionStream('deflate-raw'), MAX_UNPACKED_BYTES).catch(() => null);
+  if (kit === null) throw new KitError('KIT_NOT_A_SHEET', 'sheets do not contain a kit of this version');
+  return kit;
 }
 
 /** Joins the common lines into the ciphertext and checks it against the set's id. */

@@ -26,6 +26,8 @@ export const OWN_LINES = 3;
 const MAX_LINES_PER_CODE = 20;
 /** The length field has two bytes, and a larger kit is impractical to print. */
 const MAX_KIT_BYTES = 8192;
+/** Far above any real kit. Deflate could expand a forged one to a thousand times its size. */
+export const MAX_UNPACKED_BYTES = 1024 * 1024;
 
 /** The prefix of every QR code. */
 export const CODE_MARK = 'WKS1';
@@ -70,9 +72,11 @@ export async function splitKit(kit: Uint8Array, needed: number, count: number, r
     const bounds = `2 to ${MAX_SHEETS} sheets, with a threshold from 2 to their number`;
     throw new KitError('KIT_SHEETS_INVALID', `kit must be split into ${bounds}, got ${needed} of ${count}`);
   }
-  const packed = await pipeBytes(kit, new CompressionStream('deflate-raw'));
+  const packed = await pipeBytes(kit, new CompressionStream('deflate-raw'), MAX_KIT_BYTES - aeadOverhead);
+  if (packed === null || kit.length > MAX_UNPACKED_BYTES) {
+    throw new KitError('KIT_TOO_LARGE', `kit must be at most ${MAX_KIT_BYTES} bytes`);
+  }
   const length = packed.length + aeadOverhead;
-  if (length > MAX_KIT_BYTES) throw new KitError('KIT_TOO_LARGE', `kit must be at most ${MAX_KIT_BYTES} bytes`);
   const key = SecretBytes.random(rng, KEY_BYTES);
   try {
     const sealed = sealAead(key.reveal(), packed, encodeSetParameters(needed, count, length), rng);
@@ -108,9 +112,20 @@ function chunksOf(bytes: Uint8Array, size: number): readonly Uint8Array[] {
   return Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) => bytes.subarray(at * size, (at + 1) * size));
 }
 
-/** Runs bytes through a compression or decompression stream. */
-export async function pipeBytes(bytes: Uint8Array, through: CompressionStream | DecompressionStream): Promise<Bytes> {
-  return new Uint8Array(
-    await new Response(new Blob([new Uint8Array(bytes)]).stream().pipeThrough(through)).arrayBuffer(),
-  );
+/** Runs bytes through a compression or decompression stream. Returns null as soon as the output exceeds `maxBytes`. */
+export async function pipeBytes(
+  bytes: Uint8Array,
+  through: CompressionStream | DecompressionStream,
+  maxBytes: number,
+): Promise<Bytes | null> {
+  const reader = new Blob([new Uint8Array(bytes)]).stream().pipeThrough<Uint8Array>(through).getReader();
+  const chunks: Uint8Array[] = [];
+  for (let length = 0; length <= maxBytes;) {
+    const { done, value } = await reader.read();
+    if (done) return concatBytes(...chunks);
+    chunks.push(value);
+    length += value.length;
+  }
+  await reader.cancel();
+  return null;
 }
