@@ -1,4 +1,4 @@
-import { addEvidence, type DocumentInput } from '@wardkeep/client';
+import { addEvidence, type DocumentInput, withoutMetadata } from '@wardkeep/client';
 import { EVIDENCE_KINDS, findEvidenceType, LIMITS } from '@wardkeep/protocol';
 import type { Command } from 'commander';
 import { basename } from 'node:path';
@@ -15,7 +15,7 @@ export function defineAddEvidence(group: Command, session: Session): void {
     usage: 'add-evidence <files...>',
     args: ['documents to add: PDF, PNG or JPEG'],
     summary: 'add documents to a claim; only the guardians can read them',
-    help: 'Documents stay in the state folder until a guardian requests them. After that, this command and claim status upload them.',
+    help: 'Documents stay in the state folder until a guardian requests them. After that, this command and claim status upload them.\nImages are sent without their metadata, such as location and camera. PDFs are sent unchanged.',
     options: {
       ...STATE_OPTION,
       '--claim <id>': 'claim id (default: the newest claim in the state folder)',
@@ -33,7 +33,7 @@ export function defineAddEvidence(group: Command, session: Session): void {
   });
 }
 
-/** Reads documents, accepting only the formats that guardians can view: PDF, PNG and JPEG. */
+/** Reads documents, accepting only the formats that guardians can view: PDF, PNG and JPEG. Strips image metadata. */
 export async function readEvidence(files: readonly string[], terminal: Terminal): Promise<DocumentInput[]> {
   if (files.length > LIMITS.evidenceFiles) {
     throw new CliError('FILE_INVALID', `evidence must be at most ${String(LIMITS.evidenceFiles)} files`);
@@ -43,7 +43,11 @@ export async function readEvidence(files: readonly string[], terminal: Terminal)
     const bytes = await readInput(file, terminal, 'evidence');
     const mediaType = findEvidenceType(bytes);
     if (mediaType === null) throw new CliError('FILE_INVALID', `evidence file ${file} must be a PDF, PNG or JPEG`);
-    evidence.push({ mediaType, bytes: Uint8Array.from(bytes), name: basename(file) });
+    const clean = withoutMetadata(mediaType, Uint8Array.from(bytes));
+    if (clean === null) {
+      throw new CliError('FILE_INVALID', `image ${file} is damaged, so its metadata cannot be removed: save it again`);
+    }
+    evidence.push({ mediaType, bytes: clean, name: basename(file) });
   }
   return evidence;
 }

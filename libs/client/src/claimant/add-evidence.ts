@@ -7,7 +7,7 @@ import { sendEvidence } from './send-evidence.js';
 
 /** Input to {@link addEvidence}. */
 export interface AddEvidenceInput {
-  /** PDF, PNG or JPEG. */
+  /** PDF, PNG or JPEG. Images lose their metadata, unless they are damaged: `withoutMetadata` detects that. */
   readonly evidence: readonly DocumentInput[];
   /** Defaults to the newest claim of this device. */
   readonly claimId?: string;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { bytesNear, outcomesOf } from '@wardkeep/testing';
 import { withoutMetadata } from './image-metadata.js';
 
 const ascii = (text: string): number[] => [...text].map((letter) => letter.charCodeAt(0));
@@ -28,6 +29,15 @@ const jpeg = (...between: readonly (readonly number[])[]): Uint8Array =>
   Uint8Array.of(0xff, 0xd8, ...between.flat(), ...segment(0xda, [9]), ...SCAN, 0xff, 0xd9);
 const frame = segment(0xc0, [8, 8, 8]);
 
+const OUTCOMES = ['cleaned', 'damaged'];
+function outcomeOf(mediaType: 'image/jpeg' | 'image/png', bytes: Uint8Array): string {
+  const clean = withoutMetadata(mediaType, bytes);
+  if (clean === null) return 'damaged';
+  expect(clean.length).toBeLessThanOrEqual(bytes.length + 2);
+  expect(withoutMetadata(mediaType, clean)).toEqual(clean);
+  return 'cleaned';
+}
+
 describe('when a JPEG is made ready for guardians', () => {
   it.each([true, false])('says which way is up and nothing else (least significant byte first: %s)', (isLittle) => {
     const taken = jpeg(exif(6, isLittle), segment(0xfe, ascii('by Ada')), segment(0xe2, ascii('MPF')), frame);
@@ -40,6 +50,17 @@ describe('when a JPEG is made ready for guardians', () => {
   it('keeps what the colours are drawn with', () => {
     const plain = jpeg(segment(0xe0, ascii('JFIF\0')), segment(0xee, ascii('Adobe')), segment(0xdb, [1]), frame);
     expect(withoutMetadata('image/jpeg', plain)).toEqual(plain);
+  });
+
+  it('drops the thumbnails of JFIF, and whatever else shares its marker', () => {
+    const header = [...ascii('JFIF\0'), 1, 2, 0, 0, 1, 0, 1];
+    const taken = jpeg(segment(0xe0, [...header, 1, 1, 9, 9, 9]), segment(0xe0, [...ascii('JFXX\0'), ...PLACE]), frame);
+    expect(withoutMetadata('image/jpeg', taken)).toEqual(jpeg(segment(0xe0, [...header, 0, 0]), frame));
+  });
+
+  it('gives a clean image or null for any bytes', async () => {
+    const taken = jpeg(segment(0xe0, ascii('JFIF\0')), exif(6, true), frame, segment(0xfe, PLACE));
+    expect(await outcomesOf(bytesNear(taken), (bytes) => outcomeOf('image/jpeg', bytes))).toEqual(OUTCOMES);
   });
 
   it('leaves out the film and the second picture after its end', () => {
@@ -73,6 +94,17 @@ describe('when a PNG is made ready for guardians', () => {
   it('keeps what is drawn, and ends where the picture does', () => {
     const taken = png(head, chunk('eXIf', PLACE), chunk('tEXt', PLACE), chunk('tRNS', [4]), data, end, PLACE);
     expect(withoutMetadata('image/png', taken)).toEqual(png(head, chunk('tRNS', [4]), data, end));
+  });
+
+  it('keeps the orientation, under a correct checksum', () => {
+    const taken = png(head, chunk('eXIf', exif(6, true).slice(10)), data, end);
+    const kept = [0, 0, 0, 26, ...ascii('eXIf'), ...segmentOfOrientation(6).slice(10), 0xd6, 0x67, 0x4b, 0x69];
+    expect(withoutMetadata('image/png', taken)).toEqual(png(head, kept, data, end));
+  });
+
+  it('gives a clean image or null for any bytes', async () => {
+    const taken = png(head, chunk('eXIf', exif(3, false).slice(10)), chunk('iTXt', PLACE), data, end);
+    expect(await outcomesOf(bytesNear(taken), (bytes) => outcomeOf('image/png', bytes))).toEqual(OUTCOMES);
   });
 
   it('refuses one that is cut short', () => {

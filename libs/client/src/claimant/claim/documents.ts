@@ -13,6 +13,7 @@ import {
   type SealedEvidence,
 } from '@wardkeep/protocol';
 import type { ClientContext, StoredClaim, StoredDocument, StoredEvidenceList } from '../../internal/index.js';
+import { withoutMetadata } from '../image-metadata.js';
 import { changeClaim, type OpenedClaim } from './claim-session.js';
 import type { QueriedClaim } from './query-claim.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
@@ -51,7 +52,10 @@ export interface EvidenceReport {
  * @throws ProtocolError EVIDENCE_TOO_LARGE
  */
 export function sealDocuments({ rng }: Pick<ClientContext, 'rng'>, inputs: readonly DocumentInput[]): SealedDocument[] {
-  return inputs.map(({ name = '', ...input }) => ({ sealed: sealEvidence(input, rng), name: name.slice(0, 200) }));
+  return inputs.map(({ name = '', ...input }) => {
+    const bytes = withoutMetadata(input.mediaType, input.bytes) ?? input.bytes;
+    return { sealed: sealEvidence({ ...input, bytes }, rng), name: name.slice(0, 200) };
+  });
 }
 
 /**
