@@ -1,4 +1,4 @@
-import type { SecretToEnrol, VaultShareConflict } from '@wardkeep/client';
+import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client';
 import {
   assessMemorable,
   type IdentityInput,
@@ -49,7 +49,7 @@ export const BACKUP_OPTIONS = {
     'who can open the backup: recovery (you), inheritance (your heirs) or both (default: unchanged, or recovery)',
   '--policy-file <file>': 'release conditions and notes for guardians, in the format below (- for stdin)',
   '--phrase-file <file>': 'phrase that your executors must know (- for stdin; prompts if omitted)',
-  '--label <label...>': 'label of each secret (default: its file name)',
+  '--label <label...>': 'label of each secret (default: its file name); a file keeps its extension',
   '--kind <kind...>': 'type of each secret, such as bip39, vault-share, nsec or will (default: file)',
   '--vault-password-file <file...>':
     'password of a Vultisig vault share, used only to identify it; the share stays encrypted and the password is not stored',
@@ -131,9 +131,9 @@ export async function readBackup(
   const passwords = await readVaultPasswords(vaultPasswordFile, files.length, terminal);
   const secrets: SecretToEnrol[] = [];
   for (const [at, file] of files.entries()) {
-    const label = options.label[at] ?? (file === '-' ? 'secret' : basename(file));
+    const names = namesOf(file, options.label[at], options.kind[at]);
     const password = passwords[at] ?? passwords[0];
-    secrets.push({ label, kind: options.kind[at] ?? 'file', bytes: await readSecret(file, terminal), password });
+    secrets.push({ ...names, bytes: await readSecret(file, terminal), password });
   }
   const { contact, mail, language, minReceipts } = options;
   return {
@@ -153,6 +153,12 @@ export async function readBackup(
     minReceipts,
     strength,
   };
+}
+
+/** A seed or key from a `.txt` file is text rather than a file, so its label gets no extension. */
+function namesOf(file: string, label: string | undefined, kind = 'file'): Omit<SecretToEnrol, 'bytes'> {
+  const fileName = file === '-' || (kind !== 'file' && /\.txt$/i.test(file)) ? undefined : basename(file);
+  return { label: toLabel(label ?? (file === '-' ? '' : basename(file))) || 'secret', kind, fileName };
 }
 
 /** Rejects options for a path that the backup will not have. Ignoring them would hide the mistake until recovery. */

@@ -23,7 +23,13 @@ import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput 
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
 
-export function vaultShareLines({ vault, isEncrypted, isOtherRound, fileName }: VaultShareInspection): string[] {
+export function vaultShareLines({
+  vault,
+  isEncrypted,
+  isOtherRound,
+  isArchived,
+  fileName,
+}: VaultShareInspection): string[] {
   if (vault === null) {
     return [
       `“${fileName}” is a password-protected Vultisig vault share: keep its password too. To identify the share, pass --vault-password-file.`,
@@ -32,7 +38,7 @@ export function vaultShareLines({ vault, isEncrypted, isOtherRound, fileName }: 
   const { name, device, signers } = vault;
   const others = signers.filter((each) => each !== device).join(', ');
   return [
-    `Vultisig vault “${name}”: the share of ${device}, which signs together with ${others}. It will be recovered as “${fileName}”.`,
+    `Vultisig vault “${name}”: the share of ${device}, which signs together with ${others}. ${isArchived === true ? 'It stays inside its archive.' : `It will be recovered as “${fileName}”.`}`,
     ...(isEncrypted ? ['The share stays encrypted with its password: keep the password too.'] : []),
     ...(isOtherRound
       ? ['The guardians also keep an earlier share of this device. Each works only with others from the same round.']

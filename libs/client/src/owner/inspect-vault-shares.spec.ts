@@ -1,13 +1,14 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { buildFederation, holdingNodes } from '@wardkeep/testing';
-import { memoryStore, readState, type DeviceStore } from '../internal/index.js';
+import { zipSync } from 'fflate';
+import { changeState, memoryStore, readState, type DeviceStore } from '../internal/index.js';
 import { enrol, type EnrolRequest } from './enrol.js';
 import { join } from '../join.js';
 import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
 import { rotate } from './rotate.js';
 import { base64, lockedShare, messageOf, shareOf } from './vault-share/vault-share.fixture.js';
-import { inspectVaultShares, type SecretToEnrol } from './inspect-vault-shares.js';
+import { inspectVaultShares, nameVaultShares, type SecretToEnrol } from './inspect-vault-shares.js';
 
 const federation = buildFederation({ guardians: 3 });
 const { transport } = holdingNodes(federation);
@@ -24,6 +25,10 @@ const keep = (secret: SecretToEnrol, more: Partial<EnrolRequest> = {}) =>
 const look = async (...secrets: readonly SecretToEnrol[]) => inspectVaultShares(device(), { secrets });
 const named = (label: string, text: string): SecretToEnrol => {
   return { label, kind: 'file', bytes: SecretBytes.from(utf8(text)) };
+};
+const zipOf = (...shares: readonly SecretToEnrol[]): SecretToEnrol => {
+  const zip = zipSync(Object.fromEntries(shares.map(({ bytes }, at) => [`${String(at)}.vult`, bytes.reveal()])));
+  return { label: 'shares', kind: 'file', fileName: 'export.zip', bytes: SecretBytes.from(zip) };
 };
 
 beforeAll(async () => {
@@ -74,6 +79,37 @@ describe('when a vault share was enrolled', () => {
   it('throws it for two devices in one backup as well', async () => {
     const secrets = [shareOf({ vault: 'Holidays' }), shareOf({ vault: 'Holidays', device: 'Laptop-3B4' })];
     await expect(keep(shareOf(), { secrets })).rejects.toThrowCode('VAULT_SHARES_TOGETHER', 'InputError');
+  });
+
+  it.each([
+    ['the apps', 'Rainy-abab-part1of2.vult', 'Rainy-abab-part2of2.vult'],
+    ['the SDK', 'Rainy-sdk-1355-share1of2.vult', 'Rainy-Server-48213-share2of2.vult'],
+    ['their owner', 'phone.vult', 'laptop.vult'],
+  ])('throws it for labelled, encrypted shares that were named by %s', async (_, first, second) => {
+    const phone = { ...lockedShare('phone', 'a'), fileName: first };
+    const laptop = { ...lockedShare('laptop', 'b'), fileName: second };
+    await expect(keep(phone, { secrets: [phone, laptop] })).rejects.toThrowCode('VAULT_SHARES_TOGETHER');
+    await keep(phone, { despite: ['VAULT_SHARES_TOGETHER'] });
+    const { backups } = await readState({ store });
+    await changeState({ store }, (state) => ({ ...state, backups: backups.filter(({ label }) => label === 'phone') }));
+    expect(await look(phone)).toMatchObject([{ doubt: null, fileName: first }]);
+    await expect(keep(laptop)).rejects.toThrowCode('VAULT_SHARES_TOGETHER');
+  });
+
+  it('throws it for shares in a zip, within it and across backups', async () => {
+    const [phone, laptop] = [shareOf({ vault: 'Holidays' }), shareOf({ vault: 'Holidays', device: 'Laptop-3B4' })];
+    await expect(keep(zipOf(phone, laptop))).rejects.toThrowCode('VAULT_SHARES_TOGETHER');
+    await keep(zipOf(phone));
+    await expect(keep(laptop)).rejects.toThrowCode('VAULT_SHARES_TOGETHER');
+  });
+
+  it('stores files and archives unchanged, under their label and extension', async () => {
+    const secrets = [{ ...named('My passwords', 'x'), fileName: 'passwords.kdbx' }, zipOf(shareOf())];
+    const { federationId } = (await readState({ store })).backups[0]!;
+    expect((await nameVaultShares(device(), secrets, { federationId, backupId: null })).secrets).toEqual([
+      { label: 'My passwords.kdbx', kind: 'file', bytes: secrets[0]?.bytes },
+      { label: 'shares.zip', kind: 'file', bytes: secrets[1]?.bytes },
+    ]);
   });
 
   it('keeps the share of a later round beside it', async () => {

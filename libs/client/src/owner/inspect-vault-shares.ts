@@ -111,7 +111,9 @@ const otherShare = (device: string | null): string =>
 /** A cheap test that spares seeds the download of the parsers. */
 const mayHoldShare = ({ bytes, label, fileName = label }: SecretToEnrol): boolean =>
   // A container's base64 starts with "C", possibly after white space. "P" starts a zip and 0x1f a gzip file.
-  bytes.length > 512 || /\.vult$/i.test(fileName) || [0x43, 0x50, 0x1f].some((byte) => bytes.reveal().includes(byte));
+  bytes.length > 512 ||
+  [label, fileName].some((name) => /\.vult$/i.test(name)) ||
+  [0x43, 0x50, 0x1f].some((byte) => bytes.reveal().includes(byte));
 
 async function compare(secrets: readonly SecretToEnrol[], existing: StoredShares): Promise<readonly ComparedShare[]> {
   if (!secrets.some(mayHoldShare)) return [];

@@ -9,7 +9,7 @@ describe('toLabel', () => {
     ['a line break and a direction mark', 'a\nb\u202egpj.vult ', 'abgpj.vult'],
     ['a joiner that Persian needs', 'وصیت\u200cنامه.pdf', 'وصیت\u200cنامه.pdf'],
     ['a long name', `${'x'.repeat(200)}.kdbx`, `${'x'.repeat(75)}.kdbx`],
-    ['a cut inside a surrogate pair', `${'x'.repeat(79)}\u{1f511}`, 'x'.repeat(79)],
+    ['a cut inside a surrogate pair', `${'x'.repeat(79)}\u{1f511}\u{1f511}`, 'x'.repeat(79)],
   ])('handles %s', (_, name, label) => expect(toLabel(name)).toBe(label));
 
   it('gives a valid label or nothing for any text', () => {

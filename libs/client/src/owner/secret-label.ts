@@ -1,7 +1,7 @@
 /** Labels of secrets. A file is recovered under its label, so the label keeps the file's extension. */
 import { lineField } from '@wardkeep/protocol';
 
-/** Maximum length of a secret's label, in UTF-16 code units. */
+/** Maximum length of a secret's label, in characters. */
 export const MAX_LABEL_LENGTH = 80;
 
 const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu;

@@ -1,7 +1,7 @@
 /** Compares the vault shares of a new version with each other and with those that the guardians already hold. */
 import type { BackupSecret } from '@wardkeep/protocol';
 import type { StoredVaultShare } from '../../internal/state/enrolment-state.js';
-import { findShares, type FoundShare } from './find-shares.js';
+import { findShares, isShareName, type FoundShare } from './find-shares.js';
 import type { VaultShare } from './read-vault-share.js';
 import { mayShareVault } from './vault-file-name.js';
 
@@ -55,7 +55,9 @@ export async function compareShares(
 ): Promise<readonly ComparedShare[]> {
   const found: (FoundShare & { readonly secret: SecretToEnrol })[] = [];
   for (const secret of secrets) {
-    const shares = await findShares(secret.bytes.reveal(), secret.fileName ?? secret.label, secret.password);
+    const { bytes, label, fileName = label, password } = secret;
+    const name = [fileName, label].find(isShareName) ?? fileName;
+    const shares = await findShares(bytes.reveal(), name, password);
     found.push(...shares.map((each) => ({ ...each, secret })));
   }
   const added = found.map(({ stored }) => stored);

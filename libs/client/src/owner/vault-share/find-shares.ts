@@ -1,5 +1,5 @@
 /** Finds the vault shares in a secret: the secret itself, or files inside it if it is an archive. */
-import { encodeBase64url, sha256 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
 // Not through the index: bundlers would move all that it exports into a chunk shared with this lazily loaded file.
 import { InputError } from '../../internal/errors.js';
 import type { StoredVaultShare } from '../../internal/state/enrolment-state.js';
@@ -22,9 +22,9 @@ const MAX_NAME_LENGTH = 255;
 const LOCKED: VaultShare = Object.freeze({ isEncrypted: true, vault: null });
 
 /** macOS stores a file's attributes in a second file whose name starts with `._`. */
-const isShareName = (name: string): boolean => /\.vult$/i.test(name) && !name.startsWith('._');
+export const isShareName = (name: string): boolean => /\.vult$/i.test(name) && !name.startsWith('._');
 
-/** @throws InputError VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG; INPUT_INVALID for an archive with too many shares */
+/** @throws InputError VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG */
 export async function findShares(bytes: Uint8Array, name: string, password?: string): Promise<readonly FoundShare[]> {
   const budget = newArchiveBudget();
   const files = listArchive(bytes, name, budget);
@@ -77,7 +77,9 @@ async function findArchived(
     }
     if (share === null) continue;
     if (found.length === MAX_ARCHIVED_SHARES) {
-      throw new InputError('INPUT_INVALID', `an archive may hold at most ${MAX_ARCHIVED_SHARES} vault shares`);
+      // One record without a telling name stands for all the rest, and conflicts with every other share.
+      found.push({ share: LOCKED, stored: recordOf(LOCKED, 'more', utf8(file.name)), isArchived: true });
+      break;
     }
     found.push({ share, stored: recordOf(share, file.name, content ?? file.stored), isArchived: true });
   }
