@@ -17,11 +17,11 @@ export async function goHome(page: Page): Promise<void> {
   await page.getByRole('heading', { name: 'What do you want to do?' }).waitFor();
 }
 
-/** Takes in an invite, or the address of a guardian, and says that the words were compared. */
-async function takeInvite(page: Page, text: string): Promise<void> {
+/** Enters an invite and confirms the fingerprint. */
+export async function takeInvite(page: Page, text: string): Promise<void> {
   await page.getByLabel(/^Invite code/).fill(text);
   await goOn(page);
-  await page.getByRole('heading', { name: 'Are these your guardians?' }).waitFor();
+  await page.getByRole('heading', { name: 'Check your guardians' }).waitFor();
   await page.getByRole('checkbox').check();
   await goOn(page);
 }
@@ -42,29 +42,28 @@ interface Protected {
 
 /** Chooses a note to protect. */
 export async function typeNote(page: Page, note: string): Promise<void> {
-  await page.getByLabel('A note').check();
+  await page.getByRole('radio', { name: 'Note' }).check();
   await page.getByRole('textbox', { name: 'Note' }).fill(note);
   await goOn(page);
 }
 
-/** Types the memorable information, and again. */
+/** Types the memorable information twice, below the owner's name, and continues to the review. */
 export async function typeMemorable(page: Page, memorable: string): Promise<void> {
   await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
-  await goOn(page);
-  await page.getByLabel('Memorable information, again').fill(memorable);
+  await page.getByLabel('Type it again, from memory').fill(memorable);
   await goOn(page);
 }
 
 /** From the start page to the owner's kit. */
 export async function enrolNote(page: Page, invite: string, { identity, memorable, note }: Protected): Promise<void> {
-  await page.getByRole('link', { name: /Protect something/ }).click();
+  await page.getByRole('link', { name: /^Protect a secret/ }).click();
   await takeInvite(page, invite);
   await typeNote(page, note);
   await typeIdentity(page, identity);
-  await goOn(page);
   await typeMemorable(page, memorable);
   await page.getByRole('button', { name: 'Protect it now' }).click();
-  await page.getByRole('heading', { name: 'It is protected' }).waitFor();
+  await page.waitForURL(/#\/kit\//);
+  await page.getByRole('heading', { name: 'Protecting your secret' }).waitFor({ state: 'detached' });
 }
 
 /** From the start page to the six words; returns the id of the claim. */

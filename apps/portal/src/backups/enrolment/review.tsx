@@ -27,11 +27,10 @@ export function Review({ federation, secret, owner, heirs, unlock, isWill }: Rev
   const { size, policies, guardians } = federation;
   const span = (seconds: number): string => (seconds === 0 ? t('review.noDelay') : format.duration(seconds * 1000));
   const lines = (texts: readonly string[]): React.JSX.Element[] => texts.map((text) => <div key={text}>{text}</div>);
-  const kind = t(`secret.names.${secret.kind}`);
+  const kind = t(secret.passphrase === undefined ? `secret.names.${secret.kind}` : 'secret.withPassphrase');
   const details = [
     ...(kind === secret.label ? [] : [kind]),
     ...(secret.kind === 'file' ? [format.bytes(sizeOf(secret))] : []),
-    ...(secret.passphrase === undefined ? [] : [t('secret.withPassphrase')]),
   ];
   const template = heirs === null ? null : templateOf(heirs);
   const people = heirs === null ? [] : peopleOf(heirs).map(({ identity }) => normalizeIdentity(identity, now).display);
