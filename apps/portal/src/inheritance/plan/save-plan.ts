@@ -1,5 +1,6 @@
 /** Applies one set of release conditions to several items, each of which has its own policy (ADR 40). */
 import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
+import { plainText } from '@wardkeep/protocol';
 import { draftOf, executorsIn, type FamilyDraft, signedOf } from './family-draft.js';
 import { personKey, type PlanItem } from './plans.js';
 
@@ -15,12 +16,13 @@ interface ItemChange {
   readonly draft: FamilyDraft;
 }
 
-/** The same for drafts that differ only in order, or in how a name is typed. */
+/** The same for drafts that differ only in order, line breaks or how a name is typed. */
 function contentOf({ executors, papers, ...rest }: FamilyDraft, now: number): string {
+  const asSigned = (_: string, value: unknown): unknown => (typeof value === 'string' ? plainText(value) : value);
   const people = executors.map(({ identity, guardianIndex, contact, mail, language }) =>
-    JSON.stringify([personKey(identity, now), guardianIndex, contact.trim(), mail.trim(), language]),
+    JSON.stringify([personKey(identity, now), guardianIndex, contact, mail, language], asSigned),
   );
-  return JSON.stringify([people.sort(), [...papers].sort(), rest]);
+  return JSON.stringify([people.sort(), [...papers].sort(), rest], asSigned);
 }
 
 /** The items that differ from the draft. Each keeps its digests, and its warning address unless that was edited. */

@@ -1,0 +1,61 @@
+import { describe, expect, it } from '@jest/globals';
+import type { BackupId, IdentityInput } from '@wardkeep/protocol';
+import { forHeirs, type HeirsChoice, heirsOf } from './heirs-choice.js';
+import { BEN, EVA, FEDERATION, itemOf, nameExecutors, NOW, plansWith } from './plans.fixture.js';
+
+const items = [
+  itemOf('seed', [BEN], { waitingSeconds: 99 }),
+  itemOf('will', [BEN]),
+  itemOf('house', [BEN, EVA], { together: 2 }),
+];
+const plans = plansWith(...items);
+const person = (identity: IdentityInput): HeirsChoice => ({
+  to: 'person',
+  person: { identity, digest: null, guardianIndex: null, contact: '', mail: '', language: 'en' },
+});
+
+async function enrolled(choice: HeirsChoice, id?: string) {
+  const own = items.find(({ backup }) => backup.backupId === id);
+  const client = { nameExecutors, fetchPolicy: async () => ({ ...own!.policy, manifest: '' }) };
+  const about = {
+    federation: FEDERATION,
+    backupId: id as BackupId | undefined,
+    phrase: 'p',
+    contact: '',
+    language: 'en',
+  };
+  const { inheritance, plan } = await forHeirs(client, heirsOf(choice, { plans, backupId: id, now: NOW }), about, {});
+  return { ...inheritance?.policy, digests: plan?.executors.map(({ digest }) => digest), mail: plan?.owner.mail };
+}
+
+describe('when an owner chooses who inherits', () => {
+  it('finds the plan of a person who is typed again, but not one that they share', () => {
+    const planOf = (identity: IdentityInput) =>
+      heirsOf(person(identity), { plans, backupId: undefined, now: NOW })?.plan;
+    expect(planOf({ ...BEN, surname: 'SAMPLE' })).toBe(plans[0]);
+    expect(planOf(EVA)).toBeNull();
+  });
+
+  it('gives a new item the people, conditions and warning address of its plan', async () => {
+    const expected = { waitingSeconds: 99, digests: ['new Ben Otto'], mail: 'seed@example.org' };
+    expect(await enrolled({ to: 'plan', plan: 'will' })).toMatchObject(expected);
+  });
+
+  it('leaves a renewed item its own conditions and digests', async () => {
+    const { waitingSeconds, digests } = await enrolled({ to: 'plan', plan: 'seed' }, 'will');
+    expect([waitingSeconds, digests]).toEqual([undefined, ['will Ben Otto']]);
+  });
+
+  it('moves an item to another plan with its own warning address', async () => {
+    const expected = { together: 2, digests: ['will Ben Otto', 'new Eva'], mail: 'will@example.org' };
+    expect(await enrolled({ to: 'plan', plan: 'house' }, 'will')).toMatchObject(expected);
+  });
+
+  it('lets a sole beneficiary claim alone', async () => {
+    expect(await enrolled(person(EVA), 'house')).toMatchObject({ together: 1, digests: ['house Eva'] });
+  });
+
+  it('removes the people together with the inheritance path', async () => {
+    expect(await enrolled({ to: 'nobody' }, 'seed')).toEqual({ digests: [], mail: 'seed@example.org' });
+  });
+});

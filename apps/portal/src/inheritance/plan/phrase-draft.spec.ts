@@ -1,0 +1,66 @@
+import { describe, expect, it } from '@jest/globals';
+import type { SecretPhraseTest } from '@wardkeep/client';
+import { generateSecretPhrase } from '@wardkeep/client/browser';
+import { firstPhraseDraft, type PhraseDraft, settlePhrase } from './phrase-draft.js';
+import { BEN, itemOf, plansWith } from './plans.fixture.js';
+
+const [PHRASE, OTHER] = [generateSecretPhrase(), generateSecretPhrase()];
+
+/** @param phrases - of the plan's items; null for an item of an earlier release */
+function settle(phrases: Readonly<Record<string, string | null>>, draft: Partial<PhraseDraft>) {
+  const [plan = null] = plansWith(...Object.keys(phrases).map((id) => itemOf(id, [BEN])));
+  const testSecretPhrase = async ({ backupId, phrase }: SecretPhraseTest) =>
+    phrases[backupId] === null ? 'unknown' : phrases[backupId] === phrase ? 'match' : 'mismatch';
+  return settlePhrase(
+    { testSecretPhrase },
+    { ...firstPhraseDraft(plan, OTHER), ...draft },
+    { plan, backupId: undefined },
+    {},
+  );
+}
+
+describe('when an item joins a plan', () => {
+  it('takes the phrase of the plan in the form that a beneficiary sends', async () => {
+    expect(await settle({ a: PHRASE }, { typed: PHRASE.replaceAll(' ', ', ') })).toEqual({
+      fault: null,
+      phrase: PHRASE,
+      others: [],
+    });
+  });
+
+  it.each([
+    ['missing', ' '],
+    ['unusable', 'a\u0000b'],
+    ['typo', PHRASE.replace(/^\w+/, 'xqzt')],
+    ['mismatch', OTHER],
+  ])('refuses a phrase as %s, even if it is typed twice', async (fault, typed) => {
+    expect(await settle({ old: null, a: PHRASE }, { typed, again: typed })).toEqual({ fault });
+  });
+
+  it('names the items that the phrase may not open', async () => {
+    expect(await settle({ old: null, a: PHRASE, b: OTHER }, { typed: PHRASE })).toMatchObject({ others: ['old', 'b'] });
+  });
+
+  it('has a phrase typed twice that no item can test', async () => {
+    expect(await settle({ old: null }, { typed: 'old oak' })).toEqual({ fault: 'untested' });
+    expect(await settle({ old: null }, { typed: 'old oak', again: 'old elm' })).toEqual({ fault: 'different' });
+    expect(await settle({ old: null }, { typed: 'old oak', again: 'Old oak' })).toMatchObject({ phrase: 'old oak' });
+  });
+});
+
+describe('when a new phrase is made', () => {
+  it('must be written down', async () => {
+    expect(await settle({}, {})).toEqual({ fault: 'unwritten' });
+    expect(await settle({}, { isWritten: true })).toEqual({ fault: null, phrase: OTHER, others: [] });
+  });
+
+  it('names the items that keep the earlier phrase', async () => {
+    expect(await settle({ a: PHRASE }, { source: 'generated', isWritten: true })).toMatchObject({ others: ['a'] });
+  });
+
+  it('refuses a chosen phrase in which a beneficiary would be shown a typo', async () => {
+    expect(await settle({}, { source: 'own', typed: 'zoo '.repeat(7), isWritten: true })).toEqual({
+      fault: 'lookalike',
+    });
+  });
+});
