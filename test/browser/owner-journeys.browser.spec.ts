@@ -1,0 +1,260 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { generateSecretPhrase } from '@wardkeep/client';
+import type { Browser, Page } from 'playwright-core';
+import { RunningFederation } from '../e2e/harness/index.js';
+import {
+  englishOn,
+  goHome,
+  goOn,
+  goToPath,
+  Journey,
+  launchChromium,
+  Person,
+  Reviewer,
+  SIZES,
+  takeInvite,
+  typeIdentity,
+  typeMemorable,
+  typeNote,
+} from './harness/index.js';
+
+const OWNER = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
+const BEN = { surname: 'Sample', givenNames: 'Ben', dateOfBirth: '1990-01-02' };
+const EVA = { surname: 'Example', givenNames: 'Eva', dateOfBirth: '1992-03-04' };
+const MEMORABLE = 'the blue boat at Arosa sank in a dry winter';
+const SEED = `${'abandon '.repeat(11)}about`;
+const WILL = { name: 'will.pdf', mimeType: 'application/pdf', buffer: Buffer.from('all to Ben') };
+
+let browser: Browser;
+let federation: RunningFederation;
+let owner: Person;
+let page: Page;
+let phrase = '';
+const reviewer = new Reviewer();
+
+/** Returns to the phone, at which journeys are counted. */
+async function look(name: string): Promise<void> {
+  await reviewer.look(page, name);
+  await page.setViewportSize(SIZES.phone);
+}
+const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string | RegExp): Promise<void> =>
+  expect(page.getByRole('heading', { name }).first()).toBeVisible();
+const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
+const typePhrase = (text: string): Promise<void> => page.getByLabel('Secret phrase', { exact: true }).fill(text);
+const planOf = (name: string) => page.getByRole('region', { name, exact: true });
+const itemsOf = (name: string): Promise<string[]> => planOf(name).locator('li > :first-child').allInnerTexts();
+
+async function openPlans(): Promise<void> {
+  await goToPath(page, '/inheritance');
+  await heading('Inheritance plan');
+}
+
+async function protect(destination: RegExp): Promise<void> {
+  await press('Protect it now');
+  await page.waitForURL(destination);
+}
+
+/** Renews the backup "Note" as far as the owner's details, which the device remembers. */
+async function renewNote(): Promise<void> {
+  await goToPath(page, `/backups/${noteId}/change`);
+  await press('Start');
+  await typeNote(page, 'under the third stone');
+  await heading('About you');
+}
+let noteId = '';
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+  ]);
+  owner = await Person.with(browser);
+  page = await owner.open(federation.at(1).url);
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+describe('when an owner leaves a seed and a will to one person', () => {
+  it('reaches the letter within 8 screens, 12 fields and 800 words', async () => {
+    const { code } = await federation.createInvite();
+    const journey = await Journey.start(page);
+    await follow(/^Plan your inheritance/);
+    await heading('Who is your beneficiary?');
+    await typeIdentity(page, BEN);
+    await look('beneficiary');
+    await goOn(page);
+    await takeInvite(page, code);
+    await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
+    await goOn(page);
+    await heading('About you');
+    await typeIdentity(page, OWNER);
+    await typeMemorable(page, MEMORABLE);
+    await says('SAMPLE, ADA MARIA, 1984-02-29');
+    await says('SAMPLE, BEN, 1990-01-02');
+    phrase = (await page.getByRole('list', { name: 'Secret phrase' }).getByRole('listitem').allTextContents()).join(
+      ' ',
+    );
+    await look('review-with-phrase');
+    await press('Protect it now');
+    await says('Write the secret phrase down, then tick the box.');
+    await page.getByLabel('I have written it down').check();
+    await protect(/inheritance\/letters/);
+    await expect(page.getByRole('button', { name: /^Print/ })).toBeVisible();
+    await says(/Ben Sample/);
+    const { screens, fields, words } = await journey.end(page);
+    console.log(screens, fields, words, journey.screens);
+    expect(screens).toBeLessThanOrEqual(8);
+    expect(fields).toBeLessThanOrEqual(12);
+    expect(words).toBeLessThanOrEqual(800);
+    expect(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]))).not.toContain(
+      phrase,
+    );
+  });
+
+  it('adds a will within 3 screens, 3 fields and 250 words', async () => {
+    await goHome(page);
+    const journey = await Journey.start(page);
+    await follow(/^Plan your inheritance/);
+    await follow('Add a will');
+    await says('It does not replace a legal will.');
+    await page.locator('input[type=file]').setInputFiles(WILL);
+    await says(/^will\.pdf/);
+    await typePhrase(phrase);
+    await look('will');
+    await press('Protect the will');
+    await says('“Will” is protected.');
+    const { fields } = await journey.end(page);
+    console.log(journey.screens);
+    // The journey ends back on the plan, which counts once, in its fuller state.
+    const [start, plan, form, planAgain, ...more] = journey.screens;
+    expect([planAgain?.title, more]).toEqual([plan?.title, []]);
+    expect(fields).toBeLessThanOrEqual(3);
+    expect(start!.words + form!.words + Math.max(plan!.words, planAgain!.words)).toBeLessThanOrEqual(250);
+    expect(await itemsOf('Ben Sample')).toEqual(['Wallet seed', 'Will']);
+    await look('plan');
+  });
+
+  it('refuses a mistyped or different phrase, and keeps the file', async () => {
+    await follow('Add a will');
+    await page.locator('input[type=file]').setInputFiles(WILL);
+    await says(/^will\.pdf/);
+    await typePhrase(phrase.replace(/^\w+/, 'xqzt'));
+    await press('Protect the will');
+    await says('This secret phrase has a mistake.');
+    await typePhrase(generateSecretPhrase());
+    await press('Protect the will');
+    await says('This is not the secret phrase of this plan.');
+    await says(/^will\.pdf/);
+    await look('will-wrong-phrase');
+    await page.getByRole('link', { name: 'Wardkeep' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Leave' }).click();
+    await heading('What do you want to do?');
+  });
+});
+
+describe('when the owner has further backups', () => {
+  it('protects another secret without a second fingerprint check or typing their name', async () => {
+    await follow(/^Protect a secret/);
+    await press('Valley mint');
+    await typeNote(page, 'under the third stone');
+    expect(await page.getByLabel('Your given names').inputValue()).toBe(OWNER.givenNames);
+    await typeMemorable(page, MEMORABLE);
+    await says('Inheritance isn’t set up.');
+    await protect(/#\/kit\//);
+  });
+
+  it('adds that backup to the plan, under the same phrase', async () => {
+    await openPlans();
+    await follow('Add to a plan');
+    await heading('Add “Note” to a plan');
+    noteId = page.url().split('/').at(-1) ?? '';
+    expect(await page.getByLabel('Ben Sample').isChecked()).toBe(true);
+    await look('include');
+    await goOn(page);
+    await typeNote(page, 'under the third stone');
+    await typeMemorable(page, MEMORABLE);
+    await typePhrase(phrase.toUpperCase());
+    await protect(/#\/inheritance$/);
+    await says('“Note” is protected.');
+    expect(await itemsOf('Ben Sample')).toEqual(['Wallet seed', 'Will', 'Note']);
+  });
+
+  it('edits the conditions of several items at once, and shows when they differ', async () => {
+    await follow('Release conditions');
+    await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '60 days' });
+    await page.getByLabel('Will', { exact: true }).uncheck();
+    await press('Save changes');
+    await page.waitForURL(/letters/);
+    await openPlans();
+    await says('These items have different release conditions.');
+    await follow('Release conditions');
+    await says('These items have different settings: Will.');
+    await look('conditions-differ');
+    await press('Save changes');
+    await page.waitForURL(/letters/);
+    await openPlans();
+    await says('Waiting period: 60 days.');
+    await page.getByLabel('Language', { exact: true }).selectOption('es');
+    await heading('Plan de herencia');
+    expect(await englishOn(page)).toEqual([]);
+    await page.getByLabel('Idioma', { exact: true }).selectOption('en');
+  });
+
+  it('warns that a new phrase leaves the other items with the earlier one', async () => {
+    await renewNote();
+    await typeMemorable(page, MEMORABLE);
+    await page.getByText('More options', { exact: true }).click();
+    await page.getByLabel('With a secret phrase I choose').check();
+    await typePhrase('seven green lamps');
+    await page.getByLabel('Message to your beneficiary').fill('Be kind to each other.');
+    await page.getByLabel('I have written it down').check();
+    await look('review-own-phrase');
+    await protect(/#\/inheritance$/);
+    await says('These items may have a different secret phrase: Wallet seed and Will.');
+  });
+
+  it('makes a backup a will for a second beneficiary, without a phrase', async () => {
+    await renewNote();
+    await page.getByText('More options', { exact: true }).click();
+    await page.getByLabel('Release only after my death').check();
+    await goOn(page);
+    await says('You cannot recover a will.');
+    await press('Change beneficiary');
+    await page.getByLabel('A new beneficiary').check();
+    await typeIdentity(page, EVA);
+    await goOn(page);
+    await page.getByText('More options', { exact: true }).click();
+    await page.getByLabel('Without a secret phrase').check();
+    await says('2 guardians acting together could open this while you are alive.');
+    await protect(/letters/);
+    await openPlans();
+    expect([await itemsOf('Ben Sample'), await itemsOf('Eva Example')]).toEqual([['Wallet seed', 'Will'], ['Note']]);
+    await expect(planOf('Eva Example').getByText('Needs no secret phrase.')).toBeVisible();
+  });
+
+  it('makes it the owner’s alone again, and can block every claim after their death', async () => {
+    await renewNote();
+    await page.getByLabel('Release only after my death').uncheck();
+    await typeMemorable(page, MEMORABLE);
+    await press('Change beneficiary');
+    await page.getByLabel('No beneficiary').check();
+    await goOn(page);
+    await protect(/#\/kit\//);
+    await goToPath(page, `/backups/${noteId}/family`);
+    await press('Block all claims after my death');
+    await says('Nobody can claim this backup after your death.');
+    await look('no-inheritance');
+    await press('Allow an appointed person to claim');
+    await says('Someone appointed by a court or registry can claim this backup');
+  });
+});
+
+describe('when all were shown', () => {
+  it('has found no fault with any state, and asked nobody but guardians', () => {
+    expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
+  });
+});
