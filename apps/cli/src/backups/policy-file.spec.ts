@@ -9,7 +9,7 @@ const read = (said: unknown, terminal = fakeTerminal(typeof said === 'string' ? 
 
 describe('when an owner writes what is asked of heirs', () => {
   it('reads lengths of time and dates, and fills in what is left out', async () => {
-    const heirs = { executors: [BRUNO], waiting: '60 days', silence: '12 weeks', notBefore: '2027-06-01' };
+    const heirs = { executors: [BRUNO], waiting: '60 days', silence: '12\u00a0Weeks', notBefore: '2027-06-01' };
     const reach = { contact: '', mail: null, language: 'en' };
     expect(await read({ heirs, recovery: { waiting: '1 hour' } })).toEqual({
       heirs: {

@@ -39,6 +39,11 @@ export const readJson = <T>(file: string, terminal: Terminal, what: string, sche
 /** Reads guardians' cards, one per line, with the errors of {@link readWith}. */
 export async function readCards(files: readonly string[], terminal: Terminal): Promise<string[]> {
   const cards: string[] = [];
-  for (const file of files) cards.push(...visibleLines(await readText(file, terminal, 'card')));
+  for (const file of files) {
+    const lines = visibleLines(await readText(file, terminal, 'card'));
+    // A failed copy must not silently leave a guardian out.
+    if (lines.length === 0) throw new CliError('FILE_INVALID', `card file ${file} is empty`);
+    cards.push(...lines);
+  }
   return cards.map((card) => card.trim());
 }

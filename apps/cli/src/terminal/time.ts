@@ -10,7 +10,7 @@ const UNITS = [
 
 /** Parses a duration such as `30 days` into seconds. */
 export const durationField = z.string('must be text such as "30 days"').transform((typed, context): number => {
-  const [, count = '', named = ''] = /^(\d{1,9}) ([a-z]+?)s?$/.exec(typed.trim()) ?? [];
+  const [, count = '', named = ''] = /^(\d{1,9})\s*([a-z]+?)s?$/.exec(typed.trim().toLowerCase()) ?? [];
   const unit = UNITS.find(([name]) => name === named);
   if (unit !== undefined) return Number(count) * unit[1];
   context.addIssue({ code: 'custom', message: 'must be a duration such as "30 days" or "12 hours"' });

@@ -33,6 +33,11 @@ describe('when a JSON file is read', () => {
     expect(() => read(text)).toThrow(expect.objectContaining({ code: 'TEXT_INVALID', message }));
   });
 
+  it('takes the last value of a repeated key where that is allowed', () => {
+    const bytes = Buffer.from('{"name": "Zoë", "name": "Ada"}');
+    expect(parseJsonFile(bytes, schema, 'file', { allowsRepeatedKeys: true })).toEqual({ name: 'Ada' });
+  });
+
   it('gives a value or TEXT_INVALID for any text', () => {
     const unit = fc.constantFrom(...'{}[]:,\n/\\1\u00a0"', '"name"', '"ports"', '"__proto__"', 'null');
     const property = fc.property(fc.oneof(fc.string({ unit }), fc.json()), (text) => {

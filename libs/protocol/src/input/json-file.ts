@@ -27,9 +27,15 @@ const SYNTAX_ADVICE: Readonly<Record<string, string>> = {
  * but never quote a value, which may be personal data. A repeated key is an error, because one value would be lost.
  *
  * @param what - names the file in errors, as in "policy file"
+ * @param options - with `allowsRepeatedKeys`, the last value of a key counts
  * @throws ProtocolError TEXT_INVALID
  */
-export function parseJsonFile<T>(bytes: Uint8Array, schema: z.ZodType<T>, what: string): T {
+export function parseJsonFile<T>(
+  bytes: Uint8Array,
+  schema: z.ZodType<T>,
+  what: string,
+  { allowsRepeatedKeys = false } = {},
+): T {
   // Text that is copied from a web page or an email is often indented with no-break spaces.
   const text = parseTextFile(bytes, what).replace(/^[\p{Zs}\t\ufeff]+/gmu, ' ');
   if (text.trim() === '') throw new ProtocolError('TEXT_INVALID', `${what} is empty`);
@@ -44,7 +50,7 @@ export function parseJsonFile<T>(bytes: Uint8Array, schema: z.ZodType<T>, what: 
   const root = parseTree(text, errors, { disallowComments: true });
   const [error] = errors;
   if (error !== undefined || root === undefined) throw invalid(...describeSyntax(text, error));
-  const repeated = findRepeatedKey(root);
+  const repeated = allowsRepeatedKeys ? null : findRepeatedKey(root);
   if (repeated !== null) throw invalid(repeated.offset, `${String(repeated.value)} appears twice`);
 
   const parsed = schema.safeParse(parseChecked(text, what));

@@ -237,7 +237,8 @@ export async function loadConfig(options: StartOptions): Promise<NodeConfig> {
 
 function parseNodeFile(bytes: Uint8Array, path: string): NodeFile {
   try {
-    return parseJsonFile(bytes, NodeFile, path);
+    // Earlier releases accepted repeated keys, and an upgrade must not keep a node from starting.
+    return parseJsonFile(bytes, NodeFile, path, { allowsRepeatedKeys: true });
   } catch (cause) {
     throw isProtocolError(cause) ? new StartError('CONFIG_INVALID', cause.message, { cause }) : cause;
   }
