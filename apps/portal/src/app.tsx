@@ -80,6 +80,7 @@ export function App(): React.JSX.Element {
             <Route path="/backups/:backupId/delete" element={<DeletePage />} />
             <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
             <Route path="/backups/:backupId/family" element={<FamilyPage />} />
+            <Route path="/inheritance/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/review" element={<ReviewPage />} />
             <Route path="/inheritance" element={<InheritancePage />} />

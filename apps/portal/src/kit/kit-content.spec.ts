@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';
 import { encodeBase64url } from '@wardkeep/crypto';
-import { parseInvite } from '@wardkeep/protocol';
-import { kitContent } from './kit-content.js';
+import { parseInvite, parsePaperCode } from '@wardkeep/protocol';
+import { codeOnPaper, kitContent, plainInvite } from './kit-content.js';
 
 const id = (byte: number): string => encodeBase64url(new Uint8Array(32).fill(byte));
 const federation = {
@@ -19,48 +19,44 @@ const federation = {
       signingKey: id(4),
       urls: ['https://ada.example', 'https://b.example'],
     },
-    { index: 2, name: 'Bruno', contact: '+1 555 0100', signingKey: id(5), urls: [] },
+    { index: 2, name: 'Bruno', contact: '+1 555 0100', signingKey: id(5), urls: ['https://c.example'] },
   ],
   fingerprint: ['one', 'two'],
   joinedAt: 5,
   checkedAt: 6,
   canEnrol: true,
-  // What a page must never put on paper, should a view ever come to hold it.
+  // Must not reach paper, even if a view ever holds it.
   token: 'SECRET-TOKEN',
 } as unknown as FederationView;
 
-describe("when an owner's kit is made", () => {
-  const kit = kitContent(federation, 'ab'.repeat(32), 'https://b.example/#/kit/1');
-
+describe('when a kit or letter is made', () => {
   it('has an invite that finds the federation and enrols nobody', () => {
-    const invite = parseInvite(kit.invite);
+    const invite = parseInvite(plainInvite(federation));
     expect(encodeBase64url(invite.federationId)).toBe(federation.federationId);
     expect(invite.epoch).toBe(3);
-    expect(invite.guardianUrls).toEqual(['https://ada.example']);
+    expect(invite.guardianUrls).toEqual(['https://ada.example', 'https://c.example']);
     expect(invite.enrolmentToken).toBeUndefined();
   });
 
-  it('opens the portal of the guardian that it came from when it is scanned', () => {
-    expect(kit.scanned).toBe(`https://b.example/#${kit.invite}`);
+  it('links to the portal that printed it, and lists that guardian first', () => {
+    const { code, scanned } = codeOnPaper(federation, { kind: 'kit' }, 'https://c.example/#/kit/1');
+    expect(scanned).toBe(`https://c.example/#${code}`);
+    expect(parsePaperCode(code)).toMatchObject({
+      kind: 'kit',
+      invite: { guardianUrls: ['https://c.example', 'https://ada.example'] },
+    });
   });
 
   it('says how to reach every guardian', () => {
-    expect(kit.guardians.map(({ name, contact }) => `${name} ${contact}`)).toEqual([
+    expect(kitContent(federation).guardians.map(({ name, contact }) => `${name} ${contact}`)).toEqual([
       'Ada ada@example.org',
       'Bruno +1 555 0100',
     ]);
   });
 
-  it('has nothing but what is public', () => {
-    expect(Object.keys(kit).sort()).toEqual([
-      'approvals',
-      'federation',
-      'fingerprint',
-      'guardians',
-      'invite',
-      'portalDigest',
-      'scanned',
-    ]);
+  it('has only public data', () => {
+    const kit = kitContent(federation);
+    expect(Object.keys(kit).sort()).toEqual(['approvals', 'federation', 'fingerprint', 'guardians']);
     expect(JSON.stringify(kit)).not.toContain('SECRET');
   });
 });

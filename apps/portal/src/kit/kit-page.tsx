@@ -1,58 +1,51 @@
-import { Alert, Button, Group, Stack, Text, TextInput } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
-import { useMemo, useState } from 'react';
+import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
+import type { IdentityInput } from '@wardkeep/protocol';
+import { Page, SectionCard } from '@wardkeep/ui';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation, useParams } from 'react-router';
-import { LABEL_LENGTH } from '../backups/enrolment/draft.js';
 import { useOverview } from '../device/use-overview.js';
 import { ownDigestQuery } from '../offline-copy/kept-portal.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
-import { GuardiansOnPaper } from './guardians-on-paper.js';
-import { kitContent, type KitContent } from './kit-content.js';
-import { PaperActions } from './paper-actions.js';
+import { type Arrival, EnrolledNotices } from './enrolled-notices.js';
+import { codeOnPaper, kitContent } from './kit-content.js';
+import { NameOption, useNameChoice } from './name-option.js';
+import { groupByOwner } from './owner-names.js';
+import { PaperActions, Papers } from './paper-actions.js';
+import { PaperSheet } from './paper-sheet.js';
 
-interface Arrival {
-  readonly enrolled?: boolean;
-  readonly missing?: number;
-  readonly backupId?: string;
-}
+const STEPS = ['words', 'wait', 'memorable'] as const;
 
-const LOST_STEPS = ['go', 'words', 'wait', 'memorable'] as const;
-
-interface KitSheetProps {
-  readonly kit: KitContent;
-  /** May be empty, so that a finder does not learn whose backup it is. */
-  readonly owner: string;
-}
-
-function KitSheet({ kit, owner }: KitSheetProps): React.JSX.Element {
+function KitSheet(props: {
+  readonly federation: FederationView;
+  readonly owner: IdentityInput | null;
+}): React.JSX.Element {
+  const { federation, owner } = props;
   const { t } = useTranslation('later');
+  // Null if no guardian served this page.
+  const digest = useQuery(ownDigestQuery).data ?? null;
+  const kit = kitContent(federation);
   return (
-    <Stack gap="lg">
-      {owner === '' ? null : (
-        <Text size="lg" fw={650} style={{ overflowWrap: 'anywhere' }}>
-          {t('kit.of', { owner })}
-        </Text>
-      )}
-      <SectionCard title={t('kit.lostTitle')}>
-        <ol className="portal-kit-steps">
-          {LOST_STEPS.map((step) => (
-            <li key={step}>{t(`kit.lost.${step}`, { needed: kit.approvals.needed, all: kit.approvals.all })}</li>
-          ))}
-        </ol>
-      </SectionCard>
-      <GuardiansOnPaper kit={kit} />
-      {kit.portalDigest === null ? null : (
-        <SectionCard title={t('kit.digest')} text={t('kit.digestText')}>
-          <Text size="sm" className="ward-mono">
-            {kit.portalDigest}
-          </Text>
-        </SectionCard>
-      )}
-      <Hint>{t('kit.noSecrets')}</Hint>
-    </Stack>
+    <PaperSheet
+      kind="kit"
+      kit={kit}
+      code={codeOnPaper(federation, { kind: 'kit', owner: owner ?? undefined }, window.location.href)}
+      owner={owner}
+      intro={<p>{t('kit.intro')}</p>}
+      steps={STEPS.map((step) => t(`kit.lost.${step}`, { ...kit.approvals }))}
+      warning={{ title: t('kit.warning'), text: t('kit.noSecrets') }}
+      footer={
+        digest === null ? null : (
+          <div className="portal-paper-note">
+            {t('kit.digestText')}
+            <code>{digest}</code>
+          </div>
+        )
+      }
+    />
   );
 }
 
@@ -60,66 +53,57 @@ function KitSheet({ kit, owner }: KitSheetProps): React.JSX.Element {
 function FamilyOffer({ backupId }: { readonly backupId: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   return (
-    <div className="ward-no-print">
-      <SectionCard title={t('family.offer.title')} text={t('family.offer.text')}>
-        <Group>
-          <Button variant="light" component={Link} to={`/backups/${backupId}/family`}>
-            {t('family.offer.go')}
-          </Button>
-        </Group>
-      </SectionCard>
-    </div>
+    <SectionCard title={t('family.offer.title')} text={t('family.offer.text')}>
+      <Group>
+        <Button variant="light" component={Link} to={`/backups/${backupId}/family`}>
+          {t('family.offer.go')}
+        </Button>
+      </Group>
+    </SectionCard>
   );
 }
 
-export default function KitPage(): React.JSX.Element {
+function Kit(props: {
+  readonly federation: FederationView;
+  readonly backups: readonly BackupOverview[];
+}): React.JSX.Element {
+  const { federation, backups } = props;
   const { t } = useTranslation('later');
-  const { federationId } = useParams();
   const arrival = (useLocation().state ?? {}) as Arrival;
-  const [owner, setOwner] = useState('');
-  const overview = useOverview();
-  const digest = useQuery(ownDigestQuery);
-  const federation = overview.data?.federations.find((each) => each.federationId === federationId);
-  const kit = useMemo(
-    () => (federation === undefined ? null : kitContent(federation, digest.data ?? null, window.location.href)),
-    [federation, digest.data],
-  );
-  if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  if (kit === null) return <Navigate replace to="/backups" />;
+  const choice = useNameChoice();
+  const [now] = useState(Date.now);
+  const backupIds = backups.map(({ backupId }) => backupId);
+  const groups = groupByOwner(backupIds, choice.findOwner, now);
+  const owners = groups.length === 0 ? [null] : groups.map(({ owner }) => owner);
   const isNew = arrival.enrolled === true;
-  const missing = arrival.missing ?? 0;
+  const offered = backups.find(({ backupId, heirs }) => isNew && backupId === arrival.backupId && heirs === null);
   return (
     <Page title={t(isNew ? 'kit.doneTitle' : 'kit.title')} text={t(isNew ? 'kit.doneText' : 'kit.text')}>
-      {missing > 0 ? (
-        <Alert color="yellow" variant="light" icon={<Icon name="clock" />} className="ward-no-print">
-          {t('kit.missing', { count: missing })}
-        </Alert>
-      ) : null}
-      <TextInput
-        className="ward-no-print"
-        label={t('kit.owner')}
-        description={t('kit.ownerText')}
-        value={owner}
-        maxLength={LABEL_LENGTH}
-        onChange={(event) => setOwner(event.currentTarget.value)}
-      />
-      <PaperActions of="kit" title={t('kit.title')} file="wardkeep-kit" />
-      <div id="kit">
-        <KitSheet kit={kit} owner={owner.trim()} />
-      </div>
-      {isNew && arrival.backupId !== undefined ? <FamilyOffer backupId={arrival.backupId} /> : null}
-      <Button
-        className="ward-no-print"
-        size="lg"
-        variant="default"
-        component={Link}
-        to={`/kit/${federationId ?? ''}/split`}
-      >
+      <EnrolledNotices arrival={arrival} />
+      {backupIds.length === 0 ? null : <NameOption choice={choice} unnamed={owners[0] === null ? backupIds : []} />}
+      <PaperActions title={t('kit.title')} file="wardkeep-kit" />
+      <Papers>
+        {owners.map((owner) => (
+          <KitSheet key={JSON.stringify(owner)} federation={federation} owner={owner} />
+        ))}
+      </Papers>
+      {offered === undefined ? null : <FamilyOffer backupId={offered.backupId} />}
+      <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}/split`}>
         {t('split.open')}
       </Button>
-      <Button className="ward-no-print" size="lg" variant="light" component={Link} to="/backups">
+      <Button size="lg" variant="light" component={Link} to="/backups">
         {t('kit.toBackups')}
       </Button>
     </Page>
   );
+}
+
+export default function KitPage(): React.JSX.Element {
+  const { federationId } = useParams();
+  const overview = useOverview();
+  if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
+  const federation = overview.data.federations.find((each) => each.federationId === federationId);
+  if (federation === undefined) return <Navigate replace to="/backups" />;
+  const backups = overview.data.backups.filter((each) => each.federationId === federationId && !each.isWill);
+  return <Kit federation={federation} backups={backups} />;
 }

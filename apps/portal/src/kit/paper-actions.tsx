@@ -1,35 +1,38 @@
 import { Button, Group } from '@mantine/core';
 import { Icon, saveFile } from '@wardkeep/ui';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import paperStyle from './paper.css?inline';
+import './paper.css';
 
-interface PaperActionsProps {
-  /** Id of the element to save. */
-  readonly of: string;
-  readonly title: string;
-  /** File name without extension. */
-  readonly file: string;
+const PAPERS = 'portal-papers';
+
+/** The part of a page that is printed and downloaded. */
+export function Papers({ children }: { readonly children: ReactNode }): React.JSX.Element {
+  return <div className={PAPERS}>{children}</div>;
 }
 
-const STYLE =
-  'body{font:16px/1.5 system-ui,sans-serif;max-width:44rem;margin:2rem auto;padding:0 1rem}ol,ul{padding-left:1.5rem}' +
-  'svg{max-width:22rem;width:100%;display:block}.ward-mono{font-family:monospace;overflow-wrap:anywhere}li>*{margin-right:1rem}' +
-  '.ward-public li{display:inline;margin-right:.5em}.portal-sheet+.portal-sheet{margin-top:4rem;break-before:page}';
+/** Stands in for the portal's own styles in a downloaded file. */
+const FILE_STYLE =
+  'body{font:16px/1.5 system-ui,sans-serif;max-width:192mm;margin:0 auto}.ward-qr{display:block;max-width:22rem;width:100%}' +
+  '.ward-mono{font-family:monospace;overflow-wrap:anywhere}.ward-public ul{display:flex;flex-wrap:wrap;gap:.5em;padding:0;list-style:none}';
 
-/** Serializes an element as a standalone HTML page, without scripts or external resources. */
-function asDocument(id: string, title: string, language: string): string {
-  const sheet = document.getElementById(id)?.innerHTML ?? '';
+/** Serializes the papers as a standalone HTML page, without scripts or external resources. */
+function asDocument(title: string, language: string): string {
+  const sheets = document.querySelector(`.${PAPERS}`)?.innerHTML ?? '';
   const heading = document.createElement('title');
   heading.textContent = title;
+  const meta = '<meta charset="utf-8"><meta name="viewport" content="width=device-width">';
   // Built as text: a parsed document would inherit this page's CSP, which forbids inline styles.
-  const head = `<meta charset="utf-8">${heading.outerHTML}<style>${STYLE}</style>`;
-  return `<!doctype html>\n<html lang="${language}"><head>${head}</head><body>${sheet}</body></html>\n`;
+  const head = `${meta}${heading.outerHTML}<style>${FILE_STYLE}${paperStyle}</style>`;
+  return `<!doctype html>\n<html lang="${language}"><head>${head}</head><body>${sheets}</body></html>\n`;
 }
 
-/** Prints a part of the page, or saves it. */
-export function PaperActions({ of, title, file }: PaperActionsProps): React.JSX.Element {
+/** Prints or downloads the page's {@link Papers}. `file` is a name without extension. */
+export function PaperActions({ title, file }: { readonly title: string; readonly file: string }): React.JSX.Element {
   const { t, i18n } = useTranslation('later');
   return (
-    <Group className="ward-no-print" gap="sm">
+    <Group gap="sm">
       <Button size="lg" leftSection={<Icon name="print" />} onClick={() => window.print()}>
         {t('kit.print')}
       </Button>
@@ -37,7 +40,7 @@ export function PaperActions({ of, title, file }: PaperActionsProps): React.JSX.
         size="lg"
         variant="default"
         leftSection={<Icon name="download" />}
-        onClick={() => saveFile(`${file}.html`, 'text/html', asDocument(of, title, i18n.language))}
+        onClick={() => saveFile(`${file}.html`, 'text/html', asDocument(title, i18n.language))}
       >
         {t('kit.save')}
       </Button>

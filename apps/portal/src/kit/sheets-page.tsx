@@ -9,15 +9,15 @@ import {
   type PaperKit,
   parseInvite,
   parsePaperKit,
+  printableCode,
   readKitCode,
   readKitLines,
   type StatementId,
   type TypedKitLines,
 } from '@wardkeep/protocol';
-import { AS_TYPED, Form, Icon, Page, PublicWords, QrReader, SectionCard } from '@wardkeep/ui';
+import { AS_TYPED, Form, Hint, Icon, Page, PublicWords, QrCode, QrReader, SectionCard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { GuardiansOnPaper } from './guardians-on-paper.js';
 
 function judge(before: KitRead | null, typed: string): TypedKitLines | KitError {
   try {
@@ -91,8 +91,11 @@ interface KitAgainProps {
 /** A reassembled kit: the owner's note and the guardians' details. */
 function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
   const { t } = useTranslation('later');
-  const { federation, invite, guardians, note } = kit;
-  const { configHash } = parseInvite(invite);
+  const { federation, guardians, note } = kit;
+  const { federationId, epoch, configHash, guardianUrls } = parseInvite(kit.invite);
+  const invite = { federationId, epoch, configHash, guardianUrls };
+  const { code, scanned } = printableCode({ kind: 'kit', invite }, undefined);
+  const fingerprint = fingerprintOf(encodeBase64url(configHash) as StatementId);
   return (
     <Page title={t('sheets.doneTitle')} text={t('sheets.doneText')}>
       {altered.length === 0 ? null : (
@@ -113,20 +116,29 @@ function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
       <Group>
         {next ?? (
           // Behaves like scanning the kit's QR code.
-          <Button size="lg" component="a" href={`#${invite}`}>
+          <Button size="lg" component="a" href={`#${code}`}>
             {t('sheets.recover')}
           </Button>
         )}
       </Group>
-      <GuardiansOnPaper
-        kit={{
-          federation,
-          invite,
-          scanned: invite.toUpperCase(),
-          guardians: guardians.map((each) => ({ ...each, urls: [] })),
-          fingerprint: fingerprintOf(encodeBase64url(configHash) as StatementId),
-        }}
-      />
+      <SectionCard title={t('kit.guardians', { federation })}>
+        <ul className="portal-rows">
+          {guardians.map(({ name, contact }) => (
+            <li key={name}>
+              <strong>{name}</strong>
+              <span>{contact}</span>
+            </li>
+          ))}
+        </ul>
+        <PublicWords kind="fingerprint" words={fingerprint} label={t('federation.fingerprint')} />
+        <Hint>{t('kit.fingerprintText')}</Hint>
+      </SectionCard>
+      <SectionCard title={t('kit.invite')}>
+        <QrCode text={scanned} label={t('kit.invite')} />
+        <Text size="xs" className="ward-mono">
+          {code}
+        </Text>
+      </SectionCard>
     </Page>
   );
 }

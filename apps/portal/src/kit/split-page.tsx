@@ -10,8 +10,8 @@ import { useOverview } from '../device/use-overview.js';
 import { portalUrl } from '../links/portal-url.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
-import { kitContent } from './kit-content.js';
-import { PaperActions } from './paper-actions.js';
+import { kitContent, plainInvite } from './kit-content.js';
+import { PaperActions, Papers } from './paper-actions.js';
 
 const MAX_SHEETS = 10;
 const numbersTo = (most: number): string[] => Array.from({ length: most - 1 }, (_, at) => String(at + 2));
@@ -64,7 +64,7 @@ function Split({ federation }: { readonly federation: FederationView }): React.J
   const [sheets, setSheets] = useState<readonly KitSheet[] | null>(null);
   const [isTooMuch, setTooMuch] = useState(false);
   const split = async (): Promise<void> => {
-    const kit = encodePaperKit({ ...kitContent(federation, null, window.location.href), note: note.trim() });
+    const kit = encodePaperKit({ ...kitContent(federation), invite: plainInvite(federation), note: note.trim() });
     try {
       setSheets(await splitKit(kit, needed, count, systemRng));
     } catch (thrown) {
@@ -78,13 +78,13 @@ function Split({ federation }: { readonly federation: FederationView }): React.J
     const url = portalUrl(federation, window.location.href);
     return (
       <Page key="sheets" title={t('split.doneTitle')} text={t('split.doneText', { needed, count })}>
-        <PaperActions of="sheets" title={t('split.doneTitle')} file="wardkeep-sheets" />
-        <Stack id="sheets" gap="xl">
+        <PaperActions title={t('split.doneTitle')} file="wardkeep-sheets" />
+        <Papers>
           {sheets.map((sheet) => (
             <SplitSheet key={sheet.sheet} sheet={sheet} federation={federation.name} url={url} />
           ))}
-        </Stack>
-        <Group className="ward-no-print">
+        </Papers>
+        <Group>
           <Button size="lg" variant="default" onClick={() => setSheets(null)}>
             {t('split.again')}
           </Button>

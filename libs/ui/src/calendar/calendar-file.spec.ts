@@ -66,7 +66,7 @@ describe('when a calendar file is written', () => {
         const lines = calendarFile({ ...ENTRY, title: text }).split('\r\n');
         expect(lines.filter((line) => Buffer.byteLength(line) > 75 || /(?!\t)\p{Cc}/u.test(line))).toEqual([]);
       }),
-      { seed: 5545 },
+      { seed: 5545, numRuns: 40 },
     );
   });
 

@@ -1,0 +1,94 @@
+/** The printed letter to a beneficiary, and the owner's summary of a plan. */
+import { useFormat } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { codeOnPaper, kitContent } from '../../kit/kit-content.js';
+import { PaperGuardians, PaperSheet } from '../../kit/paper-sheet.js';
+import { startOf } from './days.js';
+import { draftOf, fullName } from './family-draft.js';
+import { type Letter, letterFacts } from './letters.js';
+import type { InheritancePlan, PlanItem } from './plans.js';
+
+/** It names no items, so a finder learns nothing about them and a further item needs no new letter. */
+export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const { federation, beneficiary, owner, items } = letter;
+  const kit = kitContent(federation);
+  const { bring, waitingSeconds, together, needsPhrase } = letterFacts(items, federation);
+  const names = owner === null ? {} : { owner, beneficiary: beneficiary ?? undefined };
+  const documents = format.list(bring.map((paper) => t(`letter.bring.${paper}`)));
+  const warning = needsPhrase ? 'phrase' : 'seed';
+  return (
+    <PaperSheet
+      kind="letter"
+      kit={kit}
+      code={codeOnPaper(federation, { kind: 'letter', ...names }, window.location.href)}
+      owner={owner}
+      intro={
+        <>
+          <h3>{beneficiary === null ? t('letter.toAnybody') : t('letter.to', { name: fullName(beneficiary) })}</h3>
+          <p>{t('letter.intro')}</p>
+        </>
+      }
+      steps={[
+        t('letter.steps.words', { ...kit.approvals, documents }),
+        ...(together > 1 ? [t('letter.together', { count: together })] : []),
+        t('letter.steps.wait', { waiting: format.duration(waitingSeconds * 1000) }),
+        t(needsPhrase ? 'letter.steps.phrase' : 'letter.steps.open'),
+      ]}
+      warning={{ title: t(`letter.warning.${warning}.title`), text: t(`letter.warning.${warning}.text`) }}
+    />
+  );
+}
+
+function ItemRules({ item, plan }: { readonly item: PlanItem; readonly plan: InheritancePlan }): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const { informed, silenceSeconds, notBefore } = draftOf(item.policy);
+  const { bring, waitingSeconds, together, needsPhrase } = letterFacts([item], plan.federation);
+  const none = t('summary.none');
+  const rules = {
+    opens: t(needsPhrase ? 'summary.byPhrase' : 'summary.byGuardians'),
+    waiting: format.duration(waitingSeconds * 1000),
+    silence: silenceSeconds === 0 ? none : format.duration(silenceSeconds * 1000),
+    notBefore: notBefore === '' ? none : format.date(startOf(notBefore)),
+    together: format.number(together),
+    informed: informed.length === 0 ? none : format.list(informed.map(({ name }) => name)),
+    documents: format.list(bring.map((paper) => t(`summary.papers.${paper}`))),
+  };
+  return (
+    <div>
+      <h3>{item.backup.label}</h3>
+      <dl>
+        {Object.entries(rules).map(([name, value]) => (
+          <div key={name}>
+            <dt>{t(`summary.${name}`)}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+}
+
+/** A plan's items and their conditions, for the owner's records. */
+export function SummarySheet({ plan }: { readonly plan: InheritancePlan }): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const [printedAt] = useState(Date.now);
+  const names = plan.people.map(({ identity }) => fullName(identity));
+  return (
+    <article className="portal-sheet portal-paper">
+      <header>
+        <h2>{t('summary.title')}</h2>
+        <span>Wardkeep · {format.date(printedAt)}</span>
+      </header>
+      <p>{names.length === 0 ? t('letter.toAnybody') : t('letter.to', { name: format.list(names) })}</p>
+      {plan.items.map((item) => (
+        <ItemRules key={item.backup.backupId} item={item} plan={plan} />
+      ))}
+      <PaperGuardians kit={kitContent(plan.federation)} />
+    </article>
+  );
+}

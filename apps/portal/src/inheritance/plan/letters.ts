@@ -1,0 +1,66 @@
+/** Decides which letters to print, and what each must say. */
+import type { FederationView } from '@wardkeep/client/browser';
+import { type HeirPaper, type IdentityInput, LIMITS } from '@wardkeep/protocol';
+import { groupByOwner } from '../../kit/owner-names.js';
+import { draftOf } from './family-draft.js';
+import { type InheritancePlan, personKey, type PlanItem } from './plans.js';
+
+/** One beneficiary's letter. It covers everything that one claim can ask for. */
+export interface Letter {
+  readonly key: string;
+  readonly federation: FederationView;
+  /** Null for anyone with the secret phrase. */
+  readonly beneficiary: IdentityInput | null;
+  readonly owner: IdentityInput | null;
+  readonly items: readonly PlanItem[];
+}
+
+/** A person who is in several plans with the same guardians gets one letter. */
+export function lettersOf(
+  plans: readonly InheritancePlan[],
+  findOwner: (backupId: string) => IdentityInput | null,
+  now: number,
+): readonly Letter[] {
+  const byPerson = new Map<string, Omit<Letter, 'owner'>>();
+  for (const { federation, people, items } of plans) {
+    for (const beneficiary of people.length === 0 ? [null] : people.map(({ identity }) => identity)) {
+      const key = `${federation.federationId} ${beneficiary === null ? '' : personKey(beneficiary, now)}`;
+      const letter = byPerson.get(key) ?? { key, federation, beneficiary, items: [] };
+      byPerson.set(key, { ...letter, items: [...letter.items, ...items] });
+    }
+  }
+  return [...byPerson.values()].flatMap((letter) =>
+    groupByOwner(letter.items, ({ backup }) => findOwner(backup.backupId), now).map((group, at) => ({
+      ...letter,
+      ...group,
+      key: `${letter.key} ${String(at)}`,
+    })),
+  );
+}
+
+export interface LetterFacts {
+  /** Documents that any of the items requires. */
+  readonly bring: readonly ('death' | 'identity' | HeirPaper)[];
+  /** The shortest wait of any item. */
+  readonly waitingSeconds: number;
+  /** The most beneficiaries that any item requires. */
+  readonly together: number;
+  readonly needsPhrase: boolean;
+}
+
+/** The effective rules for some items, with the minimums that guardians enforce. */
+export function letterFacts(items: readonly PlanItem[], { policies }: Pick<FederationView, 'policies'>): LetterFacts {
+  const rules = items.map(({ backup, policy }) => {
+    const { papers, together, waitingSeconds } = draftOf(policy);
+    const needsPhrase = backup.heirs?.unlock !== 'quorum';
+    const floor = needsPhrase ? LIMITS.shortestWaitingSeconds : LIMITS.shortestQuorumWaitingSeconds;
+    const asked = waitingSeconds ?? policies.inheritanceWaitingSeconds;
+    return { papers, together, needsPhrase, waiting: policies.trial === true ? asked : Math.max(asked, floor) };
+  });
+  return {
+    bring: ['death', 'identity', ...new Set(rules.flatMap(({ papers }) => papers))],
+    waitingSeconds: Math.min(...rules.map(({ waiting }) => waiting)),
+    together: Math.max(...rules.map(({ together }) => together)),
+    needsPhrase: rules.some(({ needsPhrase }) => needsPhrase),
+  };
+}

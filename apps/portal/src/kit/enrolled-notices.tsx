@@ -1,0 +1,30 @@
+import { Alert } from '@mantine/core';
+import { Icon } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { StorageWarning } from '../shell/storage-warning.js';
+
+/** Router state of a page that follows an enrolment or a saved plan. */
+export interface Arrival {
+  readonly enrolled?: boolean;
+  /** Guardians that were offline. */
+  readonly missing?: number;
+  readonly backupId?: string;
+  readonly saved?: boolean;
+}
+
+/** What an owner must know right after an enrolment. */
+export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  const { enrolled = false, missing = 0 } = arrival;
+  if (!enrolled) return null;
+  return (
+    <>
+      {missing > 0 ? (
+        <Alert color="yellow" variant="light" icon={<Icon name="clock" />}>
+          {t('kit.missing', { count: missing })}
+        </Alert>
+      ) : null}
+      <StorageWarning />
+    </>
+  );
+}

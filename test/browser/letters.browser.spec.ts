@@ -1,0 +1,202 @@
+/** Letters and kits as they come out of a printer. */
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { enrol, nameExecutors } from '@wardkeep/client';
+import type { FederationView } from '@wardkeep/client/browser';
+import { encodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput, parsePaperCode } from '@wardkeep/protocol';
+import type { Browser, Page } from 'playwright-core';
+import { joinedDevice } from '../e2e/claims/index.js';
+import { RunningFederation } from '../e2e/harness/index.js';
+import {
+  EXECUTOR_PHRASE,
+  goHome,
+  goToPath,
+  launchChromium,
+  Person,
+  Reviewer,
+  takeOver,
+  textOfDownload,
+} from './harness/index.js';
+import { scanCode } from './harness/scan.js';
+
+const OWNER = {
+  givenNames: 'María de los Dolores Guadalupe Concepción Inmaculada',
+  surname: 'Fernández de Córdoba y Álvarez de Toledo Wolfeschlegelsteinhausen',
+  dateOfBirth: '1954-02-28',
+};
+const LARS = { ...OWNER, givenNames: 'Lars Maximilian Wolfgang Bartholomew Alexander', dateOfBirth: '1984-02-29' };
+const EVA = { givenNames: 'Eva', surname: 'Eriksson', dateOfBirth: '1990-01-02' };
+
+let browser: Browser;
+let federation: RunningFederation;
+let person: Person;
+let page: Page;
+let seed: string;
+let kitPath: string;
+const reviewer = new Reviewer();
+
+const sheets = () => page.getByRole('article');
+
+async function pagesOn(tab: Page): Promise<number[]> {
+  const counts: number[] = [];
+  for (const format of ['A4', 'Letter']) {
+    const pdf = await tab.pdf({ format });
+    counts.push(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)?.length ?? 0);
+  }
+  return counts;
+}
+
+/** Reads the first sheet's QR code in the print layout, at 192 dots an inch. */
+async function scanPrint(): Promise<string> {
+  await page.emulateMedia({ media: 'print' });
+  const text = await scanCode(sheets().first().getByRole('img'));
+  await page.emulateMedia({ media: 'screen' });
+  return text;
+}
+
+async function show(path: string): Promise<void> {
+  await goHome(page);
+  await goToPath(page, path);
+  await sheets().first().waitFor();
+}
+
+/** Runs in a page. Enlarges the federation in the worker's responses, because founding 50 guardians takes too long. */
+function showFiftyGuardians(): void {
+  const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data')!;
+  const guardians = Array.from({ length: 50 }, (_, at) => ({
+    index: at + 1,
+    name: `Notaría ${String(at + 1)} `.padEnd(at === 0 ? 80 : 24, 'W'),
+    contact: '+34 600 000 000, '.padEnd(at === 0 ? 200 : 30, 'w'),
+    urls: [`https://guardian-${String(at + 1)}.federation.example`],
+  }));
+  const enlarge = (value: unknown): unknown => {
+    if (typeof value !== 'object' || value === null) return value;
+    if (!('fingerprint' in value && 'guardians' in value)) Object.values(value).forEach(enlarge);
+    else {
+      const size = { ...(value as FederationView).size, guardians: 50, approvalThreshold: 34 };
+      Object.assign(value, { guardians, size, name: 'Federación '.padEnd(80, 'W') });
+    }
+    return value;
+  };
+  Object.defineProperty(MessageEvent.prototype, 'data', {
+    get(this: MessageEvent) {
+      return enlarge(get!.call(this));
+    },
+  });
+}
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
+  const device = await joinedDevice(federation);
+  const leave = async (label: string, people: readonly IdentityInput[]) => {
+    const { named, told } = await nameExecutors(
+      device,
+      people.map((identity) => ({ identity })),
+    );
+    const papers = ['appointment', 'court-order', 'other'] as const;
+    const policy = { ...DEFAULT_INHERITANCE, executors: named, together: people.length, papers: [...papers] };
+    return enrol(device, {
+      identity: OWNER,
+      memorable: 'the blue boat at Arosa',
+      secrets: [{ label, kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
+      inheritance: { phrase: EXECUTOR_PHRASE, policy },
+      plan: { ...EMPTY_PLAN, executors: told },
+    });
+  };
+  ({ backupId: seed } = await leave('Savings', [LARS]));
+  await leave('Boathouse', [LARS, EVA]);
+  kitPath = `/kit/${encodeBase64url(parsePaperCode(federation.plainInvite()).invite.federationId)}`;
+  person = await Person.with(browser, { deviceScaleFactor: 2 });
+  page = await takeOver(person, federation.at(1).url, device);
+}, 120_000);
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+describe('when an owner leaves two items to one person, and one of them to another too', () => {
+  it('prints one sheet for each person, dated and with the warning', async () => {
+    await show('/inheritance/letters');
+    const [first = '', second = '', ...more] = await sheets().allInnerTexts();
+    expect([first, second, more]).toEqual([
+      expect.stringContaining('For Lars'),
+      expect.stringContaining('For Eva'),
+      [],
+    ]);
+    expect(first).toContain('Never tell anyone the secret phrase');
+    expect(first).toContain(await page.evaluate(() => new Date().toLocaleDateString('en', { dateStyle: 'medium' })));
+    expect(first).not.toMatch(/Savings|Boathouse/);
+    expect(await pagesOn(page)).toEqual([2, 2]);
+    await reviewer.look(page, 'letters');
+  });
+
+  it('asks for the enrolled name if this device lacks it, and prints it in the text and the code', async () => {
+    const form = page.locator('form');
+    await form.getByLabel('Given names').fill(OWNER.givenNames);
+    await form.getByLabel('Surname').fill(OWNER.surname);
+    await form.getByLabel('Date of birth').fill(OWNER.dateOfBirth);
+    await page.getByRole('button', { name: 'Add to the sheet' }).click();
+    await show(`/backups/${seed}/letters`);
+    expect(await sheets().getByRole('definition').allInnerTexts()).toEqual(Object.values(OWNER));
+    expect(parsePaperCode(await scanPrint())).toMatchObject({
+      kind: 'letter',
+      owner: OWNER,
+      beneficiary: { givenNames: LARS.givenNames, surname: LARS.surname },
+    });
+    await reviewer.look(page, 'letter');
+  });
+
+  it('leaves the name out of both if the owner opts out', async () => {
+    await page.getByLabel('Include my name and date of birth').uncheck();
+    expect(await sheets().innerText()).not.toMatch(/María|1954/);
+    expect(parsePaperCode(await scanPrint())).toEqual({ kind: 'letter', invite: expect.anything() });
+  });
+
+  it('adds a summary of the plan on request', async () => {
+    await page.getByLabel('Add a summary for my records').check();
+    expect(await sheets().last().innerText()).toContain('Savings');
+    expect(await pagesOn(page)).toEqual([2, 2]);
+  });
+
+  it("downloads one person's letter as a file that prints on one sheet", async () => {
+    await show('/inheritance/letters');
+    await page.getByLabel('Letters to print').selectOption({ label: 'For Eva Eriksson' });
+    const file = await textOfDownload(page, 'Download');
+    expect(file).not.toContain('Lars');
+    const opened = await person.context.newPage();
+    await opened.setContent(file);
+    expect(await pagesOn(opened)).toEqual([1, 1]);
+    expect(parsePaperCode(await scanCode(opened.getByRole('img'))).beneficiary?.givenNames).toBe('Eva');
+    await opened.close();
+  });
+});
+
+describe('when a federation has 50 guardians with long names', () => {
+  beforeAll(() => page.evaluate(showFiftyGuardians));
+  afterEach(() => page.getByLabel(/^(Language|Idioma)$/).selectOption('en'));
+
+  it.each([
+    ['letter', 'en', /\d+ more guardians/],
+    ['kit', 'en', /\d+ more guardians/],
+    ['letter', 'es', /\d+ guardianes más/],
+    ['kit', 'es', /\d+ guardianes más/],
+  ])('fits the %s on one sheet in %s, with a code that scans', async (kind, language, more) => {
+    await show(kind === 'kit' ? kitPath : `/inheritance/letters?backup=${seed}`);
+    await page.getByLabel('Language').selectOption(language);
+    await expect(sheets().getByText(more)).toBeVisible();
+    expect(await pagesOn(page)).toEqual([1, 1]);
+    expect(await sheets().getByRole('row').count()).toBeGreaterThanOrEqual(5);
+    const link = await scanPrint();
+    expect(link).toMatch(/^https:\/\/guardian-1\.federation\.example\/#/);
+    expect(parsePaperCode(link)).toMatchObject({ kind, owner: OWNER });
+  });
+});
+
+describe('when all was shown', () => {
+  it('has found no fault with any state, and asked nobody but guardians', () => {
+    expect([...reviewer.faults, ...person.complaints, ...person.strangers]).toEqual([]);
+  });
+});
