@@ -1,7 +1,29 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, encodeBase64url, SecretBytes, utf8, type Rng } from '@wardkeep/crypto';
-import { normalizeMemorable, type BackupId } from '@wardkeep/protocol';
-import { buildFederation, holdingNodes, type HoldingNodes } from '@wardkeep/testing';
+import {
+  cryptoReady,
+  decodeBase64url,
+  encodeBase64url,
+  generateSigningKeyPair,
+  SecretBytes,
+  systemRng,
+  utf8,
+  type Rng,
+} from '@wardkeep/crypto';
+import {
+  backupIdOf,
+  lookupId,
+  newOrigin,
+  normalizeIdentity,
+  normalizeMemorable,
+  planKeyOf,
+  sealBackup,
+  type BackupId,
+  type SigningKeyText,
+} from '@wardkeep/protocol';
+import { buildFederation, EPOCHS, holdingNodes, type HoldingNodes } from '@wardkeep/testing';
+import { openedClaim } from '../claimant/opened-claim.fixture.js';
+import { recover } from '../claimant/recover.js';
+import { IDENTITY, MEMORABLE } from '../claimant/recovery/releasing-nodes.fixture.js';
 import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
 import { memoryStore, type ClientContext } from '../internal/index.js';
 import { join } from '../join.js';
@@ -49,5 +71,39 @@ describe('when an owner tests a secret phrase', () => {
     await rotate(device, { ...will('under the old elm'), backupId });
     expect(await testSecretPhrase(device, { backupId, phrase: PHRASE })).toBe('mismatch');
     expect(await testSecretPhrase(device, { backupId, phrase: 'under the old elm' })).toBe('match');
+  });
+});
+
+describe('when a backup has been recovered after a reshare, but not renewed', () => {
+  it.each([
+    ['tests the phrase with the plan key of the bundle', true, 'match'],
+    ['cannot test the phrase of an earlier release', false, 'unknown'],
+  ])('%s', async (_, hasCheck, expected) => {
+    await cryptoReady();
+    const federation = EPOCHS.at(-1)![1]({ guardians: 5 });
+    const { membership, now } = federation;
+    const ownerKey = generateSigningKeyPair(systemRng);
+    const origin = newOrigin(encodeBase64url(ownerKey.publicKey) as SigningKeyText, systemRng);
+    const backupId = backupIdOf(origin);
+    const memorable = normalizeMemorable(PHRASE);
+    const salt = hasCheck
+      ? await buildCheckedSalt(planKeyOf(ownerKey, backupId), memorable, systemRng)
+      : systemRng.bytes(16);
+    const backup = await sealBackup(
+      {
+        ...{ membership, ownerKey, origin, backupVersion: 1, secrets: will(PHRASE).secrets, issuedAt: now },
+        lookupId: lookupId(normalizeIdentity(IDENTITY, now).canonical, decodeBase64url(membership.federationId)),
+        paths: {
+          recovery: { unlock: 'memorable', memorable: normalizeMemorable(MEMORABLE) },
+          inheritance: { unlock: 'phrase', memorable, salt },
+        },
+        policy: { number: 1, paths: {} },
+      },
+      systemRng,
+    );
+    const { nodes, store } = await openedClaim({ federation, backup });
+    const device = deviceOf(store, nodes.transport);
+    await recover(device, { memorable: MEMORABLE, afterwards: 'install' });
+    expect(await testSecretPhrase(device, { backupId, phrase: PHRASE })).toBe(expected);
   });
 });
