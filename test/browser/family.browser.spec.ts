@@ -5,19 +5,23 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   englishOn,
   EXECUTOR_PHRASE,
+  goOn,
   goToPath,
   launchChromium,
   ownerWithHeirs,
   type Person,
   pressOn,
   Reviewer,
-  seriousFaults,
   textOfDownload,
+  typeIdentity,
   typeInto,
+  typeNote,
 } from './harness/index.js';
 
 /** Day and month alike: which of them a date field asks for first depends on the browser. */
 const SISTER = { surname: 'Sample', givenNames: 'Eva', dateOfBirth: '1990-02-02' };
+
+const identity = newIdentity();
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -46,76 +50,84 @@ afterAll(async () => {
 
 describe('when an owner says who gets a backup one day', () => {
   it('shows what holds, and that silence alone opens nothing', async () => {
-    const home = await ownerWithHeirs(browser, federation, newIdentity());
+    const home = await ownerWithHeirs(browser, federation, identity);
     people.push(home.owner);
     ({ page } = home);
     await goToPath(page, '/backups');
-    await says('Your guardians heard from you last');
-    await follow('Who gets it');
-    await heading('What becomes of “wallet” one day');
-    await says('Silence alone opens nothing');
-    expect(await page.getByRole('button', { name: 'Tell the guardians' }).isDisabled()).toBe(true);
+    await says('Last activity from this device');
+    await goToPath(page, '/inheritance');
+    await heading('Anyone with the secret phrase');
+    expect(await page.getByRole('link', { name: 'Add a will' }).count()).toBe(0);
+    await follow('Release conditions');
+    await says('Nothing is released without proof of death');
+    expect(await page.getByRole('button', { name: 'Save changes' }).isDisabled()).toBe(true);
     await look('family');
   });
 
   it('names somebody, by the keyboard alone', async () => {
-    await pressOn(page, 'Name somebody');
-    await heading('Who shall get it?');
-    await typeInto(page, 'Surname', SISTER.surname);
-    await typeInto(page, 'Given names', SISTER.givenNames);
-    await typeInto(page, 'Date of birth', SISTER.dateOfBirth.split('-').reverse().join(''));
-    await typeInto(page, 'How guardians reach this person', '+41 44 123 45 67');
+    await pressOn(page, 'Add a person');
+    await heading('Who is your beneficiary?');
+    await typeInto(page, 'Beneficiary’s given names', SISTER.givenNames);
+    await typeInto(page, 'Beneficiary’s surname', SISTER.surname);
+    await typeInto(page, 'Beneficiary’s date of birth', SISTER.dateOfBirth.split('-').reverse().join(''));
+    await pressOn(page, 'Their contact details');
+    await typeInto(page, 'Phone number', '+41 44 123 45 67');
     await look('family-person');
-    await pressOn(page, 'Name this person');
+    await pressOn(page, 'Use these details');
     await says('Eva Sample');
   });
 
   it('says from when on a change holds', async () => {
-    await page.getByLabel('Waiting time').selectOption({ label: '60 days' });
-    await page.getByLabel('You must also have been silent for').selectOption({ label: '90 days' });
-    await page.getByLabel('Begin with an example').selectOption({ label: 'Call somebody first' });
-    await page.getByLabel(/^What sets you apart/).fill('born in Arosa');
-    await page.getByLabel('E-mail for notices (optional)').fill('ada@example.org');
-    await press('Add somebody');
-    await says('Somebody who is to be told has no name yet.');
-    await page.getByLabel('Name of the person who is told').fill('Carl the lawyer');
-    await heading('When this holds');
-    expect(await page.getByText(/^This holds from/).count()).toBe(0);
+    await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '60 days' });
+    await page.getByLabel('Also require that I was inactive for').selectOption({ label: '90 days' });
+    await page.getByLabel('Start from an example').selectOption({ label: 'Call someone first' });
+    await page.getByLabel('Details that identify you').fill('born in Arosa');
+    await page.getByLabel('Email (optional)').fill('ada@example.org');
+    await press('Add someone to notify');
+    await says('Enter a name for each person to notify.');
+    await page.getByLabel('Name of the person to notify').fill('Carl the lawyer');
+    await heading('When changes take effect');
+    expect(await page.getByText(/^These changes take effect/).count()).toBe(0);
   });
 
   it('keeps it when the page is loaded again, then tells the guardians', async () => {
     await page.reload();
     await says('Eva Sample');
-    await press('Tell the guardians');
-    await says('Your guardians know it.');
-    await heading('For Eva Sample');
-    await says('60 days');
-    await says('It is not on this letter, and no guardian knows it.');
+    await press('Save changes');
+    await says('Plan saved.');
+    await says('For Eva Sample');
+    await says(/Wait at least 60 days/);
     expect(await page.getByText(EXECUTOR_PHRASE).count()).toBe(0);
-    await look('letters');
   });
 
-  it('prints letters, or saves them as a page of their own', async () => {
-    await page.getByLabel(/^Your name, as your family/).fill('Ada from the mill');
-    const saved = await textOfDownload(page, 'Save as a page');
-    expect(saved).toContain('Ada from the mill has left you something');
-    expect(saved).not.toContain('<script');
-    await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-    expect(await seriousFaults(page)).toEqual([]);
-    await page.emulateMedia({ media: null, colorScheme: null });
+  it('asks for the name of an owner whose backup came from another device before it adds a will', async () => {
+    await follow('Done');
+    await follow('Add a will');
+    await typeNote(page, 'all to Eva');
+    await heading('About you');
+    expect(await page.getByLabel('Your surname').inputValue()).toBe('');
+    await typeIdentity(page, identity);
+    await goOn(page);
+    await says('Carl the lawyer');
+    await page.getByLabel('Secret phrase', { exact: true }).fill(EXECUTOR_PHRASE);
+    await press('Protect it now');
+    await says('“Will” is protected.');
+    await says('Waiting period: 60 days.');
+    expect(await page.getByText('may have a different secret phrase').count()).toBe(0);
   });
 
   it('shows it again, and lets what is looser wait', async () => {
-    await follow('To my backup');
-    await says('None of your guardians can send e-mail to ada@example.org');
+    await goToPath(page, '/backups');
+    await says(/ada@example\.org/);
     await look('mail-no-sender');
-    await follow('Who gets it');
-    await says(/^You told your guardians this on/);
+    await goToPath(page, '/inheritance');
+    await follow('Release conditions');
+    await says(/^Last saved on/);
     await press('Remove Eva Sample');
-    await page.getByLabel('Waiting time').selectOption({ label: '30 days' });
-    await says(/^This holds from .* on:$/);
-    await says('the shorter waiting time');
-    await press('Undo my changes');
+    await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '30 days' });
+    await says(/^These changes take effect on .*:$/);
+    await says('Shorter waiting period');
+    await press('Discard changes');
     await says('Eva Sample');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     expect(await englishOn(page)).toEqual([]);
@@ -124,11 +136,11 @@ describe('when an owner says who gets a backup one day', () => {
 
   it('asks for a sign of life once a year, and gives a calendar something to say', async () => {
     await page.goto(page.url().replace(/family$/, 'review'));
-    await heading('Two minutes, once a year');
+    await heading('Yearly review');
     await look('yearly-review');
-    expect(await textOfDownload(page, 'Save for my calendar')).toContain('RRULE:FREQ=DAILY;INTERVAL=45');
-    await press('I am here');
-    await says('Your guardians know that you were here');
+    expect(await textOfDownload(page, 'Add to calendar')).toContain('RRULE:FREQ=DAILY;INTERVAL=45');
+    await press('Check in');
+    await says('You checked in on');
   });
 });
 

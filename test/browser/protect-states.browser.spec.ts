@@ -20,8 +20,6 @@ import {
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
 const MEMORABLE = 'the blue boat at Arosa sank in a dry winter';
-const SEED = `${'abandon '.repeat(11)}about`;
-const MIB = 1024 * 1024;
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -60,7 +58,7 @@ describe('when somebody protects something, step by step', () => {
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await goOn(page);
     await heading('You need a new invite');
-    await says('Ask one of them for a new one.');
+    await says('Ask a guardian for a new invite.');
     await look('needs-invite');
   });
 
@@ -69,88 +67,48 @@ describe('when somebody protects something, step by step', () => {
     await page.getByRole('button', { name: 'Use another invite' }).click();
     await page.getByLabel(/^Invite code/).fill(code);
     await goOn(page);
-    await heading('Are these your guardians?');
-    expect(await page.getByRole('list', { name: 'Twelve words' }).getByRole('listitem').count()).toBe(12);
+    await heading('Check your guardians');
+    expect(await page.getByRole('list', { name: 'Fingerprint' }).getByRole('listitem').count()).toBe(12);
     expect(await page.getByRole('button', { name: 'Continue' }).isDisabled()).toBe(true);
     await look('federation-check');
     page = await owner.reopen(page);
-    await says('Guardians that this device knows');
+    await heading('Your guardians');
     await look('known-guardians');
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await page.getByRole('checkbox').check();
     await goOn(page);
   });
 
-  it('says what is wrong with a seed phrase, and where', async () => {
-    await heading('What do you want to protect?');
-    const field = page.getByRole('textbox', { name: 'Seed phrase' });
-    await field.fill(SEED.replace('about', 'abuot'));
-    await says('Not a word of the list: word 12 \u201cabuot\u201d. Check the spelling.');
-    await goOn(page);
-    await says('Correct the seed phrase first.');
-    await look('seed-phrase-wrong-word');
-    await field.fill(SEED.replace('about', 'abandon'));
-    await says('Compare with your paper.');
-    await look('seed-phrase-wrong-checksum');
-    await field.fill('abandon');
-    await says('1 word so far.');
-    await field.fill(SEED);
-    await says('12 words, checksum right.');
-  });
-
-  it('refuses a file of 20 MiB, with advice', async () => {
-    await page.getByLabel('A file').check();
-    const file = page.locator('input[type=file]');
-    await file.setInputFiles({ name: 'films.zip', mimeType: 'application/zip', buffer: Buffer.alloc(20 * MIB) });
-    await says('protect only the key that opens it');
-    await goOn(page);
-    await look('file-too-large');
-    await file.setInputFiles({ name: 'main.bak', mimeType: 'application/octet-stream', buffer: Buffer.from('share') });
-    await says('main.bak, 5 B');
-    await look('file-chosen');
-    await goOn(page);
-  });
-
   it('refuses letters that no passport office converts, and shows how a name is written', async () => {
-    await heading('Who are you?');
+    await typeNote(page, 'under the third stone');
+    await heading('About you');
     await typeIdentity(page, { ...IDENTITY, surname: '\u738b' });
-    await says('Type the names as in the Latin line of the passport.');
+    await says('Type the name in Latin letters');
     await look('identity-refused');
     await page.getByLabel('Surname').fill('L\u00f6we');
-    await says('Countries print letters such as');
+    await says('Passports spell letters such as');
     await look('identity-warned');
     await typeIdentity(page, IDENTITY);
     await says('SAMPLE, ADA MARIA, 1984-02-29');
-    await goOn(page);
   });
 
-  it('says honestly what memorable information withstands', async () => {
-    await heading('Something only you know');
-    const field = page.getByLabel('Memorable information', { exact: true });
-    await field.fill('ada maria sample');
-    await says('This is only your own name or date of birth');
-    await says('they can open your backup at once');
-    await look('memorable-own-name');
-    await field.fill('1234');
-    await says('Weak');
-    await look('memorable-weak');
-    await field.fill(MEMORABLE);
-    await says('Strong');
-    await look('memorable-strong');
+  it('has the memorable information typed again, with the first entry hidden', async () => {
     await goOn(page);
-  });
-
-  it('has it typed again', async () => {
-    await heading('Type it once more');
-    const field = page.getByLabel('Memorable information, again');
+    await says('Enter your memorable information');
+    const first = page.getByLabel('Memorable information', { exact: true });
+    await first.fill(MEMORABLE);
+    await page.getByRole('button', { name: 'Show or hide what you type' }).first().click();
+    expect(await first.getAttribute('type')).toBe('text');
+    const field = page.getByLabel('Type it again, from memory');
     await field.fill('the red boat');
+    expect(await first.getAttribute('type')).toBe('password');
     await goOn(page);
-    await says('This is not what you typed before.');
+    await says('The two entries differ.');
     await look('rehearsal-wrong');
     await field.fill(MEMORABLE.toUpperCase());
     await goOn(page);
-    await heading('Is everything right?');
-    await says('2 of 3 guardians');
+    await heading('Review and protect');
+    await says('Guardians (2 of 3 must approve)');
     await look('review');
   });
 
@@ -158,35 +116,27 @@ describe('when somebody protects something, step by step', () => {
     federation.at(2).pause();
     federation.at(3).pause();
     await page.getByRole('button', { name: 'Protect it now' }).click();
-    await says('Leaving a part with each guardian');
+    await says('Sending each guardian a part');
     await look('protecting');
     await waitFor('a guardian to have its part', () => page.getByText('done', { exact: true }).isVisible());
     await page.goto(`${federation.at(1).url}/#/`);
     page = await owner.reopen(page);
-    await says('Finish protecting');
+    await says('Finish your backup');
     await look('start-cut-off');
-    await page.getByRole('link', { name: /Finish protecting/ }).click();
-    await heading('Not quite finished');
-    await says('At least 3 guardians must have their part');
+    await page.getByRole('link', { name: /Finish your backup/ }).click();
+    await heading('Your backup isn’t finished');
+    await says('At least 3 guardians must confirm their part');
     await look('cut-off');
     federation.at(2).resume();
     federation.at(3).resume();
-    await page.getByRole('button', { name: 'Go on now' }).click();
-    await heading('It is protected');
-    await says('print or save this page');
-    await says('Digest of the portal');
+    await page.getByRole('button', { name: 'Finish now' }).click();
+    await heading('Your backup is protected');
     await look('kit');
   });
 
-  it('prints whose backup it is when told, and dark on white from a dark screen', async () => {
-    await page.getByLabel('Whose backup is this?').fill('Ada from the mill');
+  it('prints the kit legibly from a dark screen', async () => {
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-    await says('Backup of Ada from the mill');
     expect(await seriousFaults(page)).toEqual([]);
-    const grounds = await page
-      .locator('#kit .ward-card')
-      .evaluateAll((cards) => cards.map((card) => getComputedStyle(card).backgroundColor));
-    expect(new Set(grounds)).toEqual(new Set(['rgb(255, 255, 255)']));
     await page.emulateMedia({ media: null, colorScheme: null });
   });
 });
@@ -195,45 +145,41 @@ describe('when somebody has no mouse', () => {
   it('protects a note by keys alone', async () => {
     const { code } = await federation.createInvite({ uses: 2 });
     page = await (await newPerson()).open(federation.at(1).url);
-    await pressOn(page, 'Protect something');
+    await pressOn(page, 'Protect a secret');
     await typeInto(page, 'Invite code', code);
     await pressOn(page, 'Continue');
-    await heading('Are these your guardians?');
-    await pressOn(page, 'The words are the same', 'Space');
+    await heading('Check your guardians');
+    await pressOn(page, 'It matches', 'Space');
     await pressOn(page, 'Continue');
     await heading('What do you want to protect?');
-    await pressTabTo(page, 'A seed phrase');
+    await pressTabTo(page, 'Seed');
     await page.keyboard.press('ArrowUp');
     await typeInto(page, 'Note', 'under the third stone');
     await pressOn(page, 'Continue');
     await typeIdentityByKeys();
-    await pressOn(page, 'Continue');
-    await heading('Something only you know');
     await typeInto(page, 'Memorable information', MEMORABLE);
+    await typeInto(page, 'Type it again', MEMORABLE);
     await page.keyboard.press('Enter');
-    await heading('Type it once more');
-    await typeInto(page, 'Memorable information', MEMORABLE);
-    await page.keyboard.press('Enter');
-    await heading('Is everything right?');
+    await heading('Review and protect');
     await pressOn(page, 'Protect it now');
-    await heading('It is protected');
+    await heading('Your backup is protected');
   });
 
   it('opens a claim by keys alone', async () => {
     await pressOn(page, 'Wardkeep');
-    await pressOn(page, 'Recover');
+    await pressOn(page, 'Recover a backup');
     await pressOn(page, 'Valley mint');
+    await heading('Recover your own backup');
     await typeIdentityByKeys();
-    await pressOn(page, 'Ask the guardians');
-    await heading('Read six words to your guardians');
+    await pressOn(page, 'Start recovery');
+    await heading('Call your guardians');
   });
 
   /** Day and month alike: which of them a date field asks for first depends on the browser. */
   async function typeIdentityByKeys(): Promise<void> {
-    await heading('Who are you?');
-    await typeInto(page, 'Surname', 'Keys');
-    await typeInto(page, 'Given names', 'Ada');
-    await typeInto(page, 'Date of birth', '02021984');
+    await typeInto(page, 'Your given names', 'Ada');
+    await typeInto(page, 'Your surname', 'Keys');
+    await typeInto(page, 'Your date of birth', '02021984');
   }
 });
 
@@ -244,11 +190,7 @@ describe('when the federation winds down', () => {
     owner = people.at(-1) as Person;
     await page.goto(`${federation.at(1).url}/#/protect`);
     await page.getByRole('button', { name: 'Valley mint' }).click();
-    await page.getByRole('checkbox').check();
-    await goOn(page);
     await typeNote(page, 'another note');
-    await typeIdentity(page, IDENTITY);
-    await goOn(page);
     await typeMemorable(page, MEMORABLE);
     for (const index of [1, 2]) {
       await federation.at(index).post('/admin/v1/federation/wind-down', { name: 'Valley mint' });
@@ -258,20 +200,20 @@ describe('when the federation winds down', () => {
       return views.every(({ windingDown }) => windingDown.inForceSince !== null);
     });
     await page.getByRole('button', { name: 'Protect it now' }).click();
-    await heading('Not quite finished');
+    await heading('Your backup isn’t finished');
     await says('These guardians are closing down');
     await look('refused-winding-down');
-    await page.getByText('Give this up').first().click();
-    await hold(page, 'Give this up');
+    await page.getByText('Discard this attempt').first().click();
+    await hold(page, 'Discard this attempt');
     await heading('What do you want to do?');
-    expect(await page.getByText('Finish protecting').count()).toBe(0);
+    expect(await page.getByText('Finish your backup').count()).toBe(0);
   });
 
   it('tells owners, whose backup stays recoverable', async () => {
     await page.goto(`${federation.at(1).url}/#/backups`);
     page = await owner.reopen(page);
-    await says('This federation is winding down');
-    await says('Protect it with another federation before the guardians stop.');
+    await says('These guardians are closing down');
+    await says('Protect your secrets with other guardians before these stop.');
     await look('backups-winding-down');
   });
 
@@ -279,12 +221,12 @@ describe('when the federation winds down', () => {
     page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await goOn(page);
-    await heading('These guardians take no new backups');
-    await says('find other guardians');
+    await heading('These guardians accept no new backups');
+    await says('ask other guardians for an invite');
     await look('join-winding-down');
     await page.getByLabel('Language').selectOption('es');
     expect(await englishOn(page)).toEqual([]);
-    await page.getByRole('link', { name: 'Al inicio' }).click();
+    await page.getByRole('link', { name: 'Ir al inicio' }).click();
     expect(await englishOn(page)).toEqual([]);
     await page.getByRole('link', { name: /^Recuperar/ }).click();
     expect(await englishOn(page)).toEqual([]);

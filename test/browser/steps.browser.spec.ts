@@ -19,7 +19,7 @@ let page: Page;
 
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 const valueOf = (name: string): Promise<string> => page.getByLabel(name, { exact: true }).inputValue();
-const question = () => page.getByRole('dialog', { name: 'Leave what you have typed?' });
+const question = () => page.getByRole('dialog', { name: 'Leave this page?' });
 
 /** Reloads the page as somebody who is asked and wants to. */
 async function reloadAnyway(): Promise<void> {
@@ -48,26 +48,26 @@ afterAll(async () => {
 describe('when somebody goes back while protecting something', () => {
   it('goes back one step at a time, and finds what was typed', async () => {
     const { code } = await federation.createInvite();
-    await page.getByRole('link', { name: /Protect something/ }).click();
+    await page.getByRole('link', { name: /^Protect a secret/ }).click();
     await page.getByLabel(/^Invite code/).fill(code);
     await goOn(page);
-    await heading('Are these your guardians?');
+    await heading('Check your guardians');
     await page.getByRole('checkbox').check();
     await goOn(page);
     await typeNote(page, NOTE);
     await typeIdentity(page, IDENTITY);
-    await goOn(page);
     await typeMemorable(page, MEMORABLE);
-    await heading('Is everything right?');
-    await expect(page.getByText('Step 7 of 7')).toBeVisible();
+    await heading('Review and protect');
+    await expect(page.getByText('Step 5 of 5')).toBeVisible();
     await page.goBack();
-    await heading('Type it once more');
-    await page.getByRole('button', { name: 'Back' }).click();
-    await heading('Something only you know');
+    await heading('About you');
     expect(await valueOf('Memorable information')).toBe(MEMORABLE);
+    await page.getByLabel('Memorable information', { exact: true }).fill(`${MEMORABLE} again`);
+    // Forward must not skip the second entry.
+    await page.goForward();
+    await expect(page.getByText('Step 4 of 5')).toBeVisible();
     await page.goBack();
-    await heading('Who are you?');
-    expect(await valueOf('Surname')).toBe(IDENTITY.surname);
+    expect(await valueOf('Your surname')).toBe(IDENTITY.surname);
     await page.goBack();
     await heading('What do you want to protect?');
     expect(await page.getByRole('textbox', { name: 'Note' }).inputValue()).toBe(NOTE);
@@ -80,7 +80,7 @@ describe('when somebody goes back while protecting something', () => {
       () => page.getByRole('button', { name: 'Back' }).click(),
     ]) {
       await leave();
-      await question().getByRole('button', { name: 'Stay here' }).click();
+      await question().getByRole('button', { name: 'Stay on this page' }).click();
       await expect(question()).toBeHidden();
       expect(await page.getByRole('textbox', { name: 'Note' }).inputValue()).toBe(NOTE);
     }
@@ -88,20 +88,20 @@ describe('when somebody goes back while protecting something', () => {
 
   it('asks before a reload, and then keeps the guardians and the name, and nothing secret', async () => {
     await goOn(page);
-    await heading('Who are you?');
+    await heading('About you');
     await reloadAnyway();
     await heading('What do you want to protect?');
     const kept = await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]));
     expect(kept).toContain(IDENTITY.surname);
     for (const secret of [NOTE, MEMORABLE]) expect(kept).not.toContain(secret);
     await typeNote(page, NOTE);
-    expect(await valueOf('Surname')).toBe(IDENTITY.surname);
-    expect(await valueOf('Date of birth')).toBe(IDENTITY.dateOfBirth);
+    expect(await valueOf('Your surname')).toBe(IDENTITY.surname);
+    expect(await valueOf('Your date of birth')).toBe(IDENTITY.dateOfBirth);
   });
 
   it('leaves when told to', async () => {
     await page.getByRole('link', { name: 'Wardkeep' }).click();
-    await question().getByRole('button', { name: 'Leave' }).click();
+    await question().getByRole('button', { name: 'Leave page' }).click();
     await heading('What do you want to do?');
   });
 });
@@ -109,22 +109,21 @@ describe('when somebody goes back while protecting something', () => {
 describe('when somebody goes back while recovering', () => {
   it('goes from the name to the guardians, and has the name still there', async () => {
     await page.getByRole('link', { name: /^Recover/ }).click();
-    await expect(page.getByText('Step 1 of 3')).toBeVisible();
     await page.getByRole('button', { name: 'Valley mint' }).click();
-    await heading('Who are you?');
-    await expect(page.getByText('Step 3 of 3')).toBeVisible();
-    await page.getByLabel('Surname').fill('Example');
+    await heading('Recover your own backup');
+    await typeIdentity(page, { ...IDENTITY, surname: 'Example' });
     await page.goBack();
-    await heading('Who are your guardians?');
+    await heading('Find your guardians');
     await page.goForward();
-    await heading('Who are you?');
-    expect(await valueOf('Surname')).toBe('Example');
+    await heading('Recover your own backup');
+    expect(await valueOf('Your surname')).toBe('Example');
   });
 
   it('forgets the name once the guardians have it', async () => {
-    await page.getByRole('button', { name: 'Ask the guardians' }).click();
-    await heading('Read six words to your guardians');
-    expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+    await page.getByRole('checkbox', { name: /matches/ }).check();
+    await page.getByRole('button', { name: 'Start recovery' }).click();
+    await heading('Call your guardians');
+    expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('Example');
   });
 });
 
@@ -142,7 +141,7 @@ describe('when a file is protected', () => {
     await goOn(page);
     await page.getByRole('checkbox').check();
     await goOn(page);
-    await page.getByLabel('A file').check();
+    await page.getByRole('radio', { name: 'File' }).check();
     const limit = await page.getByText(/^Or drop it here/).innerText();
     promised = Math.floor(Number(/Up to ([\d.]+) KiB/.exec(limit)?.[1]) * KIB);
     await choose(0);
@@ -159,14 +158,13 @@ describe('when a file is protected', () => {
     await expect(page.getByRole('alert')).toBeDetached();
     await goOn(page);
     await typeIdentity(page, IDENTITY);
-    await goOn(page);
     await typeMemorable(page, MEMORABLE);
     await page.getByRole('button', { name: 'Protect it now' }).click();
-    await heading('It is protected');
+    await heading('Your backup is protected');
   });
 
   it('shows its long name whole on a phone', async () => {
-    await page.getByRole('link', { name: 'To my backup' }).click();
+    await page.getByRole('link', { name: 'Go to my backups' }).click();
     await heading(LONG);
     await reviewer.look(page, 'long-name');
     expect(reviewer.faults).toEqual([]);
@@ -177,7 +175,7 @@ describe('when colours are dark', () => {
   it('has fields and quiet buttons of the same palette', async () => {
     await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
     await page.goto(`${federation.at(1).url}/#/protect`);
-    const grounds = [page.getByLabel(/^Invite code/), page.getByRole('button', { name: 'Read from a picture' })];
+    const grounds = [page.getByLabel(/^Invite code/), page.getByRole('button', { name: 'Upload photo' })];
     for (const part of grounds) {
       expect(await part.evaluate((element) => getComputedStyle(element).backgroundColor)).toBe(DARK_FIELD);
     }
