@@ -106,7 +106,6 @@ describe('when an owner leaves a seed and a will to one person', () => {
     await expect(page.getByRole('button', { name: /^Print/ })).toBeVisible();
     await says(/Ben Sample/);
     const { screens, fields, words } = await journey.end(page);
-    console.log(screens, fields, words, journey.screens);
     expect(screens).toBeLessThanOrEqual(8);
     expect(fields).toBeLessThanOrEqual(12);
     expect(words).toBeLessThanOrEqual(800);
@@ -128,7 +127,6 @@ describe('when an owner leaves a seed and a will to one person', () => {
     await press('Protect the will');
     await says('“Will” is protected.');
     const { fields } = await journey.end(page);
-    console.log(journey.screens);
     // The journey ends back on the plan, which counts once, in its fuller state.
     const [start, plan, form, planAgain, ...more] = journey.screens;
     expect([planAgain?.title, more]).toEqual([plan?.title, []]);
@@ -188,14 +186,14 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '60 days' });
     await page.getByLabel('Will', { exact: true }).uncheck();
     await press('Save changes');
-    await page.waitForURL(/letters/);
+    await says('Plan saved.');
     await openPlans();
     await says('These items have different release conditions.');
     await follow('Release conditions');
     await says('These items have different settings: Will.');
     await look('conditions-differ');
     await press('Save changes');
-    await page.waitForURL(/letters/);
+    await says('Plan saved.');
     await openPlans();
     await says('Waiting period: 60 days.');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
@@ -239,6 +237,7 @@ describe('when the owner has further backups', () => {
   it('makes it the owner’s alone again, and can block every claim after their death', async () => {
     await renewNote();
     await page.getByLabel('Release only after my death').uncheck();
+    await look('about-you');
     await typeMemorable(page, MEMORABLE);
     await press('Change beneficiary');
     await page.getByLabel('No beneficiary').check();

@@ -121,6 +121,8 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const start = (chosen: DraftSecret): void =>
     enrolment.start({ secret: chosen, owner, memorable: isWill ? null : recovery.memorable, heirs, phrase, message });
   const keep = (next: DraftSecret): void => {
+    // The held secret is in use while the phrase is being tested.
+    if (enrolment.isRunning) return wipeSecret(next);
     if (held.current !== null) wipeSecret(held.current);
     held.current = next;
     setSecret(next);
@@ -143,7 +145,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
   const longest = Math.min(MESSAGE_LENGTH, Math.floor((room - AROUND_MESSAGE) / CHARACTER));
   const plan = heirs?.plan ?? null;
-  const shown = enrolment.isSending || (isOneScreen && enrolment.isRunning) ? 'run' : step;
+  const shown = enrolment.isSending ? 'run' : step;
   const isRenamed =
     shown === 'review' &&
     plan?.items.some(({ backup }) => backup.backupId !== backupId) === true &&
@@ -175,6 +177,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
                 {phraseFields}
                 <Hint>{t('plan.storedUnder', { name: fullName(known.identity) })}</Hint>
                 <ErrorNotice error={enrolment.error} />
+                <div role="status">{enrolment.isRunning ? t('phrase.checking') : null}</div>
               </>
             ) : null}
           </SecretStep>

@@ -107,6 +107,9 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
   // The shown item is saved last, so that a reload after a failure finds the draft and the unsaved items.
   const [items, setItems] = useState(() => [...plan.items.filter((item) => item !== shown), shown]);
   const [step, goTo] = usePlace<'plan' | number>('step', 'plan');
+  // The form would otherwise reappear while the next page loads.
+  const [isSaved, setSaved] = useState(false);
+  const isBusy = task.isRunning || isSaved;
   const hasPhrase = unlock !== 'quorum';
   const unreadableCount = unreadableExecutors(policy).length;
   const isEdited = JSON.stringify(draft) !== JSON.stringify(saved);
@@ -130,6 +133,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
       const onSaved = (next: PlanItem): void =>
         setItems((all) => all.map((each) => (each.backup === next.backup ? next : each)));
       await saveChanges(client, changes, onSaved, options);
+      setSaved(true);
       forget();
       forgetExcluded();
       const changed = changes[0]?.item.backup.backupId ?? backupId;
@@ -143,7 +147,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
   };
   const part = { draft, onChange: keep };
   return (
-    <UnsavedInputGuard isStored={task.isRunning || (step === 'plan' && !isEdited)}>
+    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && !isEdited)}>
       {step !== 'plan' ? (
         <Page key={step} title={t('family.person.title')} text={t('family.person.text')}>
           <BeneficiaryForm
@@ -154,7 +158,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
             onDone={(executor) => setPerson(step, executor)}
           />
         </Page>
-      ) : task.isRunning ? (
+      ) : isBusy ? (
         <Page key="run" title={t('family.saving')}>
           <GuardianProgress progress={task.progress} federation={federation} />
         </Page>

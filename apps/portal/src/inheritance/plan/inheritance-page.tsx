@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Text } from '@mantine/core';
+import { Alert, Button, SimpleGrid, Text } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -50,7 +50,7 @@ function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Eleme
         ))}
       </ul>
       {canGrow(plan) ? null : <Text size="sm">{t('plan.nameFirst')}</Text>}
-      <Group gap="sm">
+      <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
         {canGrow(plan) && !federation.isWindingDown ? (
           <>
             <Button variant="light" leftSection={<Icon name="plus" />} component={Link} to={`/inheritance/${id}/item`}>
@@ -72,7 +72,7 @@ function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Eleme
         >
           {t('family.toLetters')}
         </Button>
-      </Group>
+      </SimpleGrid>
     </SectionCard>
   );
 }
