@@ -31,6 +31,7 @@ import {
 } from './harness/index.js';
 
 const HOUR = 3_600_000;
+const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
 const QUORUM = [1, 2] as const;
 
 let browser: Browser;
@@ -56,7 +57,7 @@ async function browserOf(context: ClientContext): Promise<Person> {
 
 const claim = async (person: Pick<Enrolled, 'identity'>, choices: ClaimChoices = {}): Promise<string> =>
   (await claimAs(federation, person.identity, { device, ...choices })).claimId;
-const enrolled = async (): Promise<Enrolled> => enrolPerson(federation, { device: await time.device() });
+const enrolled = async (): Promise<Enrolled> => enrolPerson(federation, { device: await time.device(), seed: SEED });
 
 const look = (name: string): Promise<void> => reviewer.look(page, name);
 const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();

@@ -130,11 +130,10 @@ describe('when the owner looks after it', () => {
     await page.getByRole('button', { name: 'Start' }).click();
     await typeNote(page, 'the new share');
     await typeIdentity(page, { ...identity, surname: 'Example' });
-    await goOn(page);
     await typeMemorable(page, MEMORABLE);
     await page.getByRole('button', { name: 'Protect it now' }).click();
-    await heading('It is protected');
-    await page.getByRole('link', { name: 'To my backup' }).click();
+    await heading('Your backup is protected');
+    await page.getByRole('link', { name: 'Go to my backups' }).click();
     await heading('wallet');
     await says(/version 2/);
     expect(await page.getByText('Someone is claiming to be you').count()).toBe(0);

@@ -52,16 +52,15 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await typeNote(page, 'a note');
     await typeIdentity(page, identity);
     await page.getByLabel('Email for warnings').fill('ada@example');
-    await goOn(page);
-    await says('This is not an e-mail address.');
+    await page.keyboard.press('Tab');
+    await says('Enter an email address such as name@example.org.');
     await reviewer.look(page, 'warnings-typed');
     await page.getByLabel('Email for warnings').fill('ada@example.org');
-    await goOn(page);
     await typeMemorable(page, 'the blue boat at Arosa');
     await says('ada@example.org');
     await press('Protect it now');
-    await page.getByRole('heading', { name: 'It is protected' }).waitFor({ timeout: 60_000 });
-    await follow('To my backup');
+    await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
+    await follow('Go to my backups');
     await says('Your guardians cannot email you');
   });
 

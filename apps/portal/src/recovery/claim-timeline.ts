@@ -12,7 +12,7 @@ export type ClaimStep =
     };
 
 /** When the quorum of approvals was reached, by the guardians' clocks; null before that. */
-export function quorumReachedAt({
+function quorumReachedAt({
   approvals,
   approvalsNeeded,
   decisions,
