@@ -365,7 +365,6 @@ describe('when an owner recovers with a recovery kit', () => {
       seed.split(' '),
     );
     const { screens, fields, words } = await journey.end(page);
-    console.log('JOURNEY', JSON.stringify(journey.screens), words);
     expect(screens).toBe(5);
     expect(fields).toBeLessThanOrEqual(4);
     expect(words).toBeLessThanOrEqual(450);
