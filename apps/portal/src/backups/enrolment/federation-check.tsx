@@ -10,6 +10,8 @@ interface FingerprintCheckProps {
   readonly federation: FederationView;
   /** True if only the fingerprint authenticates the federation. */
   readonly mustCompare: boolean;
+  /** Replaces the instruction and the box's label, for a person who came with something other than an invite. */
+  readonly wording?: { readonly text: string; readonly label: string } | undefined;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
 }
@@ -18,6 +20,7 @@ interface FingerprintCheckProps {
 export function FingerprintCheck({
   federation,
   mustCompare,
+  wording,
   checked,
   onChange,
 }: FingerprintCheckProps): React.JSX.Element {
@@ -31,12 +34,12 @@ export function FingerprintCheck({
       <WindingDownNotice federation={federation} />
       <SectionCard title={federation.name} text={t('federation.rule', { guardians, approvals })}>
         <GuardianContacts federation={federation} />
-        <Text>{t('federation.fingerprintText')}</Text>
+        <Text>{wording?.text ?? t('federation.fingerprintText')}</Text>
         <PublicWords kind="fingerprint" words={federation.fingerprint} label={t('federation.fingerprint')} />
         <EarlierWords federation={federation} />
         <Checkbox
           size="md"
-          label={t(mustCompare ? compared : known)}
+          label={wording?.label ?? t(mustCompare ? compared : known)}
           checked={checked}
           onChange={(event) => onChange(event.currentTarget.checked)}
         />
@@ -45,7 +48,7 @@ export function FingerprintCheck({
   );
 }
 
-interface FederationCheckProps extends Pick<FingerprintCheckProps, 'federation' | 'mustCompare'> {
+interface FederationCheckProps extends Pick<FingerprintCheckProps, 'federation' | 'mustCompare' | 'wording'> {
   readonly onBack: () => void;
   readonly onDone: () => void;
   readonly loading?: boolean;

@@ -23,9 +23,14 @@ describe('when a beneficiary has typed the names', () => {
     });
   });
 
+  it('keeps the given names if only an earlier surname is typed', () => {
+    const typed = { ...draft, otherNames: [{ surname: 'Meier', givenNames: '' }] };
+    expect(claimOf(typed, 'en').heir?.otherNames).toEqual([maiden]);
+  });
+
   it('rejects another name that guardians could not read', () => {
     expect(() => checkOtherNames(draft, 0)).not.toThrow();
-    const numbers = { ...draft, otherNames: [{ surname: '123', givenNames: '' }] };
+    const numbers = { ...draft, otherNames: [{ surname: '123', givenNames: '4' }] };
     expect(() => checkOtherNames(numbers, 0)).toThrow(expect.objectContaining({ code: 'IDENTITY_MALFORMED' }));
   });
 

@@ -56,9 +56,11 @@ export function withPaper(draft: HeirsDraft, paper: Pick<ScannedPaper, 'owner' |
   };
 }
 
-/** Combines each non-empty other name with the date of birth. */
+/** Combines each non-empty other name with the date of birth. A surname alone keeps the given names. */
 function identitiesOf({ dead, otherNames }: Pick<HeirsDraft, 'dead' | 'otherNames'>): readonly IdentityInput[] {
-  return otherNames.filter(isNamed).map((name) => ({ ...dead, ...name }));
+  return otherNames
+    .filter(isNamed)
+    .map((name) => ({ ...dead, ...name, givenNames: name.givenNames.trim() || dead.givenNames }));
 }
 
 /** Validates the other names as guardians will. @throws ProtocolError as `normalizeIdentity` */

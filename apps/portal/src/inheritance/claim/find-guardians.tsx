@@ -7,6 +7,7 @@ import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { FederationCheck } from '../../backups/enrolment/federation-check.js';
 import { InviteStep } from '../../backups/enrolment/invite-step.js';
+import { findPaper } from '../../links/scanned-paper.js';
 import { Problem } from '../../shell/problem.js';
 import { usePlace } from '../../shell/use-place.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -14,7 +15,7 @@ import { Waiting } from '../../shell/waiting.js';
 type Found =
   | { readonly found: null }
   /** `invite` is set if only one node vouches for the federation. It is joined after the fingerprint check. */
-  | { readonly found: FederationView; readonly invite: string | null };
+  | { readonly found: FederationView; readonly invite: string | null; readonly isLetter?: boolean };
 
 /** A beneficiary's first two steps: find the federation and compare its fingerprint. */
 export function FindGuardians(props: {
@@ -44,7 +45,7 @@ export function FindGuardians(props: {
           onJoined={(federation, isKnown, code) => {
             onCode?.(code);
             if (isKnown) onFound(federation);
-            else setPlace({ found: federation, invite: null });
+            else setPlace({ found: federation, invite: null, isLetter: findPaper(code)?.flow === 'inherit' });
           }}
           onFound={(federation, invite) => {
             onCode?.('');
@@ -55,7 +56,9 @@ export function FindGuardians(props: {
       </Page>
     );
   }
-  const { found, invite } = place;
+  const { found, invite, isLetter = false } = place;
+  const hasEarlier = (found.earlierFingerprints ?? []).length > 0;
+  const forLetter = { text: t('heirs.compare'), label: t(hasEarlier ? 'heirs.comparedEarlier' : 'heirs.compared') };
   const go = (): void => {
     if (invite === null) onFound(found);
     else void task.run(async (client, options) => onFound(await client.join(invite, options)));
@@ -67,6 +70,7 @@ export function FindGuardians(props: {
       <FederationCheck
         federation={found}
         mustCompare={invite !== null}
+        wording={isLetter ? forLetter : undefined}
         loading={task.isRunning}
         onBack={() => void navigate(-1)}
         onDone={go}

@@ -146,6 +146,7 @@ export function OpenedPage(
           </Text>
           <Text c="dimmed">{t('left.text')}</Text>
         </div>
+        {children}
         {opened.map(({ manifestId, secrets: own }) => (
           <Secrets
             key={manifestId}
@@ -155,9 +156,8 @@ export function OpenedPage(
           />
         ))}
         {secrets.some(({ kind }) => DOCUMENTS.has(kind)) ? <Hint>{t('left.notLegal')}</Hint> : null}
-        <ItemList title={t('left.notOpened')} items={others} />
-        {children}
         <SeedGuide secrets={secrets} />
+        <ItemList title={t('heirs.otherItems')} items={others.filter(({ condition }) => condition !== 'READY')} />
         <GuardianList federation={federation} />
       </Stack>
       <Receipt opened={opened} federation={federation} report={report} />

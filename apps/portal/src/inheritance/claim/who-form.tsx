@@ -8,6 +8,8 @@ import { checkOtherNames, type Claimant, MAX_OTHER_NAMES, type HeirsDraft, type 
 
 function OtherNames(props: {
   readonly names: readonly OtherName[];
+  /** Used for a name whose given names are left empty. */
+  readonly givenNames: string;
   readonly onChange: (names: readonly OtherName[]) => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
@@ -25,6 +27,7 @@ function OtherNames(props: {
                 {...AS_TYPED}
                 autoComplete="off"
                 label={t(`identity.deceased.${part}`)}
+                placeholder={part === 'givenNames' ? props.givenNames : undefined}
                 value={name[part]}
                 onChange={(event) => change(at, { [part]: event.currentTarget.value })}
               />
@@ -79,7 +82,11 @@ export function DeadForm(props: {
         onBack={onBack}
         onDone={done}
       >
-        <OtherNames names={draft.otherNames} onChange={(otherNames) => onTyped({ ...draft, otherNames })} />
+        <OtherNames
+          givenNames={draft.dead.givenNames}
+          names={draft.otherNames}
+          onChange={(otherNames) => onTyped({ ...draft, otherNames })}
+        />
         <ErrorNotice error={error} />
       </IdentityForm>
     </>
