@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { generateSecretPhrase } from '@wardkeep/client';
-import { encodeClaimCode, encodePaperCode, parseInvite } from '@wardkeep/protocol';
+import { generateSecretPhrase, type ClientContext } from '@wardkeep/client';
+import { encodeClaimCode } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, joinedDevice, untilKnown, untilReplicated } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   approveHeirs,
@@ -10,6 +10,7 @@ import {
   englishOn,
   findGuardians,
   goOn,
+  goToPath,
   hold,
   Journey,
   launchChromium,
@@ -18,8 +19,10 @@ import {
   matchHeirs,
   Person,
   Reviewer,
+  scanCode,
   SIZES,
   skipPollingWaits,
+  takeOver,
   textOfDownload,
   typeHeir,
   typeIdentity,
@@ -264,20 +267,33 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
   const phrase = generateSecretPhrase();
   const DAY_SECONDS = 86_400;
 
+  /** Prints the owner's letter in the portal, and returns the link in its QR code. */
+  async function scanLetter(device: ClientContext): Promise<string> {
+    const owner = await Person.with(browser);
+    const printing = await takeOver(owner, url(), device);
+    await goToPath(printing, '/inheritance/letters');
+    await typeIdentity(printing, dead);
+    await printing.getByRole('button', { name: 'Add to the sheet' }).click();
+    await printing.getByText('Correct your name or date of birth').waitFor();
+    const code = await scanCode(printing.getByRole('article').getByRole('img'));
+    await owner.context.close();
+    // Without HTTPS the QR code holds only the end of the link. The links spec scans a whole one.
+    return `${url()}/#/letter/${code}`;
+  }
+
   it('gets from the letter to both secrets in 6 screens, 7 fields and 700 words', async () => {
-    const will = { dead, executors: [HEIR], phrase, together: 1, waitingSeconds: DAY_SECONDS };
+    const device = await joinedDevice(federation);
+    const will = { device, dead, executors: [HEIR], phrase, together: 1, waitingSeconds: DAY_SECONDS };
     const items = [
       await leaveWill(federation, { ...will, secrets: { 'Wallet seed': seed } }),
       await leaveWill(federation, { ...will, secrets: { 'My will': 'The house goes to Bruno.' } }),
     ];
-    const { surname, givenNames } = HEIR;
-    const invite = parseInvite(federation.plainInvite());
-    const letter = encodePaperCode({ invite, kind: 'letter', owner: dead, beneficiary: { surname, givenNames } });
+    const letter = await scanLetter(device);
     const time = new BrowserTime(federation);
     const heir = await Person.with(browser, { viewport: SIZES.phone });
     people.push(heir);
     await time.follow(heir);
-    page = await heir.open(`${url()}/#/letter/${letter}`);
+    page = await heir.open(letter);
     const journey = await Journey.start(page);
     const read = async (name: string): Promise<void> => {
       await says('call Guardian 3');
@@ -303,7 +319,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await goOn(page);
     await says('Grace Ngozi Okafor, born');
     // The letter fills in the beneficiary's name too. It is typed here so that the count holds for any letter.
-    expect(await page.getByLabel('Your surname').inputValue()).toBe(surname);
+    expect(await page.getByLabel('Your surname').inputValue()).toBe(HEIR.surname);
     await typeHeir(page, HEIR);
     await read('details');
     await press('Send claim');
@@ -340,7 +356,6 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await read('left');
 
     const { screens, fields, words } = await journey.end(page);
-    console.log('COUNT', journey.screens, words);
     expect(screens).toBeLessThanOrEqual(6);
     expect(fields).toBeLessThanOrEqual(7);
     expect(words).toBeLessThanOrEqual(700);

@@ -1,4 +1,4 @@
-import { enrol, nameExecutors } from '@wardkeep/client';
+import { enrol, nameExecutors, type ClientContext } from '@wardkeep/client';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol';
 import type { Page } from 'playwright-core';
@@ -13,6 +13,8 @@ interface Will {
   /** Null where guardians alone open it. */
   readonly phrase: string | null;
   readonly together: number;
+  /** The owner's device; defaults to a new one. */
+  readonly device?: ClientContext;
   /** Defaults to one second. */
   readonly waitingSeconds?: number;
   /** Texts by label. A label with “message” makes a message, and one with “seed” a wallet seed. */
@@ -27,7 +29,7 @@ export interface LeftBackup {
 
 /** Has somebody leave something in a trial federation: heirs wait for seconds. */
 export async function leaveWill(federation: RunningFederation, will: Will): Promise<LeftBackup> {
-  const device = await joinedDevice(federation);
+  const device = will.device ?? (await joinedDevice(federation));
   const { dead, phrase, together, waitingSeconds = 1 } = will;
   const { named, told } = await nameExecutors(
     device,
