@@ -11,7 +11,7 @@ import { Facts } from '../../shell/facts.js';
 import type { Item } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
 import { ItemList } from './item-list.js';
-import { SeedGuide } from './seed-guide.js';
+import { hasWallet, SeedGuide } from './seed-guide.js';
 import type { OpenedItem } from './use-opening.js';
 
 /** Kinds of secret that can hold a will. */
@@ -137,6 +137,14 @@ export function OpenedPage(
   const hidden = secrets.filter((secret) => !isMessage(secret));
   const openIds = new Set(opened.map(({ backupId }) => backupId));
   const others = items.filter(({ backupId }) => !openIds.has(backupId));
+  const show = ({ manifestId, secrets: own }: OpenedItem): React.JSX.Element => (
+    <Secrets
+      key={manifestId}
+      secrets={own}
+      onTaken={(secret) => setTaken((before) => new Set(before).add(secret))}
+      onKept={(secret) => setKept((before) => new Set(before).add(secret))}
+    />
+  );
   return (
     <Page title={t('left.title')}>
       <Stack gap="lg" className="ward-no-print">
@@ -147,15 +155,9 @@ export function OpenedPage(
           <Text c="dimmed">{t('left.text')}</Text>
         </div>
         {children}
-        {opened.map(({ manifestId, secrets: own }) => (
-          <Secrets
-            key={manifestId}
-            secrets={own}
-            onTaken={(secret) => setTaken((before) => new Set(before).add(secret))}
-            onKept={(secret) => setKept((before) => new Set(before).add(secret))}
-          />
-        ))}
+        {opened.filter((item) => !hasWallet(item.secrets)).map(show)}
         {secrets.some(({ kind }) => DOCUMENTS.has(kind)) ? <Hint>{t('left.notLegal')}</Hint> : null}
+        {opened.filter((item) => hasWallet(item.secrets)).map(show)}
         <SeedGuide secrets={secrets} />
         <ItemList title={t('heirs.otherItems')} items={others.filter(({ condition }) => condition !== 'READY')} />
         <GuardianList federation={federation} />

@@ -5,12 +5,18 @@ import { useTranslation } from 'react-i18next';
 
 const STEPS = ['write', 'restore', 'move'] as const;
 
+const SEEDS = ['bip39', 'seed'];
+
+/** Whether the guide applies to these secrets, which then belong right above it. */
+export const hasWallet = (secrets: readonly BackupSecret[]): boolean =>
+  secrets.some(({ kind }) => SEEDS.includes(kind) || kind === 'vault-share');
+
 /** Explains wallet seeds and vault shares to someone who has never used a wallet. Renders nothing for other secrets. */
 export function SeedGuide({ secrets }: { readonly secrets: readonly BackupSecret[] }): React.JSX.Element | null {
   const { t } = useTranslation();
   const has = (...kinds: string[]): boolean => secrets.some(({ kind }) => kinds.includes(kind));
-  const hasSeed = has('bip39', 'seed');
-  if (!hasSeed && !has('vault-share')) return null;
+  const hasSeed = has(...SEEDS);
+  if (!hasWallet(secrets)) return null;
   return (
     <SectionCard title={t(hasSeed ? 'left.seed.title' : 'left.vault.title')}>
       {hasSeed ? (
