@@ -19,7 +19,6 @@ import {
   matchHeirs,
   Person,
   Reviewer,
-  scanCode,
   SIZES,
   skipPollingWaits,
   takeOver,
@@ -27,6 +26,7 @@ import {
   typeHeir,
   typeIdentity,
 } from './harness/index.js';
+import { scanCode } from './harness/scan.js';
 import { setDisplay } from './harness/screens.js';
 
 const DEAD = { surname: 'Keller', givenNames: 'Ada Maria', dateOfBirth: '1931-02-03' };
