@@ -45,11 +45,11 @@ afterAll(async () => {
 });
 
 it('is added to a backup that has none, with the truth about who can send to it', async () => {
-  expect(await said('enrol', ...backup())).toContain('No e-mail will warn you');
+  expect(await said('enrol', ...backup())).toContain('No email will warn you');
   expect(await wardkeep(['mail', 'set', '--mail', 'anna@', ...state()])).toMatchObject({ json: { code: 'USAGE' } });
   await mustDo('mail', 'set', '--mail', 'first@example.org', ...state());
   await waitFor('every guardian to have the address', async () => (await shown()).unknown.length === 0);
-  expect(await said('mail', 'show', ...state())).toContain('No guardian can e-mail you');
+  expect(await said('mail', 'show', ...state())).toContain('No guardian can email you');
   await inbox.serve(federation.at(3));
   const found = await shown();
   expect(found).toMatchObject({ address: 'first@example.org', confirmed: false, senders: [3], nonSenders: [1, 2] });

@@ -1,13 +1,14 @@
 /** The ASCII armor of age files, as `age --armor` writes it. The library's decoder needs the whole file in memory. */
 import { base64 } from '@scure/base';
 import type { Chunks } from './age.js';
+import { utf8 } from './bytes.js';
 import { CryptoError } from './errors.js';
 
-const BEGIN = '-----BEGIN AGE ENCRYPTED FILE-----';
+const BEGIN = utf8('-----BEGIN AGE ENCRYPTED FILE-----');
 
 /** Whether a file is an armored age file, judged by its first 34 bytes or more. */
 export function isArmoredAge(start: Uint8Array): boolean {
-  return [...BEGIN].every((character, at) => character.charCodeAt(0) === start[at]);
+  return BEGIN.every((byte, at) => byte === start[at]);
 }
 
 /**

@@ -24,7 +24,7 @@ import { formatDuration } from '../terminal/time.js';
 function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
   const set = (address: string): string => `wardkeep mail set --backup ${backupId} --mail ${address}`;
   if (mail === null)
-    return [`No e-mail will warn you if somebody claims this backup. Add an address: ${set('ADDRESS')}`];
+    return [`No email will warn you if somebody claims this backup. Add an address: ${set('ADDRESS')}`];
   const { address, isConfirmed, isFromContact = false } = mail;
   if (isFromContact)
     return [`${address} is only in your contact text, which guardians on older software do not use: ${set(address)}`];
@@ -35,11 +35,11 @@ function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
 function senderLines(guardians: Record<'senders' | 'nonSenders' | 'unknown', readonly number[]>): string[] {
   const { senders, nonSenders, unknown } = guardians;
   if (senders.length + unknown.length === 0)
-    return ['No guardian can e-mail you, so no warning will arrive. Ask them to set up a mail server.'];
+    return ['No guardian can email you, so no warning will arrive. Ask them to set up a mail server.'];
   const line = (text: string, indexes: readonly number[]) => (indexes.length === 0 ? [] : [text + indexes.join(', ')]);
   return [
     ...line('Guardians that send warnings: ', senders),
-    ...line('Guardians that cannot e-mail you: ', nonSenders),
+    ...line('Guardians that cannot email you: ', nonSenders),
     ...line(
       "Guardians with unknown status (offline, older software, or a different policy than this folder's): ",
       unknown,
@@ -103,7 +103,7 @@ export function addConfirmMailCommand(program: Command, session: Session): void 
   defineCommand(program, session, {
     usage: 'confirm-mail [code]',
     args: ['the code that you received; omit it to request one'],
-    summary: "confirm that the guardians' e-mail reaches you",
+    summary: "confirm that the guardians' email reaches you",
     help: 'Run it without a code to have one sent to the address that wardkeep mail show prints, then again with that code.',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
