@@ -2,7 +2,7 @@ import { Button, PasswordInput, Stack, Text, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type MeResponse, ownMailRequest, ownPasswordRequest } from '@wardkeep/protocol';
-import { ErrorNotice, Form, Icon, Page, SectionCard } from '@wardkeep/ui';
+import { AS_TYPED, ErrorNotice, Form, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
@@ -135,7 +135,8 @@ function OwnMail({ me }: { readonly me: MeResponse }): React.JSX.Element {
       <Form noValidate onSubmit={submit}>
         <Stack>
           <TextInput
-            type="email"
+            {...AS_TYPED}
+            inputMode="email"
             autoComplete="email"
             label={t('ownMail.address')}
             description={t('ownMail.hint')}

@@ -115,7 +115,8 @@ function MailTest(): React.JSX.Element {
       <Form noValidate onSubmit={submit}>
         <Stack>
           <TextInput
-            type="email"
+            {...AS_TYPED}
+            inputMode="email"
             label={t('mailTest.to')}
             error={isWrong ? t('fields.address') : null}
             value={to}

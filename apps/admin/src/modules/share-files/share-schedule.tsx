@@ -18,6 +18,10 @@ export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedu
     done: t('shareFiles.scheduled'),
     onDone: () => setPassphrase(''),
   });
+  const stop = useAction('scheduleShareFiles', shareFilesResponse, {
+    refetch: ['shareFiles'],
+    done: t('shareFiles.unscheduled'),
+  });
   const submit = (): void => {
     const request = {
       schedule: { folder: folder.trim(), everyHours: Number(everyHours), keep: Number(keep), passphrase },
@@ -61,7 +65,7 @@ export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedu
             onChange={setPassphrase}
             error={wrong.includes('passphrase') ? t('shareFiles.tooShort') : null}
           />
-          <ErrorNotice error={save.error} />
+          <ErrorNotice error={save.error ?? stop.error} />
           <Group gap="sm">
             <Button type="submit" loading={save.isPending}>
               {t('common.save')}
@@ -69,8 +73,8 @@ export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedu
             {schedule === null ? null : (
               <Button
                 variant="default"
-                loading={save.isPending}
-                onClick={() => save.mutate({ body: { schedule: null } })}
+                loading={stop.isPending}
+                onClick={() => stop.mutate({ body: { schedule: null } })}
               >
                 {t('shareFiles.unschedule')}
               </Button>
