@@ -45,6 +45,11 @@ export class DevNode {
     return `http://127.0.0.1:${String(this.plan.adminPort)}`;
   }
 
+  /** A domain that cannot exist (RFC 2606). */
+  get mailDomain(): string {
+    return `${this.plan.name.toLowerCase().replaceAll(' ', '-')}.invalid`;
+  }
+
   get isUp(): boolean {
     return this.#running !== null;
   }

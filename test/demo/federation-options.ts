@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 export const FEDERATION_USAGE = `usage: npm run federation -- [options]
 
 Starts a federation of guardian nodes on this machine and keeps it up until Ctrl-C. For development only: all its
-guardians are one operator.
+guardians are one operator. Their email is printed instead of delivered.
 
   --guardians N            how many guardians; 5
   --recover-threshold T    parts that rebuild a key; a majority

@@ -1,12 +1,13 @@
 import { qrLines } from '@wardkeep/cli/dist/terminal/qr.js';
 import { table } from '@wardkeep/cli/dist/terminal/table.js';
-import { createdInvite, setupCompletedResponse } from '@wardkeep/protocol';
+import { createdInvite, loginResponse, setupCompletedResponse } from '@wardkeep/protocol';
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { DevFederation } from './dev-federation.js';
 import type { DevNode } from './dev-node.js';
 import { FEDERATION_USAGE, parseFederationOptions, type FederationOptions } from './federation-options.js';
+import { MailSink } from './mail-sink.js';
 import { makeScratch } from './scratch-folder.js';
 
 const OPERATOR = 'dev';
@@ -21,7 +22,21 @@ async function addOperator(node: DevNode): Promise<string> {
   const password = randomBytes(12).toString('base64url');
   const body = { name: OPERATOR, role: 'admin', password };
   await node.console.send({ method: 'POST', path: '/admin/v1/operators', body, answer: setupCompletedResponse });
+  await setOperatorMail(node, password);
   return password;
+}
+
+/** Only operators themselves can set their address, so this signs in. */
+async function setOperatorMail(node: DevNode, password: string): Promise<void> {
+  const call = async (method: string, path: string, body: object, token?: string): Promise<Response> => {
+    const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
+    const response = await fetch(`${node.adminUrl}/admin/v1/${path}`, { method, headers, body: JSON.stringify(body) });
+    if (!response.ok) throw new Error(`${path} on ${node.plan.name} responded with status ${String(response.status)}`);
+    return response;
+  };
+  const { token } = loginResponse.parse(await (await call('POST', 'login', { name: OPERATOR, password })).json());
+  await call('PUT', 'me/mail', { address: `${OPERATOR}@${node.mailDomain}` }, token);
+  await call('POST', 'logout', {}, token);
 }
 
 function show(federation: DevFederation, logins: readonly Login[], invite: string | null): void {
@@ -37,7 +52,7 @@ function show(federation: DevFederation, logins: readonly Login[], invite: strin
   } else lines.push('The federation is not founded yet. See wardkeep federation --help.', '');
   lines.push(
     `Folders of the nodes (--dir): ${join(federation.plan.folder, 'guardian-1')} and so on`,
-    'Ctrl-C ends it.',
+    'Email from the guardians is shown below and is not delivered. Ctrl-C stops the federation.',
   );
   process.stdout.write(`${lines.join('\n')}\n`);
 }
@@ -68,6 +83,9 @@ async function run(options: FederationOptions): Promise<void> {
   });
   scratch.atEnd(() => federation.killNow());
   await federation.start();
+  // With --json, standard output holds only the one object.
+  const sink = await MailSink.start((text) => (options.json ? process.stderr : process.stdout).write(text));
+  for (const node of federation.nodes) await sink.serve(node);
   const logins: Login[] = [];
   for (const node of federation.nodes) logins.push({ node, password: isNew ? await addOperator(node) : null });
   if (options.isSealed && !(await federation.isSealed())) await federation.found(say);
@@ -80,6 +98,7 @@ async function run(options: FederationOptions): Promise<void> {
   await scratch.untilStopped();
   say('stopping …');
   await federation.stop();
+  await sink.stop();
   scratch.clean();
 }
 

@@ -14,7 +14,7 @@ const TIMEOUT_MS = 60_000;
 const SOCKET_PATH_BYTES = process.platform === 'linux' ? 107 : 103;
 
 interface ConsoleRequest<T> {
-  readonly method: 'GET' | 'POST' | 'DELETE';
+  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   readonly path: string;
   readonly body?: unknown;
   /** Schema of the response. */
