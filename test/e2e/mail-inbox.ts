@@ -46,7 +46,9 @@ export class MailInbox {
 
   /** The recipients who were warned that a recovery claim is open, sorted. */
   warned(): string[] {
-    const warnings = this.mails.filter(({ subject }) => subject === 'Wardkeep: Somebody asks for your backup');
+    const warnings = this.mails.filter(
+      ({ subject }) => subject === 'Wardkeep: Someone is trying to recover your backup',
+    );
     return warnings.map(({ to }) => to).sort();
   }
 

@@ -1,8 +1,10 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import type { ReshareStage } from '@wardkeep/protocol';
+import { open } from './commands/claim.js';
 import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';
 import type { Terms } from './commands/owner-key.js';
+import { checkClaimantMail } from './invariants/cases.js';
 import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
@@ -33,6 +35,13 @@ const enrolWill = (name: string, changes?: Partial<Terms>) =>
   on(name, the.enrol, { terms: terms(changes), withWill: true });
 const inherit = (name: string, claimant = 'Eva') =>
   on(name, the.claimAsHeir, { claimant, isFraud: false, voters: QUORUM });
+const EVA = { kind: 'inheritance', claimant: 'Eva' } as const;
+const inheritWithMail = (name: string, address: string) =>
+  on(
+    name,
+    { ...the.claimAsHeir, run: (life, owner) => open(life, owner, EVA, QUORUM, address) },
+    { claimant: EVA.claimant, isFraud: false, voters: QUORUM },
+  );
 const wait = (days: number) => on('everybody', the.wait, { days });
 const replace = (count: number, until: ReshareStage = 'done') => on('everybody', the.replace, { count, until });
 
@@ -120,6 +129,20 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('G1', the.restore),
     wait(200),
     replace(2),
+    concludeClaims,
+  ),
+  'mail-to-claimant': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('G1', the.saveShareFile),
+    on('Ada', the.die),
+    inheritWithMail('Ada', 'eva@claimant.example'),
+    wait(1),
+    on('G1', the.restore),
+    replace(2),
+    wait(65),
+    wait(1),
+    async (life) => checkClaimantMail(life, 'eva@claimant.example'),
     concludeClaims,
   ),
   'plan-changed-during-dealing': script(

@@ -174,6 +174,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /peer/v1/health/summary | public | peer (header)', api.summaryResponse, 'Compare inventory digests'],
   ['POST /peer/v1/health/versions | public | peer (header)', api.versionListResponse, 'List backup versions'],
   ['GET /peer/v1/hello | public | peer (statement)', api.helloResponse, 'Get the node’s card, version and time'],
+  ['POST /peer/v1/claim-mail | public | peer (header)', api.claimMailResponse, "Get the status of a claimant's mail"],
   ['POST /peer/v1/notices | public | peer (header)', api.changeNotificationsResponse, 'Get the notification status'],
   ['POST /peer/v1/offer | public | peer (header)', api.offerResponse, 'Offer statement ids'],
   ['POST /peer/v1/parcel | public | peer (header)', api.deliveryResponse, 'Deliver a missed enrolment'],

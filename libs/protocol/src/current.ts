@@ -385,6 +385,16 @@ export {
   type Reminder,
 } from './claims/notifications.js';
 export {
+  CLAIMANT_EVENTS,
+  type ClaimantEvent,
+  type ClaimantFacts,
+  type ClaimantItem,
+  type ClaimantStep,
+  claimantMailTurns,
+  findClaimantStep,
+  withPeerProgress,
+} from './claims/claimant-step.js';
+export {
   ballotsOf,
   findEffectiveVote,
   requireDeathProof,
@@ -704,6 +714,7 @@ export {
   type MailResponse,
   type MailTestRequest,
   type MailTestResponse,
+  parseMailSender,
 } from './api/admin/mail.js';
 export {
   assigneeRequest,
@@ -858,6 +869,9 @@ export {
   ceremonyResponse,
   ceremonySignaturesBody,
   changeNotificationsBody,
+  claimMailBody,
+  claimMailResponse,
+  type ClaimMailResponse,
   changeNotificationsResponse,
   deliveryHead,
   deliveryResponse,

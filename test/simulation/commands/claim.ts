@@ -53,12 +53,14 @@ export async function open(
   owner: Owner,
   who: { kind: Kind; claimant: string },
   voters: Voters,
+  contact = '',
 ): Promise<void> {
   const device = life.federation.site.network.device();
   const isHeir = who.kind === 'inheritance';
   const evidence = [{ mediaType: 'application/pdf', kind: 'death', bytes: EVIDENCE }] as const;
   const input = {
     identity: identityOf(owner.name),
+    contact,
     ...(isHeir && { heir: { identity: identityOf(who.claimant) }, evidence }),
   };
   const openedAt = Date.now();

@@ -8,7 +8,7 @@ import { type Guardian, OperatorError } from '../world/guardian.js';
 /** The death certificate that every heir uploads. */
 export const EVIDENCE = Buffer.from('%PDF-1.7 death certificate');
 
-const CLAIM_SUBJECT = /Somebody (asks|says)|Guardians (agree|believe)/;
+const CLAIM_SUBJECT = /Someone (is trying|has claimed)|Your guardians (have approved|believe)/;
 
 /** Those who have no excuse: they hold the backup, and have had time to fetch what belongs to it. */
 function informedGuardians(life: Life, { owner }: RealClaim): Guardian[] {
@@ -27,6 +27,13 @@ export function checkNotices(life: Life, claim: RealClaim): void {
     for (const address of addressesToNotify(life.situationOf(claim.owner), claim))
       if (!sent.some(({ from, to }) => from === name && to === address))
         life.fail('notice', `${name} has not told ${address} of ${claim.name}`);
+}
+
+/** Call it once a claim's wait is over. Whichever guardians sent them, the claimant got each step once. */
+export function checkClaimantMail(life: Life, address: string): void {
+  const subjects = life.federation.site.network.mail.filter(({ to }) => to === address).map(({ subject }) => subject);
+  if (new Set(subjects).size < subjects.length || !subjects.some((subject) => subject.includes('ready to open')))
+    life.fail('notice', `${address} got: ${subjects.join('; ')}`);
 }
 
 /** Call it for an open claim of heirs. */

@@ -73,9 +73,9 @@ export function heirsOn(node: RecoveryNode) {
     },
 
     /** Opens a claim on what Ada has left. */
-    async claim(identity = HEIR, more: Partial<Heir> = {}): Promise<BuiltClaim> {
+    async claim(identity = HEIR, more: Partial<Heir> = {}, contact = '+41 44'): Promise<BuiltClaim> {
       const [{ config }, heir] = [node.federation, { identity, ...more }];
-      const about = { config, identity: IDENTITY, contact: '+41 44', heir, now: node.clock.now() };
+      const about = { config, identity: IDENTITY, contact, heir, now: node.clock.now() };
       const built = await buildClaim(about, systemRng);
       await node.claims.open({ claim: built.claim.text, parcels: [...built.parcels] });
       return built;

@@ -14,6 +14,8 @@ export type SmtpStep = 'MAIL FROM' | 'RCPT TO' | 'DATA';
 export async function startMailServer(port: number, password: string, refused?: string) {
   const mails: string[] = [];
   const logins: string[] = [];
+  /** The EHLO name and envelope of each message. */
+  const envelopes: { greeting: string; from: string; to: string; isUtf8: boolean }[] = [];
   /** Replies such as `530 5.7.0 authentication required`, given instead of success until they are deleted. */
   const failures = new Map<SmtpStep, string>();
   const failureAt = (step: SmtpStep): Error | undefined => {
@@ -32,7 +34,11 @@ export async function startMailServer(port: number, password: string, refused?: 
     onMailFrom: (_address, _session, done) => done(failureAt('MAIL FROM')),
     onRcptTo: ({ address }, _, done) =>
       done(address === refused ? errorOf(`550 5.1.1 <${address}>: nobody has this address`) : failureAt('RCPT TO')),
-    onData: (stream, _, done) => {
+    onData: (stream, { hostNameAppearsAs: greeting, envelope: { mailFrom, rcptTo } }, done) => {
+      if (mailFrom !== false) {
+        const isUtf8 = mailFrom.args !== false && Object.hasOwn(mailFrom.args, 'SMTPUTF8');
+        envelopes.push({ greeting, from: mailFrom.address, to: rcptTo.map(({ address }) => address).join(), isUtf8 });
+      }
       let text = '';
       stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
       stream.on('end', () => {
@@ -43,7 +49,7 @@ export async function startMailServer(port: number, password: string, refused?: 
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const stop = () => new Promise<void>((resolve) => server.close(() => resolve()));
-  return { mails, logins, failures, stop };
+  return { mails, logins, envelopes, failures, stop };
 }
 
 const errorOf = (reply: string): Error =>

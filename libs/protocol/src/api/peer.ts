@@ -167,6 +167,20 @@ export const changeNotificationsBody = z.strictObject({ epoch: epochField });
 export const changeNotificationsResponse = z.object({ status: z.enum(['idle', 'sending', 'done']) });
 export type ChangeNotificationsStatus = z.infer<typeof changeNotificationsResponse>['status'];
 
+/** POST /peer/v1/claim-mail: what the guardian knows about the mail to one claimant. It holds no address. */
+export const claimMailBody = z.strictObject({ claimId: statementIdField });
+export const claimMailResponse = z.object({
+  /** Whether the guardian has a mail server and the claimant's address. */
+  canSend: z.boolean(),
+  /** The keys of the steps that some guardian has mailed. */
+  sent: z.array(z.string().max(64)).max(64),
+  /** The backups that the guardian shows the claimant, with the end of its own wait for each. */
+  items: z
+    .array(z.object({ backupId: z.string().max(64), opensAt: timestampField.nullable(), isOpened: z.boolean() }))
+    .max(LIMITS.backupsPerClaim),
+});
+export type ClaimMailResponse = z.infer<typeof claimMailResponse>;
+
 /** POST /peer/v1/reshare/seat: the guardian's card, with fresh keys, for a future epoch. */
 export const nextEpochKeysBody = z.strictObject({ epoch: epochField });
 export const nextEpochKeysResponse = z.object({ card: envelopeTextField, announcement: envelopeTextField });

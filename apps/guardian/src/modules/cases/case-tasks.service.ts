@@ -95,19 +95,19 @@ export class CaseTasksService {
    * Calls `notify` once if any task is new, in the transaction that marks the tasks as announced. Neither a restart nor
    * another process announces a task again.
    */
-  async announce(notify: (tx: Tx) => Promise<void>): Promise<void> {
-    const keys = (await this.listWaiting()).map(({ key }) => key);
-    const unknown = keys.filter((key) => !this.#announced.has(key));
+  async announce(notify: (tx: Tx, newKinds: readonly CaseTaskKind[]) => Promise<void>): Promise<void> {
+    const tasks = await this.listWaiting();
+    const unknown = tasks.filter(({ key }) => !this.#announced.has(key));
     const until = this.clock.now() + ANNOUNCED_MS;
     if (unknown.length > 0) {
       await this.db.write(async (tx) => {
-        let isNew = false;
-        for (const key of unknown)
-          if (await this.nonces.useWithin(tx, 'case-task', sha256(utf8(key)), until)) isNew = true;
-        if (isNew) await notify(tx);
+        const newKinds: CaseTaskKind[] = [];
+        for (const { key, kind } of unknown)
+          if (await this.nonces.useWithin(tx, 'case-task', sha256(utf8(key)), until)) newKinds.push(kind);
+        if (newKinds.length > 0) await notify(tx, newKinds);
       });
     }
-    this.#announced = new Set(keys);
+    this.#announced = new Set(tasks.map(({ key }) => key));
   }
 
   /** Anyone can open claims, so only those on which a guardian has acted cost more than their share of one query. */

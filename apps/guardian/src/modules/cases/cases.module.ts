@@ -47,6 +47,6 @@ import { InheritanceCaseService } from './inheritance-case.service.js';
     DeathNoticeViewService,
     InheritanceCaseService,
   ],
-  exports: [CaseTasksService, ClaimCountsRepository],
+  exports: [CaseTasksService],
 })
 export class CasesModule {}

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { CLAIM_STATUSES, type ClaimStatus } from '@wardkeep/protocol';
 import type { ExpressionBuilder } from 'kysely';
-import { assertRows, countRows, kysely } from '../../platform/database/index.js';
+import { assertRows, kysely } from '../../platform/database/index.js';
 import type { Database, Reads, RowOf, Tables } from '../../platform/database/index.js';
-import { lacksVoteBy, LIVE } from '../claims/claim-queries.js';
+import { LIVE } from '../claims/claim-queries.js';
 
 const COUNT = { status: CLAIM_STATUSES, many: 'integer' } as const;
 const ACTIVE = {
@@ -35,20 +35,6 @@ export class ClaimCountsRepository {
     assertRows(COUNT, rows);
     const none = { open: 0, approved: 0, released: 0, rejected: 0, vetoed: 0, withdrawn: 0, expired: 0 };
     return { ...none, ...Object.fromEntries(rows.map(({ status, many }) => [status, many])) };
-  }
-
-  /**
-   * Counts the open claims on which a guardian has neither voted nor vouched for a vote. Heirs' claims count once they are
-   * admitted.
-   *
-   * @param signingKeys - The guardian's keys of all generations in the current epoch.
-   */
-  async countWaiting(reader: Reads, ...signingKeys: readonly string[]): Promise<number> {
-    const query = countRows('claims')
-      .where('status', '=', 'open')
-      .where((eb) => eb.or([eb('kind', '<>', 'inheritance'), eb('admitted_at', 'is not', null)]))
-      .where(lacksVoteBy(signingKeys));
-    return reader.scalar(query);
   }
 
   /**

@@ -12,7 +12,7 @@ const statementsOnClaim = (eb: Claim) =>
   eb.selectFrom('statements as s').whereRef('s.claim_id', '=', 'claims.claim_id');
 
 /** The condition that a claim has neither a vote nor a vouch by any of these keys. */
-export const lacksVoteBy = (signingKeys: readonly string[]) => (eb: Claim) => {
+const lacksVoteBy = (signingKeys: readonly string[]) => (eb: Claim) => {
   const votes = statementsOnClaim(eb).select('s.id').where('s.type', 'in', ['vote', 'vouch']);
   return eb.not(eb.exists(votes.where('s.signer_key', 'in', signingKeys)));
 };

@@ -124,6 +124,12 @@ export class ClaimRepository {
     return (await reader.all(query.limit(MAX_DUE))).map((row) => row.claim_id);
   }
 
+  /** Admitted claims that still lack a quorum of approvals, and expire before a time. */
+  async listUndecided(reader: Reads, before: number): Promise<string[]> {
+    const query = claimIds.where('status', '=', 'open').where('expires_at', '<=', before);
+    return (await reader.all(query.where('admitted_at', 'is not', null).limit(MAX_DUE))).map((row) => row.claim_id);
+  }
+
   /**
    * The oldest claim with an unchecked identity, taking origins in turn. Each check may cost an Argon2id call, so an origin
    * that submits a thousand backdated claims must delay only its own.

@@ -8,7 +8,6 @@ import { FakeClock } from '../../testing/fake-clock.js';
 import { logFor } from '../../testing/log-for.js';
 import { insertRow } from '../../testing/tables.js';
 import { ConfigRepository } from '../membership/config.repository.js';
-import { ClaimCountsRepository } from '../cases/claim-counts.repository.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { LogReaderService } from './log-reader.service.js';
@@ -103,28 +102,13 @@ describeOnBothEngines('LogRepository', (databases) => {
 });
 
 describeOnBothEngines('what is read off statements', (databases) => {
-  const claim = {
-    kind: 'recovery',
-    path: 'p',
-    session_key: 's',
-    sealing_key: 's',
-    identity_digest: 'd',
-    origin: 'client',
-  };
-  const openClaim = { ...claim, status: 'open', identity_status: 'pending', opened_at: 1, expires_at: 2 };
-
-  it('tells mail what is new and how many claims wait for a vote', async () => {
+  it('tells mail what is new', async () => {
     const database = await databases.open();
     const statements = new StatementRepository();
-    const claims = new ClaimCountsRepository();
     const before = await statements.lastSeq(database);
     await record(database, statementOf('a', { type: 'claim' }), statementOf('b', { claim_id: 'voted' }));
     await record(database, statementOf('c', { claim_id: 'voted', type: 'vouch', signer_key: 'next' }));
-    await database.write(async (tx) => {
-      for (const id of ['voted', 'waiting']) await insertRow(tx, 'claims', { ...openClaim, claim_id: id });
-    });
-    const waiting = await Promise.all(['k', 'next', 'other'].map((key) => claims.countWaiting(database, key)));
-    expect([before, ...waiting]).toEqual([0, 1, 1, 2]);
+    expect(before).toBe(0);
     const newsAfter = (seq: number) => statements.listLatestByType(database, seq, ['claim', 'veto']);
     expect([await newsAfter(0), await newsAfter(1)]).toEqual([[{ type: 'claim', last: 1 }], []]);
     expect(await statements.lastSeq(database)).toBe(3);

@@ -5,7 +5,7 @@ import { DAY } from '../../testing/heirs.fixture.js';
 import { WebhookSettingsRepository } from './webhooks/webhook-settings.repository.js';
 import { type Notified, startNotified } from './notified.fixture.js';
 
-const ASKED = 'ada@example.org: Wardkeep: A guardian has been told that you have died';
+const ASKED = 'ada@example.org: Wardkeep: Your death was reported: please check in';
 
 describeOnBothEngines('when a guardian says that somebody has died', (databases) => {
   let notified: Notified;
@@ -23,7 +23,7 @@ describeOnBothEngines('when a guardian says that somebody has died', (databases)
     await notified.settle();
     const [mail = ''] = mails;
     expect(mail).toContain('http://127.0.0.1:1/#/backups');
-    expect(mail).toContain('January 15, 2031');
+    expect(mail).toContain('15 January 2031');
     for (const secret of ['Löwe', 'Ada Maria', '1984', '+41 44']) expect(mail).not.toContain(secret);
     expect(await notified.read()).toEqual([ASKED]);
     expect(await notified.later(14 * DAY - 1)).toEqual([]);

@@ -37,17 +37,17 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     expect(mail).toContain('To: ada@example.org');
     expect(mail).toContain('http://127.0.0.1:1/#/backups');
     for (const secret of ['Löwe', 'Ada Maria', '1984', 'Cara', claim.id]) expect(mail).not.toContain(secret);
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: Somebody asks for your backup']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: Someone is trying to recover your backup']);
     for (const index of others) await node.voteAs(index, claim.id);
     await node.sweeper.sweep();
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: Guardians agree to hand over your backup']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: Your guardians have approved a recovery']);
     await node.sayAs('ada', 'veto', { claimId: claim.id, backupId: sealed.manifest.body.header.backupId });
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: Nobody asks for your backup any more']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: The recovery of your backup has ended']);
     await node.sweeper.sweep();
     expect(await read()).toEqual([]);
     const about = { claimId: claim.id, backupId: sealed.manifest.body.header.backupId, ownerKey: textOf(keyOf('ada')) };
     for (const index of node.quorum) await node.takeAs(index, 'override', about);
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: Guardians go on although you have stopped it']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: A recovery that you stopped is going ahead']);
   });
 
   it('tells the owner at the admission of heirs, others from the certificate on, and each once at every step', async () => {
@@ -55,10 +55,10 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     const built = await heirs.claim();
     await heirs.admitAs(node.others[0]!, built);
     await node.identityChecked(built.claim.id);
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: Somebody says that you have died']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: Someone has claimed your inheritance']);
     await heirs.certify(built, sealed);
     await settle();
-    expect(mails.find((mail) => mail.includes('To: ada@'))).toContain('January 15, 2031');
+    expect(mails.find((mail) => mail.includes('To: ada@'))).toContain('15 January 2031');
     const others = ['cara@example.org', 'notary@example.org'];
     const toOthers = (await read()).map((line) => line.split(':')[0]);
     expect(toOthers).toEqual(['ada@example.org', ...others]);
@@ -78,8 +78,8 @@ describeOnBothEngines('when people are told of claims', (databases) => {
       await node.get(ReleaseRepository).insert(tx, { ...row, release_id: 'r', released_at: node.clock.now() });
       await node.get(ClaimSettlementService).release(tx, standing);
     });
-    expect((await read())[0]).toBe('ada@example.org: Wardkeep: What you have left was handed over');
-    expect(await node.count('notices', "recipient <> '' AND sent_at IS NULL")).toBe(0);
+    expect((await read())[0]).toBe('ada@example.org: Wardkeep: Your backup was released as an inheritance');
+    expect(await node.count('notices', "recipient NOT IN ('', 'claimant') AND sent_at IS NULL")).toBe(0);
   });
 
   it('tells an owner of eight claims a day that one guardian has let in, and always of a certificate', async () => {
@@ -93,7 +93,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     }
     expect(await read()).toHaveLength(8);
     await heirs.certify(claims.at(-1)!, sealed);
-    expect((await read())[0]).toBe('ada@example.org: Wardkeep: Guardians believe that you have died');
+    expect((await read())[0]).toBe('ada@example.org: Wardkeep: Your guardians believe that you have died');
   });
 
   it('does not tell others that a claim has ended of which they never heard', async () => {
@@ -104,7 +104,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     expect(await read()).toHaveLength(1);
     const text = node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id });
     await node.statements.accept({ text }, 'client');
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: Nobody asks for what you have left any more']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: The inheritance claim on your backup has ended']);
   });
 
   describe('and the mail server is down for a week', () => {
@@ -122,7 +122,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
       await start();
       const subjects = await read();
       expect(subjects).toHaveLength(3);
-      expect(subjects[0]).toBe('ada@example.org: Wardkeep: Guardians believe that you have died');
+      expect(subjects[0]).toBe('ada@example.org: Wardkeep: Your guardians believe that you have died');
       expect((await state())?.heirs?.waiting?.isDoubled).toBe(false);
       await node.sweeper.sweep();
       expect(await read()).toEqual([]);

@@ -30,6 +30,8 @@ export interface Notified {
   start(refused?: string): Promise<MailServer>;
   /** Makes everything in the outbox due now. */
   retry(): Promise<void>;
+  /** Delivers what is due by the node's clock, and leaves the rest queued. */
+  deliverDue(): Promise<void>;
   /** Until nothing waits: whatever is to be tried again is tried at once. */
   settle(): Promise<void>;
   /** Receiver and subject of what came since it was asked last, in the order of the alphabet. */
@@ -74,6 +76,11 @@ export async function startNotified(
     sealed,
     retry,
     settle,
+    deliverDue: () =>
+      eventually(async () => {
+        node.get(OutboxService).wake();
+        return (await node.count('outbox', `due_at <= ${node.clock.now()}`)) === 0;
+      }),
     read,
     start: async (refused) => (server = await startMailServer(port, '', refused)),
     async later(ms) {

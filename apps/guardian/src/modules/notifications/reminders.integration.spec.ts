@@ -77,7 +77,7 @@ describeOnBothEngines('when a federation winds down', (databases) => {
   });
   afterEach(() => notified.stop());
 
-  const CLOSING = 'ada@example.org: Wardkeep: Move your backup: your guardians come to an end';
+  const CLOSING = 'ada@example.org: Wardkeep: Your guardians are closing: move your backup';
 
   it('tells owners, and their heirs after 60 days of silence, each once', async () => {
     expect(await notified.later(1)).toEqual([CLOSING]);

@@ -14,7 +14,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
-import type { ClaimSnapshot, BackupSnapshot } from '../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, type BackupSnapshot, visibleBackups } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -58,7 +58,7 @@ export class ClaimQueryService {
       // A leaked query must not let its holder follow the claim for weeks.
       requireFresh(query.body.issuedAt, this.clock.now());
     });
-    const visible = isJoined ? [] : this.visibleBackups(snapshot);
+    const visible = isJoined ? [] : visibleBackups(snapshot, this.clock.now());
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
       row,
@@ -88,16 +88,6 @@ export class ClaimQueryService {
     const { approvedAt, delayEndsAt, expiresAt } = state;
     if (approvedAt === null || delayEndsAt === null) return claim.expires_at;
     return this.clock.now() < delayEndsAt ? delayEndsAt + LIMITS.claimLifetimeSeconds * 1000 : expiresAt;
-  }
-
-  /** Reveals only claimable versions, after approval and the earlier of the backup's and the federation's delay. */
-  private visibleBackups({ state, backups }: ClaimSnapshot): readonly BackupSnapshot[] {
-    const now = this.clock.now();
-    const isOver = (at: number | null): boolean => at !== null && at <= now;
-    if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
-    return backups.filter(
-      (backup) => backup.isClaimable && (isOver(state.delayEndsAt) || isOver(backup.state.releasableAt)),
-    );
   }
 
   /** Omits a backup whose epoch part has not reached this node, since the client could not use it. */

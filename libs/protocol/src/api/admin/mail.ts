@@ -1,19 +1,27 @@
 /** Admin API schemas for a node's outgoing mail. */
 import * as z from 'zod';
+import { mailAddressField, parseMailAddress } from '../../input/mail-address.js';
 import { timestampField } from '../../statements/fields.js';
 import type { ReadonlyView } from './view.js';
 
 /** SMTP transport security: implicit TLS, STARTTLS, or none (loopback only). */
 export const MAIL_SECURITY = ['tls', 'starttls', 'none'] as const;
 
-const ADDRESS_WITH_NAME = /^([^<>"(),:;@\\\p{Cc}]*)<([^<>]+)>$/u;
+/** A quoted or plain display name, then an address in angle brackets (RFC 5322 §3.4). A plain name may have a comma. */
+const ADDRESS_WITH_NAME = /^(?:"((?:[^"\\\p{Cc}]|\\\P{Cc})*)"\s*|([^<>"@\\\p{Cc}]*))<([^<>]+)>$/u;
 
-/** The sender: a bare address, or one with a display name such as `Ada <ada@example.org>`. */
+/** Splits a sender such as `"Lovelace, Ada" <ada@example.org>`. Returns null unless it has exactly one address. */
+export function parseMailSender(text: string): { readonly name: string; readonly address: string } | null {
+  const [, quoted, plain = '', typed = text] = ADDRESS_WITH_NAME.exec(text.trim()) ?? [];
+  const address = parseMailAddress(typed);
+  return address === null ? null : { name: (quoted?.replaceAll(/\\(.)/gu, '$1') ?? plain).trim(), address };
+}
+
 const mailSender = z
   .string()
   .trim()
-  .max(254)
-  .refine((text) => z.email().safeParse(ADDRESS_WITH_NAME.exec(text)?.[2] ?? text).success, {
+  .max(254, { abort: true })
+  .refine((text) => parseMailSender(text) !== null, {
     error: 'must be an address, alone or as in Ada <ada@example.org>',
   });
 
@@ -64,7 +72,7 @@ export const mailResponse = z.object({
 export type MailResponse = ReadonlyView<z.infer<typeof mailResponse>>;
 
 /** POST /admin/v1/mail/test: sends a test message immediately and reports the result. */
-export const mailTestRequest = z.strictObject({ to: z.email().max(254) });
+export const mailTestRequest = z.strictObject({ to: mailAddressField });
 export type MailTestRequest = z.infer<typeof mailTestRequest>;
 export const mailTestResponse = z.object({ sentAt: timestampField });
 export type MailTestResponse = ReadonlyView<z.infer<typeof mailTestResponse>>;

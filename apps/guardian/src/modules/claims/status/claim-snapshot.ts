@@ -110,3 +110,12 @@ export function requireLive(claim: ClaimRow): ClaimRow {
 /** Returns the guardians that have admitted the claim, explicitly or by approving it. */
 export const admittingGuardians = ({ admissions, votes }: KnownFacts) =>
   admittersOf({ admissions, votes: votes.map(({ vote }) => vote) });
+
+/** The backups that a claimant may see: claimable versions, after approval and the earlier of the backup's and the federation's delay. */
+export function visibleBackups({ state, backups }: ClaimSnapshot, now: number): readonly BackupSnapshot[] {
+  const isOver = (at: number | null): boolean => at !== null && at <= now;
+  if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
+  return backups.filter(
+    (backup) => backup.isClaimable && (isOver(state.delayEndsAt) || isOver(backup.state.releasableAt)),
+  );
+}

@@ -8,7 +8,7 @@ import { DroppedMailService } from './dropped-mail.service.js';
 import { type Notified, startNotified } from '../notified.fixture.js';
 
 const CONSOLE = { kind: 'operator', name: 'console', role: 'admin', via: 'console' } as const;
-const WARNING = 'ada@example.org: Wardkeep: Somebody asks for your backup';
+const WARNING = 'ada@example.org: Wardkeep: Someone is trying to recover your backup';
 
 describeOnBothEngines('when the mail server does not accept a warning', (databases) => {
   let notified: Notified;
@@ -27,6 +27,8 @@ describeOnBothEngines('when the mail server does not accept a warning', (databas
   it('keeps it queued, shows each reply, and delivers it once the server accepts it', async () => {
     const replies: readonly (readonly [SmtpStep, string])[] = [
       ['MAIL FROM', '530 5.7.0 Authentication required'],
+      ['MAIL FROM', '451 4.3.0 Temporary failure'],
+      ['RCPT TO', '550 5.4.5 The sender has used up its quota'],
       ['RCPT TO', '554 5.7.1 Relay access denied'],
       ['RCPT TO', '550 5.4.5 Sending limit exceeded'],
       ['RCPT TO', '550 Not permitted'],
@@ -83,7 +85,7 @@ describeOnBothEngines('when the mail server does not accept a warning', (databas
     await notified.start();
     await claim();
     await notified.read();
-    const dropped = "UPDATE notices SET sent_at = NULL, refusal = ? WHERE recipient <> ''";
+    const dropped = "UPDATE notices SET sent_at = NULL, refusal = ? WHERE recipient NOT IN ('', 'claimant')";
     await node.db.write((tx) => tx.execute(dropped, ['Mail command failed: 530 5.7.0 Authentication required']));
     await node.get(DroppedMailService).onApplicationBootstrap();
     expect(await notified.read()).toEqual([WARNING]);

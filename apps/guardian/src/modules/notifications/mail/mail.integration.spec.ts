@@ -63,10 +63,10 @@ describe('mail to operators', () => {
     for (const secret of ['Practice', 'Paula', '1990', claimId]) expect(said).not.toContain(secret);
     // The whole text, since verification words such as "more" may be words of any mail.
     const text =
-      "One case is waiting for this guardian's vote in Test.\n\nLog in to the admin app of Guardian 1 and open Cases.";
+      'Waiting for this guardian:\r\n- Vote on a claim (1 case)\n\nSign in to the admin app of Guardian 1 and open Cases.';
     const [headers = '', ...paragraphs] = mail.trim().split(/\r?\n\r?\n/);
     expect(paragraphs.join('\n\n')).toBe(text);
-    expect(headers).toMatch(/^Subject: Wardkeep: Test\r?$/m);
+    expect(headers).toMatch(/^Subject: Wardkeep: A case needs your vote \(Test\)\r?$/m);
     await eventually(async () => (await node.admin('GET', '/mail')).waiting === 0);
     await practise(federation.nodes[1]!);
     await eventually(async () => (await node.admin('GET', '/mail')).waiting === 1);
@@ -101,8 +101,8 @@ describe('mail to operators', () => {
     expect(await queue()).toMatchObject({ waiting: 1, lastError });
     server.failures.clear();
     await eventually(() => server.mails.length === 1);
-    expect(server.mails[0]).toContain('This guardian of Test failed to write its share file.');
-    expect(server.mails[0]).toContain('open Back up and restore.');
+    expect(server.mails[0]).toContain('This node could not write its share file.');
+    expect(server.mails[0]).toContain('Subject: Wardkeep: The scheduled share file failed (Test)');
     await eventually(async () => (await queue()).waiting === 0);
     server.failures.set('RCPT TO', '550 5.1.1 User unknown');
     await practise(federation.nodes[1]!);
@@ -120,6 +120,25 @@ describe('mail to operators', () => {
     await node.admin('PUT', '/mail', settings({ password: 'wrong' }));
     const refused = await test();
     expect([refused.body.code, refused.body.detail]).toEqual(['MAIL_REFUSED', expect.stringContaining('535')]);
+  });
+
+  it('greets with a name, and takes a quoted sender and international addresses', async () => {
+    const { mails, envelopes, failures } = await start();
+    await node.admin('PUT', '/mail', settings({ password: PASSWORD, from: '"Byron, Ada" <ada@bücher.example>' }));
+    const test = (to: string) => node.call('console', 'POST', '/admin/v1/mail/test', { body: { to } });
+    await test('bo@münchen.example');
+    await test('josé@example.org');
+    // The test server decodes the domains of an envelope.
+    const sender = { greeting: 'localhost', from: 'ada@bücher.example' };
+    expect(envelopes).toEqual([
+      { ...sender, to: 'bo@münchen.example', isUtf8: false },
+      { ...sender, to: 'josé@example.org', isUtf8: true },
+    ]);
+    expect(mails[0]).toContain('From: "Byron, Ada" <ada@xn--bcher-kva.example>');
+    expect(mails[0]).toContain('To: bo@xn--mnchen-3ya.example');
+    failures.set('RCPT TO', '501 5.1.3 Bad recipient address syntax');
+    expect((await test('josé@example.org')).body.detail).toContain('supports SMTPUTF8');
+    expect((await test('jose@example.org')).body.detail).not.toContain('SMTPUTF8');
   });
 
   it('keeps the password to itself, and gives it to no other server', async () => {

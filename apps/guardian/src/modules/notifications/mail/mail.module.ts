@@ -2,7 +2,12 @@ import { Module } from '@nestjs/common';
 import { AuthModule } from '../../auth/auth.module.js';
 import { BackupsModule } from '../../backups/backups.module.js';
 import { CasesModule } from '../../cases/cases.module.js';
+import { ClaimsModule } from '../../claims/claims.module.js';
 import { NotificationQueueModule } from '../queue/notification-queue.module.js';
+import { ClaimMailController } from './claimant/claim-mail.controller.js';
+import { ClaimantMailService } from './claimant/claimant-mail.service.js';
+import { ClaimantTurnService } from './claimant/claimant-turn.service.js';
+import { UndecidedClaimsService } from './claimant/undecided-claims.service.js';
 import { DroppedMailService } from './dropped-mail.service.js';
 import { GuardianChangeMailService } from './guardian-change-mail.service.js';
 import { GuardianChangeController } from './guardian-change.controller.js';
@@ -19,9 +24,12 @@ import { SmtpClient } from './smtp.client.js';
 
 /** Mail to owners, the people they named, and operators. */
 @Module({
-  imports: [AuthModule, BackupsModule, CasesModule, NotificationQueueModule],
-  controllers: [MailController, GuardianChangeController],
+  imports: [AuthModule, BackupsModule, CasesModule, ClaimsModule, NotificationQueueModule],
+  controllers: [ClaimMailController, MailController, GuardianChangeController],
   providers: [
+    ClaimantMailService,
+    ClaimantTurnService,
+    UndecidedClaimsService,
     DroppedMailService,
     GuardianChangeMailService,
     MailFailureRepository,

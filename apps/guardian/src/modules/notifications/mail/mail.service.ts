@@ -83,8 +83,8 @@ export class MailService {
     const settings = await this.settings.find();
     if (settings === null) throw mailProblem('MAIL_NOT_SET', 'configure a mail server first');
     try {
-      const text = 'This is a test message from your guardian. Mail to operators never names an owner or a claimant.\n';
-      await this.smtp.send(settings, { to, subject: 'Test from your Wardkeep guardian', text });
+      const text = 'Your Wardkeep node sent this test email, so its mail settings work.\n';
+      await this.smtp.send(settings, { to, subject: 'Wardkeep: Test email', text });
     } catch (error) {
       if (!(error instanceof MailError)) throw error;
       throw mailProblem('MAIL_REFUSED', `mail server: ${error.message}`);

@@ -7,21 +7,26 @@ import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { OperatorsRepository } from '../../auth/operators.repository.js';
+import { CaseTasksService } from '../../cases/case-tasks.service.js';
 import { LogService } from '../../log/log.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { MailQueueService } from './mail-queue.service.js';
-import type { OperatorMailReason } from './operator-mail-delivery.service.js';
+import { isAfterVotes, type OperatorMailReason } from './operator-templates.js';
 
 /** Minimum interval between messages to an operator for one reason, because anyone can open claims without limit. */
 const QUIET_MS = 15 * 60_000;
 /** An undelivered message expires after this time, because it would only confuse. */
 const LIFETIME_MS = 3 * 24 * 3_600_000;
 const CURSOR = 'mail-cursor';
+/** Debounced, because statements arrive in bursts. */
+const DEBOUNCE_MS = 1000;
+/** A task can also arise without a statement, for example when a backup arrives or an override takes effect. */
+const EVERY_MS = 30_000;
 
 /**
- * Mails operators about pending votes, vetoes, proposed repairs and failed share files.
+ * Mails operators about tasks in cases, vetoes, proposed repairs and failed share files.
  *
- * New claims and vetoes are found with a statement cursor that advances in the same transaction as the outbox, so a
+ * Vetoes are found with a statement cursor that advances in the same transaction as the outbox, so a
  * crash neither loses nor repeats a message.
  */
 @Injectable()
@@ -36,18 +41,19 @@ export class OperatorMailService implements OnApplicationBootstrap, BeforeApplic
     private readonly settings: SettingsRepository,
     private readonly statements: StatementRepository,
     private readonly operators: OperatorsRepository,
+    private readonly tasks: CaseTasksService,
     private readonly queues: MailQueueService,
     @Inject(LOG) private readonly log: Log,
   ) {
     this.#task = new RepeatingTask({
       work: () => this.#collect(),
-      everyMs: null,
+      everyMs: EVERY_MS,
       onFailure: (error) => this.log.error({ err: error }, 'failed to queue operator mail'),
     });
   }
 
   onApplicationBootstrap(): void {
-    this.logService.onAppended(() => this.#task.poke());
+    this.logService.onAppended(() => this.#task.poke(DEBOUNCE_MS));
     this.#task.poke();
   }
 
@@ -84,10 +90,13 @@ export class OperatorMailService implements OnApplicationBootstrap, BeforeApplic
     if (!(await this.queues.hasServer())) return;
     await this.database.write(async (tx) => {
       const after = Number((await this.settings.find(CURSOR, tx)) ?? 0);
-      const rows = await this.statements.listLatestByType(tx, after, ['claim', 'veto']);
-      if (rows.length === 0) return;
-      await this.settings.save(tx, CURSOR, String(Math.max(...rows.map(({ last }) => last))));
-      for (const { type } of rows) await this.notify(tx, type === 'veto' ? 'veto' : 'cases');
+      const [veto] = await this.statements.listLatestByType(tx, after, ['veto']);
+      if (veto === undefined) return;
+      await this.settings.save(tx, CURSOR, String(veto.last));
+      await this.notify(tx, 'veto');
+    });
+    await this.tasks.announce(async (tx, kinds) => {
+      await this.notify(tx, kinds.some(isAfterVotes) ? 'signatures' : 'cases');
     });
   }
 }

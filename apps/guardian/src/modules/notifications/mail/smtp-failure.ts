@@ -26,6 +26,13 @@ export function isMailboxRejection(error: unknown): boolean {
   return MAILBOX_CODE.test(response) && !BLAMES_SENDER.test(words.join(' '));
 }
 
+/** Whether the server could not read the recipient's address, as one without SMTPUTF8 reports (RFC 6531 §3.5). */
+export function isSyntaxRejection(error: unknown): boolean {
+  const reply = smtpReply.safeParse(error);
+  const isSyntax = reply.success && /^(?:50[01]|5\d\d[ -]5\.(?:1\.3|6\.7))\b/.test(reply.data.response);
+  return isSyntax && reply.data.command === 'RCPT TO';
+}
+
 /** A failure in the server's words, as one line. `hidden` maps texts that operators must not see to placeholders. */
 export function describeFailure(error: unknown, hidden: ReadonlyMap<string, string>): string {
   const reply = smtpReply.safeParse(error);

@@ -1,6 +1,10 @@
+import { isIP } from 'node:net';
+import { domainToASCII, domainToUnicode } from 'node:url';
 import { Injectable } from '@nestjs/common';
+import { parseMailSender } from '@wardkeep/protocol';
+import { NodeConfig } from '../../../platform/config/node-config.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
-import { describeFailure, isMailboxRejection } from './smtp-failure.js';
+import { describeFailure, isMailboxRejection, isSyntaxRejection } from './smtp-failure.js';
 
 /** One message in plain text. */
 export interface Mail {
@@ -30,7 +34,10 @@ export class MailError extends Error {
 /** Submits mail to the configured SMTP server. */
 @Injectable()
 export class SmtpClient {
-  constructor(private readonly settings: MailSettingsRepository) {}
+  constructor(
+    private readonly config: NodeConfig,
+    private readonly settings: MailSettingsRepository,
+  ) {}
 
   /** @throws MailError with the server's reply or the network error. */
   async send(settings: MailSettings, { hidden = {}, ...mail }: Mail): Promise<void> {
@@ -40,6 +47,7 @@ export class SmtpClient {
     const pass = password === null ? '' : this.settings.open(password);
     const transport = createTransport({
       host,
+      name: greetingOf(this.config.file.publicUrl),
       port,
       secure: security === 'tls',
       requireTLS: security === 'starttls',
@@ -53,12 +61,17 @@ export class SmtpClient {
       disableUrlAccess: true,
     });
     try {
-      await transport.sendMail({ from, ...mail });
+      // Given as objects, so that nodemailer does not read a name or an address as a list.
+      const to = { name: '', address: mail.to };
+      const headers = { 'Auto-Submitted': 'auto-generated' };
+      await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers });
     } catch (error) {
       // The cause is left out because its text is not redacted. AUTH PLAIN and AUTH LOGIN send the password in base64.
       const secrets = pass === '' ? [] : [base64(`\0${user}\0${pass}`), base64(pass), pass];
-      const redacted = new Map([...secrets.map((text) => [text, '[password]'] as const), ...Object.entries(hidden)]);
-      throw new MailError(describeFailure(error, redacted), isMailboxRejection(error));
+      const redacted = new Map([...secrets.map((text) => [text, '[password]'] as const), ...spellingsOf(hidden)]);
+      const failure = describeFailure(error, redacted);
+      if (!needsSmtpUtf8(mail.to) || !isSyntaxRejection(error)) throw new MailError(failure, isMailboxRejection(error));
+      throw new MailError(`${failure} (this address needs a mail server that supports SMTPUTF8)`, false);
     } finally {
       transport.close();
     }
@@ -66,3 +79,23 @@ export class SmtpClient {
 }
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+/** The name for EHLO: the node's public host, since servers distrust `[127.0.0.1]` (RFC 5321 §4.1.3, §4.1.4). */
+export function greetingOf(publicUrl: string): string {
+  const host = new URL(publicUrl).hostname.replaceAll(/^\[|\]$/g, '');
+  if (isIP(host) === 0) return host;
+  if (host === '::1' || host.startsWith('127.')) return 'localhost';
+  return isIP(host) === 4 ? `[${host}]` : `[IPv6:${host}]`;
+}
+
+/** nodemailer converts a domain to ASCII, but a local part has no ASCII form (RFC 6531). */
+const needsSmtpUtf8 = (address: string): boolean => /\P{ASCII}.*@/u.test(address);
+
+/** A server may quote an address with its domain in either form. */
+function spellingsOf(hidden: Readonly<Record<string, string>>): (readonly [string, string])[] {
+  return Object.entries(hidden).flatMap(([text, placeholder]) => {
+    const [, local, domain] = /^(.+)@([^@]+)$/.exec(text) ?? [];
+    const others = domain === undefined ? [] : [domainToASCII(domain), domainToUnicode(domain)];
+    return [text, ...others.map((each) => `${local ?? ''}@${each}`)].map((each) => [each, placeholder] as const);
+  });
+}

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { DEATH_NOTICE_STATUSES, CLAIM_NOTIFICATION_EVENTS } from '@wardkeep/protocol';
+import { CLAIMANT_EVENTS, DEATH_NOTICE_STATUSES, CLAIM_NOTIFICATION_EVENTS } from '@wardkeep/protocol';
 import { en } from './messages/en.js';
 import { es } from './messages/es.js';
-import { type MailContext, renderGuardianChange, renderNotification } from './templates.js';
+import { type MailContext, renderClaimantStep, renderGuardianChange, renderNotification } from './templates.js';
 
 const ABOUT: MailContext = {
   kind: 'recovery',
@@ -19,9 +19,9 @@ const ABOUT: MailContext = {
 describe('when a notice is written', () => {
   it('says what happens and when, what to do, and whom to call', () => {
     const { subject, text } = renderNotification(ABOUT);
-    expect(subject).toBe('Wardkeep: Guardians agree to hand over your backup');
-    expect(text).toContain('of Harbour agree that it is you');
-    expect(text).toMatch(/from February 3, 2031 at 2:05.PM \(UTC\) on/);
+    expect(subject).toBe('Wardkeep: Your guardians have approved a recovery');
+    expect(text).toContain('at Harbour have approved a claim');
+    expect(text).toMatch(/from 3 February 2031 at 14:05 UTC/);
     expect(text).toContain('\nhttps://c.example/ward/#/backups\n');
     expect(text).toContain('\nAnna: +41 44 111\n');
   });
@@ -58,7 +58,7 @@ describe('when a notice is written', () => {
 
   it('says of a reminder that it is one', () => {
     const { subject } = renderNotification({ ...ABOUT, isReminder: true });
-    expect(subject).toBe('Wardkeep: Reminder: Guardians agree to hand over your backup');
+    expect(subject).toBe('Wardkeep: Reminder: Your guardians have approved a recovery');
   });
 
   it('tells nobody but the owner that a claim is open', () => {
@@ -83,5 +83,24 @@ describe.each(['en', 'es'])('when a change of guardians is written in %s', (lang
   it('tells an executor nothing of a death, a plan or a backup', () => {
     const { subject, text } = write('executors');
     expect(subject + text).not.toMatch(/death|died|plan|backup|named|muert|fallec|copia|nombr/i);
+  });
+});
+
+describe.each(['en', 'es'])('subjects in %s', (language) => {
+  const write = (kind: 'recovery' | 'inheritance') =>
+    CLAIMANT_EVENTS.map((event) => {
+      const step = { event, key: event, isEnding: false, date: ABOUT.date, count: 2, total: 2 };
+      return renderClaimantStep({ kind, step, language, federation: '{date}', openedAt: 0, guardians: [] });
+    });
+
+  it.each(['recovery', 'inheritance'] as const)('differ between all mail about a claim for %s', (kind) => {
+    const toOwners = Object.entries(language === 'en' ? en : es).filter(([key]) => key.startsWith('subject.'));
+    const subjects = [...write(kind).map(({ subject }) => subject), ...toOwners.map(([, text]) => `Wardkeep: ${text}`)];
+    expect(new Set(subjects).size).toBe(subjects.length);
+  });
+
+  it('come with a complete text, in which a name stays as it is', () => {
+    for (const { subject, text } of [...write('recovery'), ...write('inheritance')])
+      expect(`${subject}\n${text}`.match(/\{\w*\}|undefined/g)).toEqual(['{date}']);
   });
 });

@@ -1,4 +1,7 @@
-// Mail to owners and the people they named. Mail is not confidential, so it names only guardians and has no secret.
+// Mail to owners, the people they named, and claimants. Mail is not confidential, so it names only guardians and has no secret.
+import type { ClaimantStep, ClaimKind } from '@wardkeep/protocol';
+import { claimantEn, type ClaimantMessages } from './messages/claimant.en.js';
+import { claimantEs } from './messages/claimant.es.js';
 import { en, type Messages } from './messages/en.js';
 import { es } from './messages/es.js';
 import type { GuardianAddress } from '../queue/guardian-change.service.js';
@@ -6,10 +9,14 @@ import type { NotificationEvent } from '../queue/notification.repository.js';
 import type { PlanPosition } from '../queue/recipients.service.js';
 import type { Topic } from '../queue/topic.service.js';
 
-const LANGUAGES: ReadonlyMap<string, Messages> = new Map([
-  ['en', en],
-  ['es', es],
-]);
+interface Language {
+  readonly locale: string;
+  readonly messages: Messages;
+  readonly claimant: ClaimantMessages;
+}
+
+const ENGLISH: Language = { locale: 'en-GB', messages: en, claimant: claimantEn };
+const SPANISH: Language = { locale: 'es', messages: es, claimant: claimantEs };
 
 export interface MailContext {
   readonly kind: Topic['kind'];
@@ -26,9 +33,12 @@ export interface MailContext {
   readonly guardians: readonly { readonly name: string; readonly contact: string }[];
 }
 
-function messagesIn(language: string): { readonly language: string; readonly messages: Messages } {
-  const messages = LANGUAGES.get(language);
-  return messages === undefined ? { language: 'en', messages: en } : { language, messages };
+const messagesIn = (language: string): Language => (language === 'es' ? SPANISH : ENGLISH);
+
+/** Times are in UTC, because a node does not know the reader's time zone. */
+function formatTime(locale: string, time: number | null): string {
+  const format = new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });
+  return time === null ? '' : `${format.format(time)} UTC`;
 }
 
 /** Renders the mail with which an owner confirms an address. */
@@ -43,10 +53,9 @@ export function renderCode(
 
 export function renderNotification(about: MailContext): { readonly subject: string; readonly text: string } {
   const { kind, event, role, federation, guardians } = about;
-  const { language, messages } = messagesIn(about.language);
+  const { locale, messages } = messagesIn(about.language);
   const isOwner = role === 'owner';
-  const format = new Intl.DateTimeFormat(language, { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });
-  const values = { federation, date: about.date === null ? '' : format.format(about.date) };
+  const values = { federation, date: formatTime(locale, about.date) };
   const translate = (key: string): string => {
     if (!Object.hasOwn(messages, key)) throw new Error(`missing mail text ${key}`);
     return fill(messages[key as keyof Messages], values);
@@ -59,7 +68,7 @@ export function renderNotification(about: MailContext): { readonly subject: stri
     [translate('guardians'), ...guardians.map(({ name, contact }) => `${name}: ${contact}`)].join('\n'),
     translate('foot'),
   ];
-  const subject = translate(isOwner ? `subject.${kind}.${event}` : 'subject.others');
+  const subject = translate(`subject.${isOwner ? kind : 'others'}.${event}`);
   const title = about.isReminder ? fill(messages.reminder, { subject }) : subject;
   return { subject: `Wardkeep: ${title}`, text: `${paragraphs.join('\n\n')}\n` };
 }
@@ -73,12 +82,50 @@ export function renderGuardianChange(
   const values = { federation: about.federation };
   const paragraphs = [
     fill(messages[`changed.${reader}`], values),
-    ...about.guardians.map(({ name, contact, urls }) => [`${name}: ${contact}`, ...urls].join('\n')),
+    ...about.guardians.map(addressLines),
     messages[`act.changed.${reader}`],
     messages.foot,
   ];
   return { subject: `Wardkeep: ${messages[`subject.changed.${reader}`]}`, text: `${paragraphs.join('\n\n')}\n` };
 }
+
+interface ClaimantContext extends Pick<MailContext, 'language' | 'federation'> {
+  readonly kind: ClaimKind;
+  readonly step: ClaimantStep;
+  /** Milliseconds since 1970. */
+  readonly openedAt: number;
+  readonly guardians: readonly GuardianAddress[];
+}
+
+/**
+ * Renders one step of a claim. It quotes nothing that the claimant typed, since the address may be someone else's. It has no
+ * link to the claim, whose key is stored under whichever guardian's web address the claimant used.
+ */
+export function renderClaimantStep(about: ClaimantContext): { readonly subject: string; readonly text: string } {
+  const { event, date, count, total } = about.step;
+  const { locale, claimant } = messagesIn(about.language);
+  const values = {
+    federation: about.federation,
+    opened: new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(about.openedAt),
+    date: formatTime(locale, date),
+    count: String(count),
+    total: String(total),
+  };
+  const byKind: Readonly<Partial<Record<string, string>>> = claimant;
+  const translate = (key: keyof ClaimantMessages) => fill(byKind[`${about.kind}.${key}`] ?? claimant[key], values);
+  const name = event === 'ready' && count < total && about.kind === 'inheritance' ? 'ready.some' : event;
+  const paragraphs = [
+    translate('about'),
+    translate(name),
+    translate('page'),
+    translate('guardians'),
+    ...about.guardians.map(addressLines),
+    translate('foot'),
+  ];
+  return { subject: `Wardkeep: ${translate(`subject.${name}`)}`, text: `${paragraphs.join('\n\n')}\n` };
+}
+
+const addressLines = ({ name, contact, urls }: GuardianAddress): string => [`${name}: ${contact}`, ...urls].join('\n');
 
 function actOf({ kind, event, role }: MailContext): string {
   const isOver = event === 'ended' || event === 'released' || event === 'answered';

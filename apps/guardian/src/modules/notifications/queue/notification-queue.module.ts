@@ -4,6 +4,7 @@ import { ClaimNotifier } from '../../claims/claim-notifier.js';
 import { ClaimsModule } from '../../claims/claims.module.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { InheritanceModule } from '../../inheritance/inheritance.module.js';
+import { ClaimantQueueService } from './claimant-queue.service.js';
 import { DeliveryResultService } from './delivery-result.service.js';
 import { GuardianChangeRepository } from './guardian-change.repository.js';
 import { GuardianChangeService } from './guardian-change.service.js';
@@ -14,6 +15,7 @@ import { TopicService } from './topic.service.js';
 import { WindingDownNotificationService } from './winding-down-notification.service.js';
 
 const EXPORTED = [
+  ClaimantQueueService,
   DeliveryResultService,
   GuardianChangeRepository,
   GuardianChangeService,

@@ -8,6 +8,7 @@ import { ClaimNotifier } from '../../claims/claim-notifier.js';
 import type { ClaimSnapshot } from '../../claims/status/claim-snapshot.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { ClaimantQueueService } from './claimant-queue.service.js';
 import { NotificationRepository, type Notification } from './notification.repository.js';
 
 /** Longer than any mail outage. Obsolete notifications are dropped earlier, at delivery. */
@@ -48,10 +49,12 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
     private readonly outbox: OutboxService,
     private readonly federation: FederationService,
     private readonly notifications: NotificationRepository,
+    private readonly claimant: ClaimantQueueService,
   ) {}
 
   /** Queues each event of a claim once, however often the claim is evaluated. */
   async notifyDue(tx: Tx, snapshot: ClaimSnapshot): Promise<void> {
+    await this.claimant.notifyDue(tx, snapshot);
     const { claim_id: subjectId } = snapshot.claim;
     const { current } = snapshot.membership;
     const own = this.federation.findSelf(current)?.index;

@@ -41,6 +41,9 @@ const updateNotices = (subjectId: string, event: string, recipient: string) =>
     .where('event', '=', event)
     .where('recipient', '=', recipient);
 
+/** The recipient in the rows of a claimant's steps, whose `event` is the step's key. */
+const CLAIMANT = 'claimant';
+
 /** One row per event, with an empty recipient, and one more for each recipient who was notified of it. */
 @Injectable()
 export class NotificationRepository {
@@ -81,6 +84,24 @@ export class NotificationRepository {
     result: { readonly sent_at: number } | { readonly refusal: string },
   ): Promise<void> {
     await tx.run(updateNotices(subjectId, event, recipient).set(result).where('backup_id', 'in', backupIds));
+  }
+
+  /** @returns Whether this node sees the claimant's step for the first time. */
+  async insertStep(tx: Tx, claimId: string, key: string, now: number): Promise<boolean> {
+    const row = { subject_id: claimId, event: key, backup_id: '', recipient: CLAIMANT, created_at: now };
+    return (await tx.run(insertIfAbsent('notices', row))) === 1;
+  }
+
+  /** Records that some guardian has mailed a step to the claimant, or found that the mailbox does not exist. */
+  async saveStepSent(tx: Tx, claimId: string, key: string, now: number): Promise<void> {
+    await this.insertStep(tx, claimId, key, now);
+    await tx.run(updateNotices(claimId, key, CLAIMANT).set({ sent_at: now }));
+  }
+
+  async listSentSteps(reader: Reads, claimId: string): Promise<string[]> {
+    const query = kysely.selectFrom('notices').select('event').where('subject_id', '=', claimId);
+    const rows = await reader.all(query.where('recipient', '=', CLAIMANT).where('sent_at', 'is not', null));
+    return rows.map(({ event }) => event);
   }
 
   /** Events for which an earlier release dropped a message. */

@@ -26,5 +26,11 @@ export const parsePushMessage = parserOf(addressedSchema.extend({ ownerKey: z.st
 /** `at` is the time of the event, in milliseconds since 1970. */
 export const parseWebhookMessage = parserOf(addressedSchema.extend({ at: z.number() }));
 
+/** Names only the claim, so that the outbox holds no address. `since` is when the step was first due here. */
+export const parseClaimantMessage = parserOf(
+  z.object({ claimId: z.string(), since: z.number(), key: z.string().optional() }),
+);
+export type ClaimantMessage = ReturnType<typeof parseClaimantMessage>;
+
 /** Prefix that distinguishes a push recipient from the digest of a mail address. */
 export const PUSH_PREFIX = 'push/';

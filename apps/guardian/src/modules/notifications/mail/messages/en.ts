@@ -1,104 +1,113 @@
 /** Mail to owners and the people they named. `{name}` is a placeholder. */
 export const en = {
-  'subject.recovery.opened': 'Somebody asks for your backup',
-  'subject.recovery.certified': 'Guardians agree to hand over your backup',
-  'subject.recovery.soon': 'Your backup can soon be handed over',
-  'subject.recovery.ready': 'Your backup waits for you',
-  'subject.recovery.released': 'Your backup was handed over',
-  'subject.recovery.ended': 'Nobody asks for your backup any more',
-  'subject.recovery.overruled': 'Guardians go on although you have stopped it',
-  'subject.inheritance.opened': 'Somebody says that you have died',
-  'subject.inheritance.certified': 'Guardians believe that you have died',
-  'subject.inheritance.soon': 'What you have left can soon be handed over',
-  'subject.inheritance.ready': 'What you have left can be handed over',
-  'subject.inheritance.released': 'What you have left was handed over',
-  'subject.inheritance.ended': 'Nobody asks for what you have left any more',
-  'subject.inheritance.overruled': 'Guardians go on although you have stopped it',
-  'subject.death.asked': 'A guardian has been told that you have died',
-  'subject.winding-down.closing': 'Move your backup: your guardians come to an end',
-  'subject.reshare.left-behind': 'Your backup is lost: please make a new one',
+  'subject.recovery.opened': 'Someone is trying to recover your backup',
+  'subject.recovery.certified': 'Your guardians have approved a recovery',
+  'subject.recovery.soon': 'Less than a week is left to stop a recovery',
+  'subject.recovery.ready': 'Your backup has not been recovered yet',
+  'subject.recovery.released': 'Your backup was released',
+  'subject.recovery.ended': 'The recovery of your backup has ended',
+  'subject.recovery.overruled': 'A recovery that you stopped is going ahead',
+  'subject.inheritance.opened': 'Someone has claimed your inheritance',
+  'subject.inheritance.certified': 'Your guardians believe that you have died',
+  'subject.inheritance.soon': 'Less than a week is left to stop an inheritance claim',
+  'subject.inheritance.ready': 'A claimant can now open your backup',
+  'subject.inheritance.released': 'Your backup was released as an inheritance',
+  'subject.inheritance.ended': 'The inheritance claim on your backup has ended',
+  'subject.inheritance.overruled': 'An inheritance claim that you stopped is going ahead',
+  'subject.death.asked': 'Your death was reported: please check in',
+  'subject.winding-down.closing': 'Your guardians are closing: move your backup',
+  'subject.reshare.left-behind': 'Your backup was lost: make a new one',
   'subject.changed.owner': 'Your guardians have changed',
   'subject.changed.others': 'New addresses to keep',
-  'subject.code': '{code} is your code',
+  'subject.code': '{code} is your confirmation code',
+  'subject.others.certified': 'An inheritance plan that names you has been claimed',
+  'subject.others.soon': 'The waiting period for an inheritance ends within a week',
+  'subject.others.ready': 'An inheritance has not been opened yet',
+  'subject.others.released': 'An inheritance was released',
+  'subject.others.ended': 'An inheritance claim has ended',
+  'subject.others.silent': 'Someone who named you in their plan may have died',
+  'subject.others.answered': 'The person who was reported dead has responded',
+  'subject.others.unheard': 'Someone who named you needs to move their backup',
   reminder: 'Reminder: {subject}',
-  'subject.others': 'You are named in a plan for after somebody’s death',
 
   'recovery.opened':
-    'Somebody asks the guardians of {federation} for your backup, and says that they are you. A guardian agrees. Others must agree too before anything is handed over.',
+    'Someone who says they are you has asked your guardians at {federation} for your backup. One guardian has approved. Nothing is released until enough others approve too.',
   'recovery.certified':
-    'Enough guardians of {federation} agree that it is you who asks for your backup. It can be handed over from {date} (UTC) on.',
-  'recovery.soon':
-    'Less than a week is left until your backup in {federation} can be handed over: from {date} (UTC) on.',
+    'Your guardians at {federation} have approved a claim to recover your backup. It can be released from {date}.',
+  'recovery.soon': 'Your backup at {federation} can be released in less than a week, from {date}.',
   'recovery.ready':
-    'Your backup in {federation} can be handed over since {date} (UTC), and nobody has fetched it yet. After some weeks the request ends, and a new one is needed.',
+    'Your backup at {federation} has been ready to recover since {date}, but has not been opened. The claim expires after a few weeks, and a new one would then be needed.',
   'recovery.released':
-    'The guardians of {federation} have begun to hand over your backup to the person who asked for it.',
-  'recovery.ended': 'The request for your backup in {federation} was stopped, or its time is over.',
+    'Your guardians at {federation} have started releasing your backup to the person who claimed it.',
+  'recovery.ended':
+    'The claim to recover your backup at {federation} was stopped, rejected or withdrawn, or has expired.',
   'recovery.overruled':
-    'Somebody asks for your backup in {federation}, and it was stopped from a device that has it. Guardians now believe that this device is in the wrong hands: from {date} (UTC) on it can stop nothing any more.',
+    'A claim to recover your backup at {federation} was stopped from one of your devices. Your guardians believe that someone else has that device. From {date}, it can no longer stop the claim.',
   'inheritance.opened':
-    'Somebody tells the guardians of {federation} that you have died, and asks for what you have left with them. A guardian has talked to them. Nothing is handed over before guardians have made sure of the death, and waited.',
+    'Someone has told your guardians at {federation} that you have died, and has claimed your backup. A guardian has spoken to them. Nothing is released until the guardians have verified the death and the waiting period is over.',
   'inheritance.certified':
-    'Enough guardians of {federation} have seen proof that you have died. What you have left can be handed over from {date} (UTC) on.',
-  'inheritance.soon':
-    'Less than a week is left until what you have left in {federation} can be handed over: from {date} (UTC) on.',
+    'Your guardians at {federation} have accepted proof of your death. Your backup can be released to the claimant from {date}.',
+  'inheritance.soon': 'Your backup at {federation} can be released as an inheritance in less than a week, from {date}.',
   'inheritance.ready':
-    'What you have left in {federation} can be handed over since {date} (UTC). Whoever has asked for it has not fetched it yet.',
-  'inheritance.released': 'The guardians of {federation} have begun to hand over what you have left.',
-  'inheritance.ended': 'The request for what you have left in {federation} was stopped, or its time is over.',
+    'The claimant has been able to open your backup at {federation} since {date}, but has not done so yet.',
+  'inheritance.released': 'Your guardians at {federation} have started releasing your backup as an inheritance.',
+  'inheritance.ended':
+    'The inheritance claim on your backup at {federation} was stopped, rejected or withdrawn, or has expired.',
   'inheritance.overruled':
-    'Somebody asks for what you have left in {federation}, and it was stopped from a device that has your backup. Guardians believe that you have died, and that this device is in the wrong hands: from {date} (UTC) on it can stop nothing any more.',
+    'An inheritance claim on your backup at {federation} was stopped from one of your devices. Your guardians believe that you have died and that someone else has that device. From {date}, it can no longer stop the claim.',
   'death.asked':
-    'A guardian of {federation} has been told that you have died. If you are alive, say so until {date} (UTC). Otherwise the people whom you have named for this case are told. Nothing is handed over by this alone.',
+    'One of your guardians at {federation} has been told that you have died. Please check in by {date}. Otherwise, the people named in your inheritance plan will be notified. This alone releases nothing.',
   'winding-down.closing':
-    'The guardians of {federation} have decided to end their work together. They still keep your backup, but take no new ones. Protect your secret with other guardians soon, while enough of these can be reached. If nothing is heard from you until {date} (UTC), the people whom you have named for after your death are told.',
+    'Your guardians at {federation} have decided to close their federation. They still hold your backup, but accept no new ones. Back up your secret with other guardians soon, while enough of these are still available. If they do not hear from you by {date}, they will notify the people named in your inheritance plan.',
   'reshare.left-behind':
-    'The guardians of {federation} have renewed their keys and could not carry your backup over, because too few of them still had an undamaged part of it. It can no longer be opened, by you or by your heirs. Nobody has gained access to it through this.',
-  'changed.owner': 'The guardians of {federation}, or their addresses, have changed. These are your guardians now:',
+    'Your guardians at {federation} have renewed their keys, but could not keep your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it.',
+  'changed.owner': 'Your guardians at {federation}, or their addresses, have changed. These are your guardians now:',
   'changed.others':
-    'Somebody gave your e-mail address to the guardians of {federation}, so that they can reach you. The guardians, or their addresses, have changed. This is how to reach them now:',
+    'Someone gave your email address to the guardians of {federation}, so that they can reach you. The guardians, or their addresses, have changed. You can now reach them here:',
   'others.certified':
-    'Somebody has named you in a plan for after their death. Enough guardians of {federation} have now seen proof of that death. What this person has left can be handed over from {date} (UTC) on.',
+    'Someone named you in their inheritance plan. The guardians of {federation} have accepted proof of that person’s death. What they left can be released from {date}.',
   'others.soon':
-    'Less than a week is left until what this person has left in {federation} can be handed over: from {date} (UTC) on.',
+    'Someone named you in their inheritance plan. What they left with {federation} can be released in less than a week, from {date}.',
   'others.ready':
-    'What this person has left in {federation} can be handed over since {date} (UTC), and has not been fetched yet. Whoever has asked for it opens the same page on the same device again. After 90 days the request ends.',
-  'others.released': 'The guardians of {federation} have begun to hand over what this person has left.',
-  'others.ended': 'Nothing is handed over for now: the request in {federation} was stopped, or its time is over.',
+    'Someone named you in their inheritance plan. What they left with {federation} has been ready since {date}, but has not been opened. The person who made the claim should open it on the same device and in the same browser. The claim can expire 90 days after that date.',
+  'others.released':
+    'Someone named you in their inheritance plan. The guardians of {federation} have started releasing what that person left.',
+  'others.ended':
+    'The inheritance claim at {federation} was stopped, rejected or withdrawn, or has expired. Nothing is being released for now.',
   'others.silent':
-    'Somebody has named you in a plan for after their death. A guardian of {federation} has been told that this person has died, and they have not answered for two weeks. Nothing is handed over by this alone.',
+    'Someone named you in their inheritance plan. A guardian of {federation} has been told that this person has died, and they have not responded for two weeks. This alone releases nothing.',
   'others.answered':
-    'You were told that somebody who has named you in a plan for after their death may have died. The guardians of {federation} have heard from this person now, or from whoever has their device.',
+    'You were told that someone who named you in their inheritance plan may have died. The guardians of {federation} have now heard from that person, or from someone using their device.',
   'others.unheard':
-    'Somebody has named you in a plan for after their death. The guardians of {federation}, who keep what this person would leave, have decided to end their work together, and have heard nothing from this person for two months. If you can, tell this person to protect it with other guardians soon.',
+    'Someone named you in their inheritance plan. Their guardians at {federation} are closing, and have not heard from them for two months. If you can, ask this person to make a backup with other guardians soon.',
 
   'act.death.open':
-    'If you are alive, open this page on a device that has your backup, and press “I am here”. If you have no such device, call a guardian:',
-  'act.winding-down.open': 'This page, on a device that has your backup, shows how it stands:',
-  'act.reshare.open': 'Make a new backup of your secret now, while you still have it. You can do that on this page:',
+    'To check in, open this page on a device that holds your backup. If you have no such device, call a guardian.',
+  'act.winding-down.open': 'To see the status of your backup, open this page on a device that holds it:',
+  'act.reshare.open': 'Make a new backup now, while you still have your secret:',
   'act.recovery.open':
-    'If you have asked for it yourself, there is nothing to do. If not, open this page on a device that has your backup, and stop it there:',
+    'If this was you, you do not need to do anything. If not, open this page on a device that holds your backup, and stop the claim:',
   'act.recovery.ready':
-    'If you have asked for it yourself, finish on the device that you asked with. If not, open this page on a device that has your backup, and stop it there:',
+    'If this was you, finish the recovery on the device where you started it. If not, open this page on a device that holds your backup, and stop the claim:',
   'act.recovery.released':
-    'If it was not you, move what your backup protects to a safe place at once. This page, on a device that has your backup, shows what happened:',
+    'If this was not you, move your funds or change the secret now. For details, open this page on a device that holds your backup:',
   'act.inheritance.open':
-    'If you read this yourself, it is a mistake or a fraud. Open this page on a device that has your backup, and stop it there:',
+    'If you are the owner and are reading this, the claim is a mistake or fraud. Open this page on a device that holds your backup, and stop the claim:',
   'act.inheritance.released':
-    'If you read this yourself, move what your backup protects to a safe place at once. This page, on a device that has your backup, shows what happened:',
+    'If you are the owner and are reading this, move your funds or change the secret now. For details, open this page on a device that holds your backup:',
   'act.overruled':
-    'If it was you who stopped it, call the guardians today and meet them: only they can put it right. This page, on a device that has your backup, shows how it stands:',
-  'act.ended': 'There is nothing to do. This page, on a device that has your backup, shows what happened:',
+    'If you stopped the claim yourself, call your guardians today and meet them. Only they can correct this. For details, open this page on a device that holds your backup:',
+  'act.ended': 'You do not need to do anything. For details, open this page on a device that holds your backup:',
   'act.changed.owner':
-    'Open Wardkeep on the device that has your backup, and check that these guardians hold it. If the device reaches nobody, choose “Recover”, enter the code on your kit, and give one of the addresses above when it asks.\n\nYour old kit and letters still work with these addresses. Print new ones when you can. People whom you named to get your backup are sent the addresses too, if you gave their e-mail address. Their message does not name you.',
+    'Open Wardkeep on the device that holds your backup, and check that these guardians have it. If the device cannot reach them, start a recovery, enter the code from your recovery kit, and give one of the addresses above when asked.\n\nYour recovery kit and letters still work with these addresses, but print new ones when you can. Your beneficiaries also get the addresses, if you gave their email address. Their email does not name you.',
   'act.changed.others':
-    'You do not have to do anything. Keep this message. If you have a Wardkeep letter, or get one later, it still works: enter its code first, and one of these addresses if you are asked for one.',
-  'act.others.open': 'If you know that this person is alive, call a guardian at once. This page says how it goes on:',
-  'act.others.ended': 'There is nothing to do. This page says more about Wardkeep:',
+    'You do not need to do anything, but please keep this email. If you have a Wardkeep letter, or get one later, it still works: enter its code first, then one of these addresses if you are asked for one.',
+  'act.others.open': 'If you know that this person is alive, call a guardian now. To learn what happens next, visit:',
+  'act.others.ended': 'You do not need to do anything. To learn more about Wardkeep, visit:',
 
-  code: 'Type this code on the device that has your backup: {code}\n\nThen you know that the guardians of {federation} reach you here. If you have asked for no code, there is nothing to do.',
-  guardians: 'You need no device to reach the guardians:',
-  foot: 'Reading this message, or opening the page, changes nothing. Nobody will ever ask you for your memorable information or a phrase by mail or by telephone.',
+  code: 'Your confirmation code is: {code}\n\nEnter it on the device that holds your backup, to confirm that your guardians at {federation} can reach you at this address. If you did not ask for a code, you can ignore this email.',
+  guardians: 'You can also contact the guardians directly:',
+  foot: 'Reading this email or opening its link changes nothing. Guardians will never ask for your memorable information or a secret phrase.',
 } as const;
 
 /** The texts of one language. */

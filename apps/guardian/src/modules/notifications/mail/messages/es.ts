@@ -1,105 +1,115 @@
 import type { Messages } from './en.js';
 
-/** Spanish translation of `en.ts`. */
+/** Spanish version of `en.ts`. */
 export const es: Messages = {
-  'subject.recovery.opened': 'Alguien pide su copia de seguridad',
-  'subject.recovery.certified': 'Los guardianes aceptan entregar su copia de seguridad',
-  'subject.recovery.soon': 'Su copia de seguridad podrá entregarse pronto',
-  'subject.recovery.ready': 'Su copia de seguridad le espera',
-  'subject.recovery.released': 'Su copia de seguridad se ha entregado',
-  'subject.recovery.ended': 'Ya nadie pide su copia de seguridad',
-  'subject.recovery.overruled': 'Los guardianes siguen adelante aunque usted lo detuvo',
-  'subject.inheritance.opened': 'Alguien dice que usted ha fallecido',
-  'subject.inheritance.certified': 'Los guardianes creen que usted ha fallecido',
-  'subject.inheritance.soon': 'Lo que usted ha dejado podrá entregarse pronto',
-  'subject.inheritance.ready': 'Lo que usted ha dejado ya puede entregarse',
-  'subject.inheritance.released': 'Lo que usted ha dejado se ha entregado',
-  'subject.inheritance.ended': 'Ya nadie pide lo que usted ha dejado',
-  'subject.inheritance.overruled': 'Los guardianes siguen adelante aunque usted lo detuvo',
-  'subject.death.asked': 'Han comunicado a un guardián que usted ha fallecido',
-  'subject.winding-down.closing': 'Traslade su copia de seguridad: sus guardianes terminan su labor',
-  'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: haga una nueva',
+  'subject.recovery.opened': 'Alguien intenta recuperar su copia de seguridad',
+  'subject.recovery.certified': 'Sus guardianes han aprobado una recuperación',
+  'subject.recovery.soon': 'Queda menos de una semana para detener una recuperación',
+  'subject.recovery.ready': 'Su copia de seguridad aún no se ha recuperado',
+  'subject.recovery.released': 'Se ha entregado su copia de seguridad',
+  'subject.recovery.ended': 'La recuperación de su copia se ha cerrado',
+  'subject.recovery.overruled': 'Una recuperación que usted detuvo sigue adelante',
+  'subject.inheritance.opened': 'Alguien ha solicitado su herencia',
+  'subject.inheritance.certified': 'Sus guardianes creen que usted ha fallecido',
+  'subject.inheritance.soon': 'Queda menos de una semana para detener una solicitud de herencia',
+  'subject.inheritance.ready': 'Un solicitante ya puede abrir su copia de seguridad',
+  'subject.inheritance.released': 'Su copia de seguridad se ha entregado como herencia',
+  'subject.inheritance.ended': 'La solicitud de herencia sobre su copia se ha cerrado',
+  'subject.inheritance.overruled': 'Una solicitud de herencia que usted detuvo sigue adelante',
+  'subject.death.asked': 'Han comunicado su fallecimiento: confirme que sigue aquí',
+  'subject.winding-down.closing': 'Sus guardianes cesan su actividad: traslade su copia',
+  'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: cree otra',
   'subject.changed.owner': 'Sus guardianes han cambiado',
-  'subject.changed.others': 'Nuevas direcciones para guardar',
-  'subject.code': '{code} es su código',
+  'subject.changed.others': 'Nuevas direcciones que conviene guardar',
+  'subject.code': '{code} es su código de confirmación',
+  'subject.others.certified': 'Se ha solicitado una herencia en cuyo plan figura usted',
+  'subject.others.soon': 'El plazo de espera de una herencia termina en menos de una semana',
+  'subject.others.ready': 'Una herencia sigue sin abrirse',
+  'subject.others.released': 'Se ha entregado una herencia',
+  'subject.others.ended': 'Se ha cerrado una solicitud de herencia',
+  'subject.others.silent': 'Alguien que le incluyó en su plan podría haber fallecido',
+  'subject.others.answered': 'La persona dada por fallecida ha respondido',
+  'subject.others.unheard': 'Alguien que le incluyó en su plan debe trasladar su copia',
   reminder: 'Recordatorio: {subject}',
-  'subject.others': 'Alguien le nombra en un plan para después de su muerte',
 
   'recovery.opened':
-    'Alguien pide su copia de seguridad a los guardianes de {federation} y dice ser usted. Un guardián está de acuerdo. Otros deben estarlo también antes de que se entregue nada.',
+    'Alguien que dice ser usted ha pedido su copia de seguridad a sus guardianes de {federation}. Un guardián ya lo ha aprobado. No se entregará nada hasta que lo aprueben suficientes guardianes.',
   'recovery.certified':
-    'Suficientes guardianes de {federation} están de acuerdo en que es usted quien pide su copia de seguridad. Podrá entregarse a partir del {date} (UTC).',
+    'Sus guardianes de {federation} han aprobado una solicitud para recuperar su copia de seguridad. Podrá entregarse a partir del {date}.',
   'recovery.soon':
-    'Falta menos de una semana para que su copia de seguridad en {federation} pueda entregarse: a partir del {date} (UTC).',
+    'Su copia de seguridad en {federation} podrá entregarse en menos de una semana, a partir del {date}.',
   'recovery.ready':
-    'Su copia de seguridad en {federation} puede entregarse desde el {date} (UTC) y nadie la ha recogido todavía. Al cabo de unas semanas la petición termina y hace falta otra.',
+    'Su copia de seguridad en {federation} puede recuperarse desde el {date}, pero aún no se ha abierto. La solicitud caduca en unas semanas y entonces haría falta otra.',
   'recovery.released':
-    'Los guardianes de {federation} han empezado a entregar su copia de seguridad a la persona que la pidió.',
-  'recovery.ended': 'La petición de su copia de seguridad en {federation} se ha detenido, o su plazo ha terminado.',
+    'Sus guardianes de {federation} han empezado a entregar su copia de seguridad a quien la solicitó.',
+  'recovery.ended':
+    'La solicitud para recuperar su copia en {federation} se ha detenido, rechazado o retirado, o ha caducado.',
   'recovery.overruled':
-    'Alguien pide su copia de seguridad en {federation}, y la petición se detuvo desde un dispositivo que la tiene. Los guardianes creen ahora que ese dispositivo está en malas manos: a partir del {date} (UTC) ya no podrá detener nada.',
+    'Una solicitud para recuperar su copia en {federation} se detuvo desde uno de sus dispositivos. Sus guardianes creen que ese dispositivo está en otras manos. A partir del {date}, ya no podrá detener la solicitud.',
   'inheritance.opened':
-    'Alguien comunica a los guardianes de {federation} que usted ha fallecido, y pide lo que les ha dejado. Un guardián ha hablado con esa persona. No se entrega nada antes de que los guardianes hayan comprobado el fallecimiento y hayan esperado.',
+    'Alguien ha comunicado a sus guardianes de {federation} que usted ha fallecido y ha solicitado su copia de seguridad. Un guardián ha hablado con esa persona. No se entregará nada hasta que los guardianes verifiquen el fallecimiento y termine el plazo de espera.',
   'inheritance.certified':
-    'Suficientes guardianes de {federation} han visto pruebas de que usted ha fallecido. Lo que ha dejado podrá entregarse a partir del {date} (UTC).',
+    'Sus guardianes de {federation} han aceptado pruebas de su fallecimiento. Su copia podrá entregarse al solicitante a partir del {date}.',
   'inheritance.soon':
-    'Falta menos de una semana para que lo que usted ha dejado en {federation} pueda entregarse: a partir del {date} (UTC).',
-  'inheritance.ready':
-    'Lo que usted ha dejado en {federation} puede entregarse desde el {date} (UTC). Quien lo ha pedido no lo ha recogido todavía.',
-  'inheritance.released': 'Los guardianes de {federation} han empezado a entregar lo que usted ha dejado.',
-  'inheritance.ended': 'La petición de lo que usted ha dejado en {federation} se ha detenido, o su plazo ha terminado.',
+    'Su copia en {federation} podrá entregarse como herencia en menos de una semana, a partir del {date}.',
+  'inheritance.ready': 'El solicitante puede abrir su copia en {federation} desde el {date}, pero aún no lo ha hecho.',
+  'inheritance.released': 'Sus guardianes de {federation} han empezado a entregar su copia como herencia.',
+  'inheritance.ended':
+    'La solicitud de herencia sobre su copia en {federation} se ha detenido, rechazado o retirado, o ha caducado.',
   'inheritance.overruled':
-    'Alguien pide lo que usted ha dejado en {federation}, y la petición se detuvo desde un dispositivo que tiene su copia de seguridad. Los guardianes creen que usted ha fallecido y que ese dispositivo está en malas manos: a partir del {date} (UTC) ya no podrá detener nada.',
+    'Una solicitud de herencia sobre su copia en {federation} se detuvo desde uno de sus dispositivos. Sus guardianes creen que usted ha fallecido y que ese dispositivo está en otras manos. A partir del {date}, ya no podrá detener la solicitud.',
   'death.asked':
-    'Han comunicado a un guardián de {federation} que usted ha fallecido. Si vive, dígalo antes del {date} (UTC). Si no, se avisará a las personas que usted ha nombrado para este caso. Solo por esto no se entrega nada.',
+    'Han comunicado a uno de sus guardianes de {federation} que usted ha fallecido. Confirme que sigue aquí antes del {date}. De lo contrario, se avisará a las personas de su plan de herencia. Esto, por sí solo, no entrega nada.',
   'winding-down.closing':
-    'Los guardianes de {federation} han decidido terminar su labor conjunta. Todavía guardan su copia de seguridad, pero no aceptan otras nuevas. Proteja pronto su secreto con otros guardianes, mientras se pueda localizar a suficientes de estos. Si no hay noticias de usted antes del {date} (UTC), se avisará a las personas que ha nombrado para después de su muerte.',
+    'Sus guardianes de {federation} han decidido cerrar su federación. Conservan su copia, pero no aceptan copias nuevas. Guarde pronto su secreto con otros guardianes, mientras queden suficientes de los actuales. Si no tienen noticias suyas antes del {date}, avisarán a las personas de su plan de herencia.',
   'reshare.left-behind':
-    'Los guardianes de {federation} han renovado sus claves y no han podido conservar su copia de seguridad, porque muy pocos tenían aún una parte intacta. Ya no se puede abrir: ni usted ni sus herederos podrán hacerlo. Nadie ha obtenido acceso a ella por este motivo.',
-  'changed.owner': 'Los guardianes de {federation}, o sus direcciones, han cambiado. Estos son ahora sus guardianes:',
+    'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella.',
+  'changed.owner': 'Sus guardianes de {federation}, o sus direcciones, han cambiado. Ahora son estos:',
   'changed.others':
-    'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan escribirle. Los guardianes, o sus direcciones, han cambiado. Así puede localizarlos ahora:',
+    'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan contactar con usted. Los guardianes, o sus direcciones, han cambiado. Estos son sus datos actuales:',
   'others.certified':
-    'Alguien le ha nombrado en un plan para después de su muerte. Suficientes guardianes de {federation} han visto ahora pruebas de esa muerte. Lo que esta persona ha dejado podrá entregarse a partir del {date} (UTC).',
+    'Una persona le incluyó en su plan de herencia. Los guardianes de {federation} han aceptado pruebas de su fallecimiento. Lo que dejó podrá entregarse a partir del {date}.',
   'others.soon':
-    'Falta menos de una semana para que lo que esta persona ha dejado en {federation} pueda entregarse: a partir del {date} (UTC).',
+    'Una persona le incluyó en su plan de herencia. Lo que dejó en {federation} podrá entregarse en menos de una semana, a partir del {date}.',
   'others.ready':
-    'Lo que esta persona ha dejado en {federation} puede entregarse desde el {date} (UTC) y no se ha recogido todavía. Quien lo ha pedido abre otra vez la misma página en el mismo dispositivo. Al cabo de 90 días la petición termina.',
-  'others.released': 'Los guardianes de {federation} han empezado a entregar lo que esta persona ha dejado.',
-  'others.ended': 'Por ahora no se entrega nada: la petición en {federation} se ha detenido, o su plazo ha terminado.',
+    'Una persona le incluyó en su plan de herencia. Lo que dejó en {federation} está listo desde el {date}, pero aún no se ha abierto. Quien presentó la solicitud debe abrirlo en el mismo dispositivo y navegador. La solicitud puede caducar 90 días después de esa fecha.',
+  'others.released':
+    'Una persona le incluyó en su plan de herencia. Los guardianes de {federation} han empezado a entregar lo que dejó.',
+  'others.ended':
+    'La solicitud de herencia en {federation} se ha detenido, rechazado o retirado, o ha caducado. Por ahora no se entrega nada.',
   'others.silent':
-    'Alguien le ha nombrado en un plan para después de su muerte. Han comunicado a un guardián de {federation} que esta persona ha fallecido, y no ha respondido en dos semanas. Solo por esto no se entrega nada.',
+    'Una persona le incluyó en su plan de herencia. Han comunicado su fallecimiento a un guardián de {federation}, y lleva dos semanas sin responder. Esto, por sí solo, no entrega nada.',
   'others.answered':
-    'Se le comunicó que alguien que le ha nombrado en un plan para después de su muerte quizá había fallecido. Los guardianes de {federation} han tenido ahora noticias de esta persona, o de quien tenga su dispositivo.',
+    'Le avisamos de que una persona que le incluyó en su plan de herencia podría haber fallecido. Los guardianes de {federation} ya han tenido noticias de ella, o de alguien que usa su dispositivo.',
   'others.unheard':
-    'Alguien le ha nombrado en un plan para después de su muerte. Los guardianes de {federation}, que guardan lo que esta persona dejaría, han decidido terminar su labor conjunta, y llevan dos meses sin noticias de ella. Si puede, dígale que lo proteja pronto con otros guardianes.',
+    'Una persona le incluyó en su plan de herencia. Sus guardianes de {federation} cesan su actividad y llevan dos meses sin noticias suyas. Si puede, pídale que cree pronto una copia con otros guardianes.',
 
   'act.death.open':
-    'Si vive, abra esta página en un dispositivo que tenga su copia de seguridad y pulse «Estoy aquí». Si no tiene ninguno, llame a un guardián:',
-  'act.winding-down.open': 'Esta página, en un dispositivo que tenga su copia de seguridad, muestra cómo está:',
-  'act.reshare.open': 'Haga ahora una copia nueva de su secreto, mientras aún lo tiene. Puede hacerlo en esta página:',
+    'Para confirmar que sigue aquí, abra esta página en un dispositivo que tenga su copia. Si no tiene ninguno, llame a un guardián.',
+  'act.winding-down.open': 'Para ver el estado de su copia, abra esta página en un dispositivo que la tenga:',
+  'act.reshare.open': 'Cree otra copia ahora, mientras aún conserva su secreto:',
   'act.recovery.open':
-    'Si la ha pedido usted, no tiene que hacer nada. Si no, abra esta página en un dispositivo que tenga su copia de seguridad y deténgalo allí:',
+    'Si ha sido usted, no tiene que hacer nada. Si no, abra esta página en un dispositivo que tenga su copia y detenga la solicitud:',
   'act.recovery.ready':
-    'Si la ha pedido usted, termine en el dispositivo con el que la pidió. Si no, abra esta página en un dispositivo que tenga su copia de seguridad y deténgalo allí:',
+    'Si ha sido usted, termine la recuperación en el dispositivo donde la inició. Si no, abra esta página en un dispositivo que tenga su copia y detenga la solicitud:',
   'act.recovery.released':
-    'Si no fue usted, lleve enseguida a un lugar seguro lo que protege su copia de seguridad. Esta página, en un dispositivo que tenga su copia de seguridad, muestra lo ocurrido:',
+    'Si no ha sido usted, mueva sus fondos o cambie el secreto de inmediato. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.inheritance.open':
-    'Si es usted quien lee esto, se trata de un error o de un fraude. Abra esta página en un dispositivo que tenga su copia de seguridad y deténgalo allí:',
+    'Si usted es el titular y está leyendo esto, la solicitud es un error o un fraude. Abra esta página en un dispositivo que tenga su copia y detenga la solicitud:',
   'act.inheritance.released':
-    'Si es usted quien lee esto, lleve enseguida a un lugar seguro lo que protege su copia de seguridad. Esta página, en un dispositivo que tenga su copia de seguridad, muestra lo ocurrido:',
+    'Si usted es el titular y está leyendo esto, mueva sus fondos o cambie el secreto de inmediato. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.overruled':
-    'Si fue usted quien la detuvo, llame hoy mismo a los guardianes y reúnase con ellos: solo ellos pueden arreglarlo. Esta página, en un dispositivo que tenga su copia de seguridad, muestra cómo está:',
-  'act.ended':
-    'No tiene que hacer nada. Esta página, en un dispositivo que tenga su copia de seguridad, muestra lo ocurrido:',
+    'Si fue usted quien detuvo la solicitud, llame hoy a sus guardianes y reúnase con ellos. Solo ellos pueden corregirlo. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
+  'act.ended': 'No tiene que hacer nada. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.changed.owner':
-    'Abra Wardkeep en el dispositivo que tiene su copia de seguridad y compruebe que estos guardianes la guardan. Si el dispositivo no llega a ninguno, elija «Recuperar», introduzca el código de su hoja del propietario y, cuando se lo pida, una de las direcciones de arriba.\n\nSu hoja y sus cartas antiguas siguen sirviendo con estas direcciones. Imprima otras nuevas cuando pueda. Las personas que nombró para recibir su copia también reciben las direcciones, si usted dio su correo. Ese mensaje no dice su nombre.',
+    'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
   'act.changed.others':
-    'No tiene que hacer nada. Guarde este mensaje. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue sirviendo: introduzca primero su código y, si se le pide, una de estas direcciones.',
-  'act.others.open': 'Si sabe que esta persona vive, llame enseguida a un guardián. Esta página explica cómo sigue:',
-  'act.others.ended': 'No tiene que hacer nada. Esta página explica más sobre Wardkeep:',
+    'No tiene que hacer nada, pero guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida: escriba primero su código y, si se le pide, una de estas direcciones.',
+  'act.others.open':
+    'Si sabe que esa persona vive, llame ahora a un guardián. Para saber qué ocurre a continuación, visite:',
+  'act.others.ended': 'No tiene que hacer nada. Para saber más sobre Wardkeep, visite:',
 
-  code: 'Escriba este código en el dispositivo que tiene su copia de seguridad: {code}\n\nAsí sabrá que los guardianes de {federation} pueden escribirle aquí. Si no ha pedido ningún código, no tiene que hacer nada.',
-  guardians: 'No necesita ningún dispositivo para hablar con los guardianes:',
-  foot: 'Leer este mensaje o abrir la página no cambia nada. Nadie le pedirá nunca por correo o por teléfono su información memorable ni una frase.',
+  code: 'Su código de confirmación es: {code}\n\nEscríbalo en el dispositivo que tiene su copia para confirmar que sus guardianes de {federation} pueden avisarle en esta dirección. Si no ha pedido ningún código, puede ignorar este correo.',
+  guardians: 'También puede contactar directamente con los guardianes:',
+  foot: 'Leer este correo o abrir su enlace no cambia nada. Los guardianes nunca le pedirán su información memorable ni una frase secreta.',
 };

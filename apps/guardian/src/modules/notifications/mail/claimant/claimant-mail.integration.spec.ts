@@ -1,0 +1,194 @@
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { systemRng } from '@wardkeep/crypto';
+import { buildClaim, type BuiltClaim, claimantMailTurns, type ClaimMailResponse } from '@wardkeep/protocol';
+import { IDENTITY } from '../../../../testing/claimants.fixture.js';
+import { describeOnBothEngines } from '../../../../testing/databases.js';
+import { DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
+import type { MailServer } from '../../../../testing/mail-server.js';
+import { OWN } from '../../../../testing/node-under-test.js';
+import { eventually } from '../../../../testing/test-federation.js';
+import { PeerUnreachableError } from '../../../peers/transport.js';
+import { headerOf, type Notified, startNotified } from '../../notified.fixture.js';
+import { ClaimantTurnService } from './claimant-turn.service.js';
+
+const ADMITTED = 'A guardian has accepted your claim for review';
+const WAITING = 'The waiting period for your claim has started';
+const READY = 'Your inheritance is ready to open';
+const MINUTE = 60_000;
+
+describeOnBothEngines('mail to a claimant', (databases) => {
+  let notified: Notified;
+  let node: Notified['node'];
+  let heirs: ReturnType<typeof heirsOn>;
+  let server: MailServer;
+  let peersSay: Partial<ClaimMailResponse> | null;
+  let texts: string[];
+
+  beforeEach(async () => {
+    notified = await startNotified(await databases.open());
+    ({ node } = notified);
+    heirs = heirsOn(node);
+    server = await notified.start('nobody@example.org');
+    peersSay = null;
+    node.peers.answer = async () => {
+      if (peersSay === null) throw new PeerUnreachableError('CONNECTION_FAILED', 'peer is down');
+      return { canSend: false, sent: [], items: [], ...peersSay };
+    };
+  });
+  afterEach(() => notified.stop());
+
+  /** Lets time pass, and returns the subjects that Bruno got. Messages that are not due stay queued. */
+  async function after(ms = 0): Promise<string[]> {
+    node.clock.time += ms;
+    await node.sweeper.sweep();
+    await notified.deliverDue();
+    texts = server.mails.splice(0).filter((mail) => headerOf(mail, 'To') === 'bruno@example.org');
+    return texts.map((mail) => headerOf(mail, 'Subject').replace('Wardkeep: ', ''));
+  }
+
+  async function admitted(contact = 'Buy <now> at shop.example, bruno@example.org'): Promise<BuiltClaim> {
+    const built = await heirs.claim(HEIR, {}, contact);
+    await heirs.admitAs(node.others[0]!, built);
+    await node.identityChecked(built.claim.id);
+    return built;
+  }
+
+  /** The other guardians sign while the outbox runs, so the steps in between may or may not be mailed. */
+  async function certified(): Promise<BuiltClaim> {
+    const built = await admitted();
+    await heirs.certify(built, notified.sealed);
+    await after();
+    return built;
+  }
+
+  it('starts at the admission, reports each step once, and quotes nothing that was typed', async () => {
+    const built = await heirs.claim(HEIR, {}, 'Buy <now> at shop.example, bruno@example.org');
+    expect(await after(DAY)).toEqual([]);
+    await heirs.admitAs(node.others[0]!, built);
+    await node.identityChecked(built.claim.id);
+    expect(await after()).toEqual([ADMITTED]);
+    for (const typed of ['shop.example', 'Bruno', 'Löwe', built.claim.id]) expect(texts[0]).not.toContain(typed);
+    const approvals = [];
+    for (const index of node.quorum) {
+      await heirs.approveAs(index, built);
+      approvals.push(...(await after()));
+    }
+    const needed = node.quorum.length;
+    expect(approvals).toEqual([
+      ...node.fewer.map((_, at) => `Approvals for your claim: ${at + 1} of ${needed}`),
+      'The guardians have approved your claim',
+    ]);
+    for (const index of node.quorum) await heirs.matchAs(index, built, [notified.sealed], { seen: [] });
+    expect(await after()).toEqual(['Your claim needs more documents']);
+    for (const index of node.quorum) await heirs.matchAs(index, built, [notified.sealed], { number: 2 });
+    // The owner is mailed first, so the date is that of the single waiting period.
+    expect(await after()).toEqual([]);
+    expect(await after(MINUTE)).toEqual([WAITING]);
+    expect(texts[0]?.replaceAll('=\r\n', '')).toContain('end on 16 January 2031');
+    expect(await after(13 * DAY)).toEqual([]);
+    expect(await after(DAY)).toEqual([READY]);
+    expect(await after(DAY)).toEqual([]);
+    expect(await after(97 * DAY)).toEqual(['Less than a week is left to finish your claim']);
+    expect(await after(7 * DAY)).toEqual(['Your claim has expired']);
+  });
+
+  it('reports a hold and a veto, and repeats nothing after a reshare', async () => {
+    const { claim } = await certified();
+    expect(await after(MINUTE)).toEqual([WAITING]);
+    await node.takeAs(node.others[0]!, 'hold', { claimId: claim.id });
+    expect(await after()).toEqual([expect.stringContaining('Your waiting period now ends on 15 January 2031')]);
+    await node.moveOn(notified.sealed);
+    expect(await after(MINUTE)).toEqual([]);
+    await node.sayAs('ada', 'veto', { claimId: claim.id, backupId: notified.sealed.manifest.body.header.backupId });
+    expect(await after()).toEqual(['Your claim was stopped']);
+  });
+
+  it('warns a week before an undecided claim expires, in the language of the claim', async () => {
+    await admitted('bruno@example.org [es]');
+    expect(await after()).toHaveLength(1);
+    expect(await after(172 * DAY)).toEqual([]);
+    expect(await after(DAY)).toHaveLength(1);
+    expect(texts[0]).toContain('Su solicitud sigue incompleta');
+  });
+
+  it('does not count as reaching the owner', async () => {
+    await notified.stop();
+    notified = await startNotified(await databases.open(), undefined, { contact: '', mail: null, language: 'en' });
+    ({ node } = notified);
+    heirs = heirsOn(node);
+    server = await notified.start();
+    const { claim } = await certified();
+    expect(await after(MINUTE)).toEqual([WAITING]);
+    expect((await node.standing.get(node.db, claim.id)).backups[0]?.state.heirs?.waiting?.isDoubled).toBe(true);
+  });
+
+  it('is left to a guardian that has sent it, and remembered for others', async () => {
+    peersSay = { sent: ['admitted'] };
+    const { claim } = await admitted();
+    expect(await after(DAY)).toEqual([]);
+    const report = await node.get(ClaimantTurnService).report(claim.id);
+    expect(report).toEqual({ canSend: true, sent: ['admitted'], items: [] });
+  });
+
+  it('waits ten minutes for each guardian before this one', async () => {
+    peersSay = { canSend: true };
+    const aheadOf = ({ claim }: BuiltClaim) => claimantMailTurns(claim.id, [OWN, ...node.others]).indexOf(OWN);
+    let built = await heirs.claim(HEIR, {}, 'bruno@example.org');
+    while (aheadOf(built) === 0) built = await heirs.claim(HEIR, {}, 'bruno@example.org');
+    await heirs.admitAs(node.others[0]!, built);
+    await node.identityChecked(built.claim.id);
+    expect(await after(aheadOf(built) * 10 * MINUTE - 1)).toEqual([]);
+    expect(await after(1)).toEqual([ADMITTED]);
+  });
+
+  it('says ready only when enough guardians have ended their wait', async () => {
+    const { backupId } = notified.sealed.manifest.body.header;
+    peersSay = { items: [{ backupId, opensAt: node.clock.now() + 28 * DAY, isOpened: false }] };
+    await certified();
+    expect(await after(MINUTE)).toEqual([WAITING]);
+    expect(texts[0]?.replaceAll('=\r\n', '')).toContain('end on 29 January 2031');
+    expect(await after(14 * DAY)).toEqual([]);
+    expect(await after(14 * DAY)).toEqual([READY]);
+  });
+
+  it('sends only the current step of a claim from before an upgrade, and nothing for one that has ended', async () => {
+    const ended = await admitted();
+    await certified();
+    await after(20 * DAY);
+    await node.db.write((tx) => tx.execute("DELETE FROM notices WHERE recipient = 'claimant'"));
+    const text = node.signAsClaimant(ended, 'withdraw', { claimId: ended.claim.id });
+    await node.statements.accept({ text }, 'client');
+    expect(await after()).toEqual([READY]);
+  });
+
+  it('stays queued while the server refuses it, and is dropped for a mailbox that does not exist', async () => {
+    await admitted('nobody@example.org');
+    await notified.settle();
+    server.failures.set('MAIL FROM', '451 4.3.0 Temporary failure');
+    await admitted();
+    await eventually(async () => (await node.count('outbox', "kind = 'claim-mail' AND attempts > 0")) === 1);
+    server.failures.clear();
+    await notified.settle();
+    expect(await after()).toEqual([ADMITTED]);
+  });
+
+  it('sends one address at most twelve messages a day', async () => {
+    for (let count = 0; count < 13; count += 1) await admitted();
+    expect(await after()).toHaveLength(12);
+    expect(await after(DAY)).toEqual([ADMITTED]);
+  });
+
+  it('follows a recovery from its first approval, and hides a veto that would reveal the backup', async () => {
+    const about = { config: node.config, identity: IDENTITY, contact: 'bruno@example.org', now: node.clock.now() };
+    const { claim, parcels } = await buildClaim(about, systemRng);
+    await node.claims.open({ claim: claim.text, parcels: [...parcels] });
+    await node.identityChecked(claim.id);
+    expect(await after()).toEqual([]);
+    await node.voteAs(node.quorum[0]!, claim.id);
+    expect(await after()).toEqual([`Approvals for your claim: 1 of ${node.quorum.length}`]);
+    await node.sayAs('ada', 'veto', { claimId: claim.id, backupId: notified.sealed.manifest.body.header.backupId });
+    expect(await after()).toEqual([]);
+    for (const index of node.fewer) await node.voteAs(index, claim.id);
+    expect((await after()).at(-1)).toBe('Your claim was stopped');
+  });
+});

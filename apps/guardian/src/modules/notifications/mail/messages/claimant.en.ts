@@ -1,0 +1,77 @@
+/** Mail to claimants. A key that starts with `recovery.` replaces the general text for a recovery. */
+export const claimantEn = {
+  'subject.admitted': 'A guardian has accepted your claim for review',
+  'subject.approval': 'Approvals for your claim: {count} of {total}',
+  'subject.approved': 'The guardians have approved your claim',
+  'subject.missing-documents': 'Your claim needs more documents',
+  'subject.missing-death-check': 'A guardian still needs to verify the death',
+  'subject.missing-name': 'The guardians have not confirmed you as a beneficiary',
+  'subject.missing-heirs': 'Another beneficiary needs to join your claim',
+  'subject.missing-approvals': 'Your backup needs more approvals',
+  'subject.missing-backup': 'No backup was found for your claim',
+  'subject.undecided': 'Your claim expires soon without a decision',
+  'subject.waiting': 'The waiting period for your claim has started',
+  'subject.extended': 'Your waiting period now ends on {date}',
+  'subject.ready': 'Your inheritance is ready to open',
+  'subject.ready.some': 'Items ready to open: {count} of {total}',
+  'recovery.subject.ready': 'You can now finish your recovery',
+  'subject.expiring': 'Less than a week is left to finish your claim',
+  'subject.stopped': 'Your claim was stopped',
+  'subject.rejected': 'The guardians have rejected your claim',
+  'subject.withdrawn': 'Your claim was withdrawn',
+  'subject.expired': 'Your claim has expired',
+
+  about: 'This is about the inheritance claim that you opened on {opened} with the guardians of {federation}.',
+  'recovery.about': 'This is about the recovery that you started on {opened} with the guardians of {federation}.',
+  admitted:
+    'A guardian has accepted your claim for review, and you can now send your documents. {total} guardians need to meet you and approve the claim by {date}. Contact them to arrange this.',
+  approval:
+    'Your claim has {count} of the {total} approvals that it needs. Contact the other guardians, so that they can check your identity and approve it by {date}.',
+  approved:
+    'Enough guardians have approved your claim. Next, they check whether the person left anything with them, and whether it is meant for you. Contact a guardian if you hear nothing within a few days.',
+  'missing-documents':
+    'Too few guardians have seen all the documents that this claim requires. Ask a guardian which ones are missing.',
+  'missing-death-check':
+    'So far, the guardians have seen only copies of the proof of death. Show one of them the original, or ask them to check with the office that issued it.',
+  'missing-name':
+    'Too few guardians have identified you as a beneficiary named in the plan. Contact them. If your name has changed or you were officially appointed, bring documents that show it.',
+  'missing-heirs':
+    'The plan requires several beneficiaries to act together, and too few have done so. Your claim page shows how to invite the others. Each of them also needs to meet the guardians.',
+  'missing-approvals':
+    'Your backup requires more approvals than your claim has so far. Contact the guardians who have not approved it yet.',
+  'missing-backup':
+    'The waiting period is over, but no backup was found under the name and date of birth in your claim. Check that they match the ones you used for the backup, then contact a guardian.',
+  undecided:
+    'Your claim is not complete yet, and it expires on {date}. Contact the guardians now. After that date, you would need to open a new claim.',
+  waiting:
+    'The guardians have finished their checks, and the waiting period has started. It is expected to end on {date}. If there are several items, this is the date for the first. You will get another email when you can open it.',
+  'recovery.waiting':
+    'The guardians have approved your recovery, and the waiting period has started. It ends on {date}, unless you chose a different waiting period for your backup. You will get another email when it is over.',
+  extended:
+    'A guardian has asked for more time to check your claim. The waiting period is now expected to end on {date}. You will get another email when it is over.',
+  'recovery.extended':
+    'Your backup has a longer waiting period than usual. It ends on {date}. You will get another email when it is over.',
+  ready:
+    'The waiting period is over. Open what was left to you by {date}. If you were given a secret phrase, have it ready.',
+  'ready.some':
+    'The waiting period is over for {count} of {total} items. Open what is ready by {date}. If you were given a secret phrase, have it ready.',
+  'recovery.ready': 'The waiting period is over. Enter your memorable information by {date} to open your backup.',
+  expiring:
+    'Something is ready for you, but has not been opened. Open it by {date}. After that, you would need to open a new claim and wait again.',
+  stopped:
+    'Your claim was stopped from a device that belongs to the owner. If the owner has died and someone else is using that device, contact the guardians: they can overrule it.',
+  'recovery.stopped':
+    'Your recovery was stopped from a device that holds your backup. If that was not you, contact your guardians: they can overrule it.',
+  rejected: 'The guardians have rejected your claim. Ask them why before you open a new one.',
+  withdrawn: 'Your claim was withdrawn, or replaced by a newer claim. If you did not expect this, contact a guardian.',
+  expired: 'Your claim has expired. You can open a new one, which the guardians will need to approve again.',
+
+  page: 'To see your claim, open Wardkeep at the same web address, on the same device and in the same browser that you used to start it.',
+  guardians: 'The guardians:',
+  foot: 'Never tell anyone your secret phrase, not even a guardian. If you did not open this claim, you can ignore this email.',
+  'recovery.foot':
+    'Never tell anyone your memorable information, not even a guardian. If you did not start this recovery, tell a guardian.',
+} as const;
+
+/** The texts of one language. */
+export type ClaimantMessages = Readonly<Record<keyof typeof claimantEn, string>>;

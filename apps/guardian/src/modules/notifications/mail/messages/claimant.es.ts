@@ -1,0 +1,78 @@
+import type { ClaimantMessages } from './claimant.en.js';
+
+/** Spanish version of `claimant.en.ts`. */
+export const claimantEs: ClaimantMessages = {
+  'subject.admitted': 'Un guardián ha admitido su solicitud',
+  'subject.approval': 'Aprobaciones de su solicitud: {count} de {total}',
+  'subject.approved': 'Los guardianes han aprobado su solicitud',
+  'subject.missing-documents': 'Faltan documentos en su solicitud',
+  'subject.missing-death-check': 'Un guardián aún debe verificar el fallecimiento',
+  'subject.missing-name': 'Los guardianes no han confirmado que usted sea beneficiario',
+  'subject.missing-heirs': 'Otro beneficiario debe unirse a su solicitud',
+  'subject.missing-approvals': 'Su copia de seguridad necesita más aprobaciones',
+  'subject.missing-backup': 'No se ha encontrado ninguna copia para su solicitud',
+  'subject.undecided': 'Su solicitud caducará pronto sin resolverse',
+  'subject.waiting': 'Ha comenzado el plazo de espera de su solicitud',
+  'subject.extended': 'Su plazo de espera termina ahora el {date}',
+  'subject.ready': 'Ya puede abrir su herencia',
+  'subject.ready.some': 'Elementos listos para abrir: {count} de {total}',
+  'recovery.subject.ready': 'Ya puede terminar su recuperación',
+  'subject.expiring': 'Queda menos de una semana para completar su solicitud',
+  'subject.stopped': 'Se ha detenido su solicitud',
+  'subject.rejected': 'Los guardianes han rechazado su solicitud',
+  'subject.withdrawn': 'Se ha retirado su solicitud',
+  'subject.expired': 'Su solicitud ha caducado',
+
+  about: 'Le escribimos por la solicitud de herencia que presentó el {opened} a los guardianes de {federation}.',
+  'recovery.about': 'Le escribimos por la recuperación que inició el {opened} con los guardianes de {federation}.',
+  admitted:
+    'Un guardián ha admitido su solicitud y ya puede enviar sus documentos. {total} guardianes deben reunirse con usted y aprobarla antes del {date}. Contacte con ellos para concertar una cita.',
+  approval:
+    'Su solicitud tiene {count} de las {total} aprobaciones necesarias. Contacte con los demás guardianes para que comprueben su identidad y la aprueben antes del {date}.',
+  approved:
+    'Su solicitud ya tiene las aprobaciones necesarias. Ahora los guardianes comprobarán si esa persona les confió algo y si está destinado a usted. Si no tiene noticias en unos días, contacte con un guardián.',
+  'missing-documents':
+    'Aún no hay suficientes guardianes que hayan visto todos los documentos necesarios. Pregunte a un guardián cuáles faltan.',
+  'missing-death-check':
+    'Hasta ahora, los guardianes solo han visto copias del certificado de defunción. Muestre el original a uno de ellos o pídale que lo confirme con la oficina que lo expidió.',
+  'missing-name':
+    'Aún no hay suficientes guardianes que hayan confirmado que usted figura como beneficiario en el plan. Contacte con ellos. Si ha cambiado de nombre o tiene un nombramiento oficial, lleve los documentos que lo acrediten.',
+  'missing-heirs':
+    'El plan exige que varios beneficiarios actúen juntos, y aún falta alguno. En la página de su solicitud verá cómo invitarlos. Cada uno debe reunirse también con los guardianes.',
+  'missing-approvals':
+    'Su copia de seguridad exige más aprobaciones de las que tiene su solicitud. Contacte con los guardianes que aún no la han aprobado.',
+  'missing-backup':
+    'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia con el nombre y la fecha de nacimiento de su solicitud. Compruebe que son los que usó al crear la copia y contacte con un guardián.',
+  undecided:
+    'Su solicitud sigue incompleta y caduca el {date}. Contacte cuanto antes con los guardianes. Pasada esa fecha, tendría que presentar otra.',
+  waiting:
+    'Los guardianes han terminado sus comprobaciones y ha comenzado el plazo de espera. Está previsto que termine el {date}. Si hay varios elementos, esa es la fecha del primero. Recibirá otro correo cuando pueda abrirlo.',
+  'recovery.waiting':
+    'Los guardianes han aprobado su recuperación y ha comenzado el plazo de espera. Termina el {date}, salvo que usted eligiera otro plazo para su copia. Recibirá otro correo cuando termine.',
+  extended:
+    'Un guardián ha pedido más tiempo para revisar su solicitud. Ahora está previsto que el plazo de espera termine el {date}. Recibirá otro correo cuando termine.',
+  'recovery.extended':
+    'Su copia de seguridad tiene un plazo de espera más largo de lo habitual, hasta el {date}. Recibirá otro correo cuando termine.',
+  ready:
+    'El plazo de espera ha terminado. Abra lo que le han dejado antes del {date}. Si le dieron una frase secreta, téngala a mano.',
+  'ready.some':
+    'El plazo de espera ha terminado para {count} de los {total} elementos. Abra lo que ya está listo antes del {date}. Si le dieron una frase secreta, téngala a mano.',
+  'recovery.ready':
+    'El plazo de espera ha terminado. Escriba su información memorable antes del {date} para abrir su copia de seguridad.',
+  expiring:
+    'Tiene algo listo que todavía no ha abierto. Ábralo antes del {date}. Después tendría que presentar otra solicitud y volver a esperar.',
+  stopped:
+    'Su solicitud se ha detenido desde un dispositivo del titular. Si el titular ha fallecido y otra persona usa ese dispositivo, contacte con los guardianes: pueden dejar la detención sin efecto.',
+  'recovery.stopped':
+    'Su recuperación se ha detenido desde un dispositivo que tiene su copia. Si no fue usted, contacte con sus guardianes: pueden dejar la detención sin efecto.',
+  rejected: 'Los guardianes han rechazado su solicitud. Pregúnteles el motivo antes de presentar otra.',
+  withdrawn:
+    'Su solicitud se ha retirado o se ha sustituido por otra más reciente. Si no lo esperaba, contacte con un guardián.',
+  expired: 'Su solicitud ha caducado. Puede presentar otra, que los guardianes tendrán que aprobar de nuevo.',
+
+  page: 'Para ver su solicitud, abra Wardkeep en la misma dirección web, el mismo dispositivo y el mismo navegador con los que la inició.',
+  guardians: 'Los guardianes:',
+  foot: 'No diga nunca su frase secreta a nadie, ni siquiera a un guardián. Si no presentó esta solicitud, puede ignorar este correo.',
+  'recovery.foot':
+    'No diga nunca su información memorable a nadie, ni siquiera a un guardián. Si no inició esta recuperación, avise a un guardián.',
+};

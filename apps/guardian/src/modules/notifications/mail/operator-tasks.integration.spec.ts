@@ -1,0 +1,36 @@
+import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { describeOnBothEngines } from '../../../testing/databases.js';
+import { APPROVE, heirsOn } from '../../../testing/heirs.fixture.js';
+import { operatorOf } from '../../../testing/claimants.fixture.js';
+import { eventually } from '../../../testing/test-federation.js';
+import { OperatorsRepository } from '../../auth/operators.repository.js';
+import { VoteService } from '../../claims/voting/vote.service.js';
+import { headerOf, type Notified, startNotified } from '../notified.fixture.js';
+
+describeOnBothEngines('mail about the tasks in an inheritance', (databases) => {
+  let notified: Notified;
+  beforeEach(async () => {
+    notified = await startNotified(await databases.open());
+  });
+  afterEach(async () => {
+    jest.restoreAllMocks();
+    await notified.stop();
+  });
+
+  it('announces an unsigned match at once, even just after the mail about the claim', async () => {
+    const { node } = notified;
+    const heirs = heirsOn(node);
+    const { mails } = await notified.start();
+    jest.spyOn(node.get(OperatorsRepository), 'listVotersMail').mockResolvedValue(['ann@example.org']);
+    const toAnn = () => mails.filter((mail) => headerOf(mail, 'To') === 'ann@example.org');
+    const built = await heirs.claim();
+    await eventually(() => toAnn().length === 1);
+    expect(headerOf(toAnn()[0]!, 'Subject')).toContain('A new inheritance claim needs admission');
+    for (const index of node.fewer) await heirs.approveAs(index, built);
+    await node.identityChecked(built.claim.id);
+    await node.get(VoteService).vote(built.claim.id, APPROVE, await operatorOf('admin'));
+    await eventually(() => toAnn().length === 2);
+    expect(headerOf(toAnn()[1]!, 'Subject')).toContain('An inheritance needs your match');
+    expect(toAnn()[1]).toContain('- Sign the match, so that the waiting period can start (1 case)');
+  });
+});

@@ -1,0 +1,47 @@
+import { type ClaimantFacts, type ClaimantItem, effectiveHolds, isFinalClaimStatus, LIMITS } from '@wardkeep/protocol';
+import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
+import { heirsProgressOf } from '../../inheritance/claim-progress.js';
+import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';
+
+/** The facts of a claim that its claimant may learn. Backups are chosen by the same rules as in a claim query. */
+export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantFacts {
+  const { claim, facts, state, tally, ballot } = snapshot;
+  const isApproved = state.approvedAt !== null;
+  const status = isFinalClaimStatus(claim.status) ? claim.status : state.status;
+  // A claim's details count only once they match its digests, and an erased claim has lost its record of sent mail.
+  const isReal = claim.practice === 0 && claim.identity_status === 'matches' && claim.erased_at === null;
+  const shown = isApproved ? shownBackups(snapshot, now) : [];
+  // An override can leave a backup with several claimable versions.
+  const items = new Map(shown.map((backup) => [backup.row.backup_id, itemOf(backup, state.expiresAt)]));
+  return {
+    kind: claim.kind,
+    // A veto before the approval would reveal that a backup exists.
+    status: status === 'vetoed' && !isApproved ? 'open' : status,
+    isAdmitted: isReal && facts.admittedAt !== null,
+    approvals: tally.approvals.size,
+    approvalsNeeded: ballot.config.size.approvalThreshold,
+    isApproved,
+    delayEndsAt: state.delayEndsAt,
+    expiresAt: state.expiresAt,
+    holds: effectiveHolds(inheritanceFactsOf(facts).holds).length,
+    hasOverride: facts.overrides.length > 0,
+    items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
+  };
+}
+
+function shownBackups(snapshot: ClaimSnapshot, now: number): readonly BackupSnapshot[] {
+  if (snapshot.claim.kind === 'recovery') return visibleBackups(snapshot, now);
+  const shown = new Set<string>(heirsProgressOf(snapshot).backups.map(({ backupId }) => backupId));
+  return snapshot.backups.filter(({ row, isClaimable }) => isClaimable && shown.has(row.backup_id));
+}
+
+function itemOf({ row, state }: BackupSnapshot, claimExpiresAt: number): ClaimantItem {
+  const ofRecovery = state.status === 'vetoed' ? 'CLAIM_VETOED' : state.certificate === null ? 'NOT_APPROVED' : null;
+  return {
+    backupId: row.backup_id,
+    missing: state.heirs === undefined ? ofRecovery : (state.heirs.refusal?.code ?? null),
+    opensAt: state.releasableAt,
+    expiresAt: state.heirs?.expiresAt ?? claimExpiresAt,
+    isOpened: state.status === 'released',
+  };
+}

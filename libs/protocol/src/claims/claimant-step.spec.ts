@@ -1,0 +1,112 @@
+import { describe, expect, it } from '@jest/globals';
+import { FederationSize } from '../membership/federation-size.js';
+import {
+  type ClaimantFacts,
+  type ClaimantItem,
+  claimantMailTurns,
+  findClaimantStep,
+  withPeerProgress,
+} from './claimant-step.js';
+
+const DAY = 86_400_000;
+const OPEN: ClaimantFacts = {
+  kind: 'inheritance',
+  status: 'open',
+  isAdmitted: true,
+  approvals: 0,
+  approvalsNeeded: 3,
+  isApproved: false,
+  delayEndsAt: null,
+  expiresAt: 180 * DAY,
+  holds: 0,
+  hasOverride: false,
+  items: [],
+};
+const APPROVED = { status: 'approved', approvals: 3, isApproved: true } as const;
+const item = (changes: Partial<ClaimantItem> = {}): ClaimantItem => ({
+  backupId: 'a',
+  missing: null,
+  opensAt: 30 * DAY,
+  expiresAt: 120 * DAY,
+  isOpened: false,
+  ...changes,
+});
+const lacking = (missing: string) => ({ ...APPROVED, items: [item({ missing, opensAt: null })] });
+const keyOf = (changes: Partial<ClaimantFacts>, day = 0) =>
+  findClaimantStep({ ...OPEN, ...changes }, day * DAY)?.key ?? null;
+
+describe('the step that is mailed to a claimant', () => {
+  const recovery = { ...APPROVED, kind: 'recovery', delayEndsAt: DAY } as const;
+  const two = [item(), item({ backupId: 'b', opensAt: 60 * DAY })];
+
+  it.each<[string | null, Partial<ClaimantFacts>, number]>([
+    [null, { isAdmitted: false }, 0],
+    [null, { isAdmitted: false, status: 'expired' }, 15],
+    ['admitted', {}, 172],
+    ['undecided', {}, 173],
+    ['approval/2', { approvals: 2 }, 0],
+    ['approved', APPROVED, 0],
+    ['approved', lacking('NOT_MATCHED'), 0],
+    ['undecided', lacking('NOT_MATCHED'), 173],
+    ['missing-documents', lacking('EVIDENCE_MISSING'), 0],
+    ['missing-death-check', lacking('DEATH_UNCHECKED'), 0],
+    ['missing-name', lacking('EXECUTOR_NOT_NAMED'), 0],
+    ['missing-heirs', lacking('JOINS_TOO_FEW'), 0],
+    ['waiting/1', { ...APPROVED, items: [item()] }, 29],
+    ['waiting/0', { ...APPROVED, items: [item()], hasOverride: true }, 29],
+    ['extended/1', { ...APPROVED, items: [item()], holds: 1 }, 29],
+    ['ready/1', { ...APPROVED, items: [item()] }, 30],
+    ['expiring', { ...APPROVED, items: [item()] }, 113],
+    ['waiting/2', { ...APPROVED, items: two }, 0],
+    ['ready/1', { ...APPROVED, items: two }, 30],
+    ['waiting/2', { ...APPROVED, status: 'released', items: [item({ isOpened: true }), two[1]!] }, 31],
+    ['ready/2', { ...APPROVED, items: two }, 60],
+    [null, { ...APPROVED, items: [item({ isOpened: true })] }, 113],
+    ['stopped', { ...APPROVED, items: [item({ missing: 'CLAIM_VETOED' })] }, 30],
+    ['expired', { ...APPROVED, items: [item({ missing: 'CLAIM_EXPIRED' })] }, 121],
+    ['rejected', { status: 'rejected' }, 0],
+    ['withdrawn', { status: 'withdrawn' }, 0],
+    ['waiting', recovery, 0],
+    ['missing-backup', recovery, 1],
+    ['extended/0', { ...recovery, items: [item()] }, 1],
+    ['missing-approvals', { ...recovery, ...lacking('NOT_APPROVED') }, 1],
+  ])('is %s in case %#', (key, facts, day) => {
+    expect(keyOf(facts, day)).toBe(key);
+  });
+
+  it('has few keys, however many approvals, holds and items there are', () => {
+    const many = Array.from({ length: 40 }, (_, at) => at + 1);
+    const items = many.map((day) => item({ backupId: String(day), opensAt: day * DAY }));
+    const keys = many.flatMap((count) => [
+      keyOf({ approvals: count, approvalsNeeded: 50 }),
+      keyOf({ ...APPROVED, items, holds: count }),
+      keyOf({ ...APPROVED, items: items.slice(0, count) }),
+      keyOf({ ...APPROVED, items }, count),
+    ]);
+    expect(new Set(keys).size).toBe(13);
+  });
+});
+
+describe('the end of a wait across the federation', () => {
+  const size = FederationSize.of(5, 3, 3);
+  const agreed = (...days: number[]) => {
+    const peers = days.map((day) => [item({ opensAt: day * DAY })]);
+    return (withPeerProgress([item()], peers, size)[0]?.opensAt ?? 0) / DAY;
+  };
+
+  it('is when q nodes have ended it, counting silent ones like this node', () => {
+    expect([agreed(), agreed(60, 60), agreed(60, 60, 60), agreed(1, 1), agreed(1, 1, 1)]).toEqual([30, 30, 60, 30, 1]);
+  });
+
+  it('no longer matters once a peer has released the backup', () => {
+    expect(withPeerProgress([item()], [[item({ isOpened: true })]], size)[0]?.isOpened).toBe(true);
+  });
+});
+
+describe('the order of senders', () => {
+  it('varies by claim, and does not change when a guardian is missing', () => {
+    const order = claimantMailTurns('AAAA', [1, 2, 3, 4, 5]);
+    expect(claimantMailTurns('gAAA', [1, 2, 3, 4, 5])).not.toEqual(order);
+    expect(claimantMailTurns('AAAA', [5, 4, 2, 1])).toEqual(order.filter((index) => index !== 3));
+  });
+});

@@ -1,0 +1,185 @@
+/** Decides which step of a claim to report to its claimant by mail (docs/protocol/claims.md). */
+import { decodeBase64url } from '@wardkeep/crypto';
+import { LIMITS } from '../limits.js';
+import type { FederationSize } from '../membership/federation-size.js';
+import type { ClaimKind } from './claim-rules.js';
+import type { ClaimStatus } from './claim-state.js';
+
+/** The steps that end a claim. */
+const ENDINGS = ['stopped', 'rejected', 'withdrawn', 'expired'] as const;
+
+/** Every step, roughly in order. */
+export const CLAIMANT_EVENTS = [
+  'admitted',
+  /** Some guardians have approved, but fewer than q. */
+  'approval',
+  /** q guardians have approved an inheritance claim, and have yet to match the backups. */
+  'approved',
+  'missing-documents',
+  'missing-death-check',
+  'missing-name',
+  'missing-heirs',
+  'missing-approvals',
+  'missing-backup',
+  /** The claim is undecided and expires within a week. */
+  'undecided',
+  'waiting',
+  /** The wait ends later than first reported. */
+  'extended',
+  'ready',
+  /** A backup is ready but unopened, and expires within a week. */
+  'expiring',
+  ...ENDINGS,
+] as const;
+export type ClaimantEvent = (typeof CLAIMANT_EVENTS)[number];
+
+/** A backup that the claimant's status page shows. Times are milliseconds since 1970. */
+export interface ClaimantItem {
+  readonly backupId: string;
+  /** The code of the rule that keeps it closed, such as `EVIDENCE_MISSING`; null if there is none. */
+  readonly missing: string | null;
+  /** The end of its wait; null without a certificate. */
+  readonly opensAt: number | null;
+  readonly expiresAt: number;
+  readonly isOpened: boolean;
+}
+
+/** What one node would tell the claimant. It must hold nothing that a claim query withholds. */
+export interface ClaimantFacts {
+  readonly kind: ClaimKind;
+  readonly status: ClaimStatus;
+  readonly isAdmitted: boolean;
+  readonly approvals: number;
+  readonly approvalsNeeded: number;
+  readonly isApproved: boolean;
+  /** The end of the federation's delay for an approved recovery; otherwise null. */
+  readonly delayEndsAt: number | null;
+  readonly expiresAt: number;
+  readonly holds: number;
+  /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
+  readonly hasOverride: boolean;
+  readonly items: readonly ClaimantItem[];
+}
+
+/** The one step that describes a claim now. */
+export interface ClaimantStep {
+  readonly event: ClaimantEvent;
+  /** The same on every node. Each key is mailed once, and a claim has a bounded number of them. */
+  readonly key: string;
+  /** Whether it ends the claim, and so is worth a mail only to someone who had earlier ones. */
+  readonly isEnding: boolean;
+  /** The end of the wait or the expiry, in milliseconds since 1970. */
+  readonly date: number | null;
+  /** Approvals given and needed, or items ready and certified. */
+  readonly count: number;
+  readonly total: number;
+}
+
+/** How often one event can repeat, for further approvals, items or holds. */
+const MAX_REPEATS = 3;
+const LAST_WEEK_MS = LIMITS.lastNoticeSeconds * 1000;
+
+const MISSING: ReadonlyMap<string | null, ClaimantEvent> = new Map([
+  ['EVIDENCE_MISSING', 'missing-documents'],
+  ['DEATH_UNCHECKED', 'missing-death-check'],
+  ['EXECUTOR_NOT_NAMED', 'missing-name'],
+  ['JOINS_TOO_FEW', 'missing-heirs'],
+  ['NOT_APPROVED', 'missing-approvals'],
+]);
+
+type StepDetails = Partial<Pick<ClaimantStep, 'date' | 'count' | 'total'>> & { readonly repeat?: number };
+
+function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): ClaimantStep {
+  const key = repeat === undefined ? event : `${event}/${String(Math.min(repeat, MAX_REPEATS))}`;
+  return { event, key, isEnding: ENDINGS.some((each) => each === event), date: null, count: 0, total: 0, ...details };
+}
+
+/**
+ * Finds the step that describes a claim now. Earlier steps are never returned, so a node that was off or has just been
+ * upgraded sends at most one mail.
+ *
+ * @returns null before admission, because anyone can open a claim with any address, and once everything is opened
+ */
+export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
+  const { status, items } = facts;
+  if (!facts.isAdmitted) return null;
+  const hasOpened = status === 'released' || items.some(({ isOpened }) => isOpened);
+  if (status === 'rejected' || status === 'withdrawn' || status === 'expired') return hasOpened ? null : step(status);
+  if (!facts.isApproved) return findUndecidedStep(facts, now) ?? approvalStep(facts);
+  const certified = findCertifiedStep(facts, now);
+  if (certified !== null || hasOpened) return certified;
+  if (status === 'vetoed' || items.some(({ missing }) => missing === 'CLAIM_VETOED')) return step('stopped');
+  if (items.some(({ missing }) => missing === 'CLAIM_EXPIRED')) return step('expired');
+  return findUndecidedStep(facts, now) ?? uncertifiedStep(facts, now);
+}
+
+function findUndecidedStep({ expiresAt }: ClaimantFacts, now: number): ClaimantStep | null {
+  return now >= expiresAt - LAST_WEEK_MS ? step('undecided', { date: expiresAt }) : null;
+}
+
+function approvalStep({ approvals: count, approvalsNeeded: total, expiresAt: date }: ClaimantFacts): ClaimantStep {
+  return count === 0 ? step('admitted', { total, date }) : step('approval', { repeat: count, count, total, date });
+}
+
+function uncertifiedStep({ items, delayEndsAt }: ClaimantFacts, now: number): ClaimantStep {
+  const [missing] = items.flatMap((item) => MISSING.get(item.missing) ?? []);
+  if (missing !== undefined) return step(missing);
+  if (delayEndsAt === null) return step('approved');
+  return now < delayEndsAt ? step('waiting', { date: delayEndsAt }) : step('missing-backup');
+}
+
+function findCertifiedStep({ kind, items, holds, hasOverride }: ClaimantFacts, now: number): ClaimantStep | null {
+  const certified = items.flatMap(({ opensAt, ...item }) =>
+    opensAt === null || item.missing === 'CLAIM_VETOED' || item.missing === 'CLAIM_EXPIRED'
+      ? []
+      : [{ ...item, opensAt }],
+  );
+  const total = certified.length;
+  const waiting = certified.filter(({ opensAt, isOpened }) => !isOpened && opensAt > now);
+  const ready = certified.filter(({ opensAt, isOpened }) => !isOpened && opensAt <= now);
+  if (ready.length > 0) {
+    const count = total - waiting.length;
+    const date = Math.min(...ready.map(({ expiresAt }) => expiresAt));
+    if (now >= date - LAST_WEEK_MS) return step('expiring', { date });
+    // The last item always gets its mail, however many came before it.
+    const repeat = waiting.length === 0 && total >= MAX_REPEATS ? {} : { repeat: count };
+    return step('ready', { ...repeat, date, count, total });
+  }
+  if (waiting.length === 0) return null;
+  const date = Math.min(...waiting.map(({ opensAt }) => opensAt));
+  // A recovery shows a waiting backup only if the owner's delay outlasts the federation's, which was reported first.
+  if (kind === 'recovery' || holds > 0) return step('extended', { repeat: holds, date });
+  return step('waiting', { repeat: hasOverride ? 0 : total, date });
+}
+
+/** One node's view of a backup's wait. */
+export type ItemProgress = Pick<ClaimantItem, 'backupId' | 'opensAt' | 'isOpened'>;
+
+/**
+ * Replaces this node's view of each backup by the federation's. Nodes end a wait at different times, since each doubles it
+ * unless it reached the owner, and the claimant needs q of them.
+ *
+ * @param peers - the reports of the peers that responded. Any other guardian is assumed to agree with this node.
+ */
+export function withPeerProgress(
+  items: readonly ClaimantItem[],
+  peers: readonly (readonly ItemProgress[])[],
+  size: FederationSize,
+): readonly ClaimantItem[] {
+  return items.map((item) => {
+    const reports = peers.flatMap((peer) => peer.find(({ backupId }) => backupId === item.backupId) ?? []);
+    const isOpened = item.isOpened || reports.some((report) => report.isOpened);
+    const own = item.opensAt;
+    if (own === null) return { ...item, isOpened };
+    const times = Array.from({ length: size.guardians }, (_, at) => reports[at]?.opensAt ?? own).sort((a, b) => a - b);
+    return { ...item, isOpened, opensAt: times[size.approvalThreshold - 1] ?? own };
+  });
+}
+
+/** Orders the guardians that can mail a claimant. The claim id picks the first, which spreads the work. */
+export function claimantMailTurns(claimId: string, indexes: readonly number[]): readonly number[] {
+  const [shift = 0] = decodeBase64url(claimId);
+  // Ranks do not depend on who else responds, so nodes that see different peers still agree on the order.
+  const rankOf = (index: number): number => (index * 97 + shift) % 256;
+  return indexes.toSorted((a, b) => rankOf(a) - rankOf(b) || a - b);
+}
