@@ -70,7 +70,7 @@ describe('when operators sign in and vote', () => {
       },
     });
     await typeLogin(page);
-    await page.getByLabel('Name of the device').fill('my phone');
+    await page.getByLabel("Device name").fill('my phone');
     await page.getByRole('button', { name: 'Add a passkey' }).click();
     await stepUp(page);
     await expect(page.getByText('my phone', { exact: true })).toBeVisible();
@@ -113,7 +113,7 @@ describe('when operators sign in and vote', () => {
     await tabTo('Or type the six words');
     await page.keyboard.type(words.join(' '));
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Is it still you?' })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: "Confirm it’s you" })).toBeVisible();
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
@@ -128,7 +128,7 @@ describe('when operators sign in and vote', () => {
     await fillApproval(page, identity);
     await person.context.clearCookies();
     await hold(page, 'Hold to approve');
-    const dialog = page.getByRole('dialog', { name: 'Your login has ended' });
+    const dialog = page.getByRole('dialog', { name: "Your session has ended" });
     await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('paul');
     await passwordOf(dialog).fill(PASSWORD);
     await dialog.getByRole('button', { name: 'Sign in', exact: true }).click();
@@ -146,7 +146,7 @@ describe('when operators sign in and vote', () => {
     for (const page of pages) {
       await fillApproval(page, identity);
       await hold(page, 'Hold to approve');
-      await expect(page.getByRole('dialog', { name: 'Is it still you?' })).toBeVisible();
+      await expect(page.getByRole('dialog', { name: "Confirm it’s you" })).toBeVisible();
     }
     await Promise.all(
       pages.map(async (page) => {
@@ -180,7 +180,7 @@ describe('when a page is given what is wrong or hostile', () => {
     await goOn(page);
     await page.getByRole('checkbox').check();
     await goOn(page);
-    await page.getByText('Documents, or a code from a guardian').click();
+    await page.getByText("Documents or admission code").click();
     for (const [name, text] of FALSE_EVIDENCE) {
       await page
         .locator('input[type=file]')

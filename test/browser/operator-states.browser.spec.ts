@@ -123,7 +123,7 @@ describe('when claims are approved', () => {
     const timeline = section('Timeline').locator('ol > li').filter({ hasText: 'Show the statement' });
     await expect(timeline.filter({ hasText: 'Release' }).first()).toBeVisible();
     const texts = await timeline.allInnerTexts();
-    for (const kind of ['Claim', 'Vote', 'Guess counted', 'Release']) {
+    for (const kind of ['Claim', 'Vote', "Guess ticket", 'Release']) {
       expect(texts.some((text) => text.startsWith(kind))).toBe(true);
     }
     await waitFor('all signatures to be checked', async () =>
@@ -211,12 +211,12 @@ describe('when guardians disagree with a claim', () => {
     await show(claimId);
     await fillApproval(page, { ...identity, surname: 'Somebody' });
     await hold(page, 'Hold to approve');
-    await says('The papers and the claim differ');
+    await says("The document does not match the claim");
     await reviewer.look(page, 'case-papers-differ');
     await page.getByRole('link', { name: 'All cases' }).click();
-    await expect(page.getByRole('dialog', { name: 'Leave what you have typed?' })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: "Leave this page?" })).toBeVisible();
     await reviewer.look(page, 'case-leave');
-    await page.getByRole('button', { name: 'Leave', exact: true }).click();
+    await page.getByRole('button', { name: "Leave page", exact: true }).click();
   });
 
   it('shows a rejection with its reason, and that it closed the case', async () => {
