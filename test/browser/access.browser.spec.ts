@@ -74,7 +74,7 @@ describe('when operators sign in and vote', () => {
     await page.getByRole('button', { name: 'Add a passkey' }).click();
     await stepUp(page);
     await expect(page.getByText('my phone', { exact: true })).toBeVisible();
-    await page.getByRole('button', { name: 'Account of maria' }).click();
+    await page.getByRole('button', { name: 'Account: maria' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
     await page.getByRole('button', { name: 'Sign in with a passkey' }).click();
     await expect(page.getByText('my phone', { exact: true })).toBeVisible();
@@ -88,7 +88,7 @@ describe('when operators sign in and vote', () => {
     const page = await person.open(`${federation.at(2).adminUrl}/#/cases/${claimId}`);
     const tabTo = (name: string): Promise<void> => pressTabTo(page, name);
     await expect(passwordOf(page)).toBeVisible();
-    await tabTo('Name');
+    await tabTo('Username');
     await page.keyboard.type('maria');
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
@@ -129,7 +129,7 @@ describe('when operators sign in and vote', () => {
     await person.context.clearCookies();
     await hold(page, 'Hold to approve');
     const dialog = page.getByRole('dialog', { name: "Your session has ended" });
-    await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('paul');
+    await dialog.getByRole('textbox', { name: 'Username', exact: true }).fill('paul');
     await passwordOf(dialog).fill(PASSWORD);
     await dialog.getByRole('button', { name: 'Sign in', exact: true }).click();
     await expect(dialog).toBeHidden();
@@ -185,7 +185,7 @@ describe('when a page is given what is wrong or hostile', () => {
       await page
         .locator('input[type=file]')
         .setInputFiles({ name, mimeType: 'application/pdf', buffer: Buffer.from(text) });
-      await expect(page.getByText('This is not a PDF, PNG or JPEG')).toBeVisible();
+      await expect(page.getByText('This file is not a PDF, PNG or JPEG')).toBeVisible();
       expect(await page.getByText(name).count()).toBe(0);
     }
   });

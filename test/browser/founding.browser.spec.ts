@@ -82,22 +82,22 @@ describe('when five operators found a federation in their browsers', () => {
       await first.getByRole('button', { name: "Add card" }).click();
     };
     await paste('<script>alert(1)</script>');
-    await expect(first.getByText('This is not a whole card')).toBeVisible();
+    await expect(first.getByText('This is not a complete guardian card')).toBeVisible();
     await paste(cards[0] ?? '');
     await expect(first.getByText('This is your own card')).toBeVisible();
     for (const [at, card] of cards.slice(1).entries()) {
       await paste(card);
-      await expect(first.getByText(new RegExp(`^${String(at + 1)} cards? taken in$`))).toBeVisible();
+      await expect(first.getByText(new RegExp(`^${String(at + 1)} cards? added$`))).toBeVisible();
     }
   });
 
   it('keeps the cards while the tab is closed, and proposes', async () => {
     tabs[0] = await person.reopen(tabAt(0));
     const first = tabAt(0);
-    await expect(first.getByText('4 cards taken in')).toBeVisible();
+    await expect(first.getByText('4 cards added')).toBeVisible();
     await first.getByLabel("Federation name").fill('Valley mint');
     await first.getByLabel("Recovery waiting period").fill('0.01');
-    await expect(first.getByText('Time in which the owner can stop a claim: 36 seconds.')).toBeVisible();
+    await expect(first.getByText('The owner has 36 seconds to veto a claim.')).toBeVisible();
     const borne = first.getByRole('region', { name: "Fault tolerance" }).locator('dd:nth-of-type(1)');
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '2 of 5', '1 of 5', '0 of 5']);
     await first.getByLabel("Approvals needed for a claim").fill('4');
@@ -108,11 +108,11 @@ describe('when five operators found a federation in their browsers', () => {
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible());
     await all((tab) => expect(tab.getByText('36 seconds')).toBeVisible());
-    await all((tab) => expect(tab.getByText('Only to try Wardkeep.')).toBeVisible());
+    await all((tab) => expect(tab.getByText('For testing only.')).toBeVisible());
   });
 
   it('shows that all nodes reach each other, and the same twelve words to everybody', async () => {
-    await all((tab) => expect(tab.getByText('All 5 nodes reach each other')).toBeVisible());
+    await all((tab) => expect(tab.getByText('All 5 nodes can reach each other')).toBeVisible());
     const words = await all((tab) => tab.getByRole('list', { name: "Federation fingerprint" }).innerText());
     expect(new Set(words).size).toBe(1);
     expect(words[0]?.match(/[a-z]{3,}/g)).toHaveLength(12);
@@ -121,7 +121,7 @@ describe('when five operators found a federation in their browsers', () => {
   it('asks before it gives the proposal up', async () => {
     const tab = tabAt(0);
     await tab.getByRole('button', { name: 'Abandon this proposal' }).click();
-    await expect(tab.getByText('a signature that they have already stays valid')).toBeVisible();
+    await expect(tab.getByText('a signature that they already have stays valid')).toBeVisible();
     await tab.getByRole('button', { name: 'Cancel' }).click();
     await expect(tab.getByRole('button', { name: 'Abandon this proposal' })).toBeVisible();
   });

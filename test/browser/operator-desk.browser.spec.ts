@@ -98,18 +98,18 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'invite-sheet');
     const code = await page.locator('.ward-mono').first().innerText();
     await page.getByRole('button', { name: 'Done' }).click();
-    await says('Used by 0 of 2');
+    await says('0 of 2 used');
     expect(await page.getByText(code).count()).toBe(0);
     const device = federation.device();
     await join(device, code);
     await enrolPerson(federation, { device });
     await page.reload();
-    await says('Used by 1 of 2');
+    await says('1 of 2 used');
   });
 
   it('asks before it revokes', async () => {
     await page.getByRole('button', { name: 'Revoke' }).click();
-    await says('Nobody can enrol with it any more.');
+    await says('Nobody will be able to enrol with this invite.');
     await reviewer.look(page, 'invite-revoke');
     await page.getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('button', { name: 'Revoke' }).click();
@@ -120,7 +120,7 @@ describe('when owners are invited', () => {
 
   it('tells how many there are, and nobody’s name', async () => {
     await goTo('Members');
-    await says('All backups are whole');
+    await says('This node has found no problems with its backups.');
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });
     expect(await backups.locator('dd').innerText()).toBe('1');
     await reviewer.look(page, 'members');
@@ -158,17 +158,17 @@ describe('when an operator reads the log', () => {
   });
 
   it('finds entries by kind, signer and id', async () => {
-    await page.getByLabel('Kind').selectOption({ label: 'Invite' });
-    await says(/^1 shown/);
-    await page.getByLabel('Kind').selectOption({ label: "All types" });
+    await page.getByLabel('Type').selectOption({ label: 'Invite' });
+    await says(/^Showing 1 of/);
+    await page.getByLabel('Type').selectOption({ label: "All types" });
     await page.getByLabel("Signer (guardian number)").fill('2');
     const entries = page.locator('ol.admin-list > li');
-    await says(/^[1-9]\d* shown/);
+    await says(/^Showing [1-9]\d* of/);
     await expect(page.getByText(/guardian 2$/).first()).toBeVisible();
     await expect(entries.filter({ hasText: 'guardian 1' }).first()).toBeDetached();
     const id = await entries.first().locator('.ward-mono').innerText();
     await page.getByLabel("Related ID").fill(id);
-    await says(/^1 shown/);
+    await says(/^Showing 1 of/);
     await page.getByLabel("Related ID").fill('A'.repeat(43));
     await says("No matching entries");
     await reviewer.look(page, 'log-nothing');
@@ -196,7 +196,7 @@ describe('when an admin looks after operators', () => {
 
   it('ends a login, whose page asks to sign in again', async () => {
     const theirs = await pageOf(1, 'paul', '/cases');
-    const ends = section("Active sessions").getByRole('button', { name: 'End a login of paul' });
+    const ends = section("Active sessions").getByRole('button', { name: 'End session of paul' });
     await waitFor('both logins to be listed', async () => (await ends.count()) === 2);
     await reviewer.look(page, 'operators');
     for (const left of [1, 0]) {
@@ -211,7 +211,7 @@ describe('when an admin looks after operators', () => {
   it('knows an operator however the name is typed', async () => {
     await addOperator(federation.at(2), 'Ada');
     const theirs = await pageOf(2, 'ADA', '/account');
-    await expect(theirs.getByRole('button', { name: 'Account of ada' })).toBeVisible();
+    await expect(theirs.getByRole('button', { name: 'Account: ada' })).toBeVisible();
     await theirs.close();
   });
 
@@ -223,7 +223,7 @@ describe('when an admin looks after operators', () => {
   });
 
   it('has a menu that stands where a screen reader finds it', async () => {
-    await page.getByRole('button', { name: 'Account of maria' }).click();
+    await page.getByRole('button', { name: 'Account: maria' }).click();
     await expect(page.getByRole('menuitem', { name: 'Your account' })).toBeVisible();
     await reviewer.look(page, 'account-menu');
     await page.keyboard.press('Escape');
@@ -269,9 +269,9 @@ describe('when mail is set up', () => {
     await page.getByLabel('Host').fill('127.0.0.1');
     await page.getByLabel('Port').fill(String(port));
     await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByLabel('To', { exact: true }).fill('maria@example.org');
+    await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
     await page.getByRole('button', { name: "Send test email" }).click();
-    await says('The mail server took it.');
+    await says('The mail server accepted the email.');
     expect(mails).toHaveLength(1);
     expect(mails[0]).toMatch(/^From: Ada <ada@example\.org>/m);
     await reviewer.look(page, 'mail-sent');
@@ -279,7 +279,7 @@ describe('when mail is set up', () => {
     const saved = page.waitForResponse((answer) => answer.url().endsWith('/mail') && answer.ok());
     await page.getByRole('button', { name: 'Save' }).click();
     await saved;
-    await page.getByLabel('To', { exact: true }).fill('maria@example.org');
+    await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
     await page.getByRole('button', { name: "Send test email" }).click();
     await says("The email could not be sent");
     await reviewer.look(page, 'mail-refused');
@@ -291,10 +291,10 @@ describe('when a program is to hear of claims', () => {
     await goTo("Email");
     const address = page.getByLabel("Webhook URL");
     await address.fill('http://hooks.example.org');
-    await page.getByRole('button', { name: 'Use this address' }).click();
-    await says('An address with https');
+    await page.getByRole('button', { name: 'Save webhook' }).click();
+    await says('Enter an HTTPS address');
     await address.fill('https://hooks.example.org/wardkeep');
-    await page.getByRole('button', { name: 'Use this address' }).click();
+    await page.getByRole('button', { name: 'Save webhook' }).click();
     await expect(page.getByText(/^whsec_/)).toBeVisible();
     await reviewer.look(page, 'webhook');
   });
@@ -304,12 +304,12 @@ describe('when the federation winds down', () => {
   it('is declared by typing its name and holding', async () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
     await page.getByRole('button', { name: "Wind down this federation" }).click();
-    await page.getByLabel(`Type the name of the federation: ${NAME}`).fill('valley mint');
-    expect(await page.getByRole('button', { name: 'Hold to declare' }).isDisabled()).toBe(true);
-    await page.getByLabel(`Type the name of the federation: ${NAME}`).fill(NAME);
+    await page.getByLabel(`To confirm, type the federation’s name: ${NAME}`).fill('valley mint');
+    expect(await page.getByRole('button', { name: 'Hold to wind down' }).isDisabled()).toBe(true);
+    await page.getByLabel(`To confirm, type the federation’s name: ${NAME}`).fill(NAME);
     await reviewer.look(page, 'winding-down-form');
-    await hold(page, 'Hold to declare');
-    await says('Declared by Guardian 1: 1 of 2.');
+    await hold(page, 'Hold to wind down');
+    await says('Declared by Guardian 1 (1 of 2 needed).');
   });
 
   it('is in force when enough guardians have declared it, and ends invites', async () => {
@@ -317,7 +317,7 @@ describe('when the federation winds down', () => {
     await says('The federation is winding down');
     await reviewer.look(page, 'winding-down');
     await goTo('Invites');
-    await says('no more invites are made');
+    await says('You cannot create invites');
     expect(await page.getByRole('button', { name: "Create invite" }).count()).toBe(0);
     await reviewer.look(page, 'invites-closed');
   });

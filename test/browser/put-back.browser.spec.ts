@@ -92,14 +92,14 @@ describe('when the database of a node was put back and a guardian is down', () =
     await lookTwice('put-back-elsewhere');
     await alert().getByRole('link', { name: "See what to do" }).click();
     await page.waitForURL('**/federation');
-    await expect(alert().getByText('1 of 2 other guardians have taken note of it.')).toBeVisible();
+    await expect(alert().getByText('Acknowledged by 1 of the 2 guardians needed.')).toBeVisible();
     expect(await alert().count()).toBe(1);
   });
 
   it('tells its administrator what happened, whom it waits for, and what to do if that is in vain', async () => {
     const text = await alert().innerText();
-    expect(text).toContain('It may have forgotten what it signed and counted since then.');
-    expect(text).toContain('It waits for Guardian 3.');
+    expect(text).toContain('It may have lost recent signatures and guess counts.');
+    expect(text).toContain('Waiting for Guardian 3.');
     expect(await page.getByText('This node is catching up').count()).toBe(0);
     await alert().getByRole('button', { name: "Troubleshoot" }).click();
     await expect(
@@ -149,14 +149,14 @@ describe('when an administrator makes a share file', () => {
   it('says on every screen that there is none, and leads there', async () => {
     await page.getByRole('link', { name: 'No share file yet' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
-    await expect(page.getByText('If its disk dies now, this guardian is lost.')).toBeVisible();
+    await expect(page.getByText('If its disk fails now, this guardian is lost.')).toBeVisible();
     await lookTwice('share-files');
   });
 
   it('saves the steps by which an empty machine becomes this guardian, as this node needs them', async () => {
     const text = await textOfDownload(page, "Download these steps");
-    expect(text).toContain(`comes back from its share file`);
-    expect(text).toMatch(/^1\. You need an empty Linux server/m);
+    expect(text).toContain('from its share file');
+    expect(text).toMatch(/^1\. Prepare a clean Linux server/m);
     const { url } = federation.at(1);
     expect(text).toContain(`restore /var/lib/wardkeep/guardian.wkshare --dir /var/lib/wardkeep --url ${url}`);
     const emergencyPage = await readFile(join(ROOT, 'apps/portal/emergency/dist/index.html'));
@@ -169,18 +169,18 @@ describe('when an administrator makes a share file', () => {
     await expect(form.getByText('At least 12 characters')).toBeVisible();
     await form.getByRole('button', { name: "Generate one" }).click();
     await expect(form.getByText('Strong.')).toBeVisible();
-    const passphrase = await form.getByLabel('Passphrase of the file').first().inputValue();
+    const passphrase = await form.getByLabel('Share file passphrase').first().inputValue();
     const saved = page.waitForEvent('download');
     await form.getByRole('button', { name: "Download share file" }).click();
     await stepUp(page);
     const download = await saved;
     expect(download.suggestedFilename()).toMatch(/-epoch1-share1of3\.wkshare$/);
-    await expect(page.getByText('The share file is complete.')).toBeVisible();
+    await expect(page.getByText('The share file is ready.')).toBeVisible();
     const file = createReadStream(await download.path()) as AsyncIterable<Buffer>;
     const { header, rows } = await openShareFile(file, passphrase);
     expect(header.place).toMatchObject({ index: 1, generation: 2 });
     await rows.return(undefined);
-    await expect(page.getByRole('link', { name: /^Share file of / })).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Share file from / })).toBeVisible();
     await reviewer.look(page, 'share-file-made');
   });
 });

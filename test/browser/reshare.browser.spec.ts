@@ -99,7 +99,7 @@ describe('when an administrator prepares a renewal', () => {
     const field = page.getByLabel("Another guardian’s card");
     await field.fill(own.card);
     await page.getByRole('button', { name: "Add card" }).click();
-    await says('This guardian is in the federation already.');
+    await says('This guardian is already in the federation');
     await field.fill(card);
     await page.getByRole('button', { name: "Add card" }).click();
     await page.getByRole('radio', { name: "A guardian is retiring" }).check();
@@ -112,7 +112,7 @@ describe('when an administrator prepares a renewal', () => {
     await lookTwice('reshare-changes');
     await page.getByRole('button', { name: 'Remove the card of Guardian 5' }).click();
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).check();
-    await says('A federation has at least three guardians: 1 more has to stay or join.');
+    await says('A federation needs at least three guardians. Keep or add 1 more.');
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).uncheck();
   });
 
@@ -120,7 +120,7 @@ describe('when an administrator prepares a renewal', () => {
     await page.getByRole('button', { name: "Propose reshare" }).click();
     await stepUp(page);
     await says('Guardian 1 proposes a renewal');
-    await says('Missing: Guardian 2 and Guardian 3.');
+    await says('Waiting for Guardian 2 and Guardian 3.');
     const { successor } = await newest(1);
     const words = page.getByRole('list', { name: "Federation fingerprint" });
     expect(successor.fingerprint).toHaveLength(12);
@@ -133,7 +133,7 @@ describe('when enough guardians call a renewal off', () => {
   it('ends it, also where they had not agreed, and another can be proposed', async () => {
     await page.getByRole('button', { name: "Abort reshare" }).click();
     await page.getByRole('button', { name: "Vote to abort" }).click();
-    await says('You have called it off.');
+    await says('You have voted to abort.');
     await reviewer.look(page, 'reshare-called-off');
     const { reshareId } = await newest(1);
     for (const index of [2, 3]) {
@@ -164,7 +164,7 @@ describe('when a renewal goes on', () => {
         { index: 3, what: 'promising', statements: ['{}', '{}'] },
       ],
     });
-    await says(/12,000 of 40,000 backups have them\. 1,\d{3} a minute, about 2[34] minutes left\./);
+    await says(/12,000 of 40,000 backups have new shares\. 1,\d{3} per minute, about 2[34] minutes left\./);
     await says(/^Waiting for Guardian 4 to deal new shares\. This wait ends on .* at the latest\.$/);
     await says('Guardian 3 cannot be trusted');
     await says('Guardian 3 has voted for two different outcomes.');
@@ -196,7 +196,7 @@ describe('when a renewal goes on', () => {
     });
     const question = page.getByRole('alert', { name: "Continue anyway?" });
     await expect(question.getByText('Guardian 3 is not ready.')).toBeVisible();
-    await expect(question.getByText('2 backups cannot come along')).toBeVisible();
+    await expect(question.getByText('2 backups have too few intact shares')).toBeVisible();
     await expect(question.getByText('B'.repeat(43))).toBeVisible();
     await says('Share missing or damaged at Guardian 1. No response from Guardian 4.');
     await lookTwice('reshare-question');
@@ -220,13 +220,13 @@ describe('when a renewal goes on', () => {
     } as const;
     await pretend(changes);
     await expect(page.getByRole('alert', { name: "This reshare must be settled manually" })).toBeVisible();
-    await says('New guardians that are ready for it: Guardian 2 and Guardian 3.');
+    await says('Guardians ready for this outcome: Guardian 2 and Guardian 3.');
     const settle = page.getByRole('button', { name: "Hold to confirm your choice" });
-    const compared = page.getByRole('checkbox', { name: /I have talked to the other guardians/ });
+    const compared = page.getByRole('checkbox', { name: /I have spoken to the other guardians/ });
     expect([await compared.isDisabled(), await settle.isDisabled()]).toEqual([true, true]);
     expect(await page.getByRole('button', { name: "Abort reshare" }).count()).toBe(0);
     await lookTwice('reshare-dispute');
-    await page.getByRole('radio', { name: `The renewal holds: “${WORDS.slice(0, 3).join(' ')} …”` }).check();
+    await page.getByRole('radio', { name: `Complete the reshare: “${WORDS.slice(0, 3).join(' ')}…”` }).check();
     await compared.check();
     await page.getByRole('radio', { name: "Abort the reshare" }).check();
     expect([await compared.isChecked(), await settle.isDisabled()]).toEqual([false, true]);
@@ -273,14 +273,14 @@ describe('when the others agree', () => {
     await reviewer.look(other, 'reshare-agree');
     await hold(other, 'Hold to agree');
     await stepUp(other);
-    await says('Missing: Guardian 3 and Guardian 5.', other);
+    await says('Waiting for Guardian 3 and Guardian 5.', other);
     await other.close();
   });
 
   it('shows a node without a federation who invites it and the words, and joins', async () => {
     const { successor } = await newest(1);
     invited = await pageOf(newcomer, '/');
-    const invitation = section(`You are asked to join ${successor.name}`, invited);
+    const invitation = section(`You are invited to join ${successor.name}`, invited);
     await expect(invitation.getByText('2. Guardian 2')).toBeVisible();
     const words = invitation.getByRole('list', { name: "Federation fingerprint" });
     expect((await words.innerText()).replaceAll(/[\d\s]+/g, ' ').trim()).toBe(successor.fingerprint.join(' '));
@@ -301,7 +301,7 @@ describe('when the others agree', () => {
     await waitFor('all to have agreed', async () => (await newest(1)).stage !== 'proposed');
     await waitFor('the newcomer to know', async () => (await newcomer.get('/admin/v1/federation')).sealed);
     await expect(invited.getByRole('heading', { level: 1, name: "Reshare or change guardians" })).toBeVisible();
-    await expect(section('How far it is', invited)).toBeVisible();
+    await expect(section('Progress', invited)).toBeVisible();
     for (const name of ["Abort reshare", 'Hold to agree'])
       expect(await invited.getByRole('button', { name }).count()).toBe(0);
     await lookTwice('invitation-joining', invited);
@@ -320,7 +320,7 @@ describe('when the others agree', () => {
     };
     await waitFor('old keys to be destroyed', areDestroyed, 150_000);
     await expect(page.getByText("The reshare is complete")).toBeVisible();
-    await expect(section('How far it is').getByText('Old keys are destroyed · done')).toBeVisible();
+    await expect(section('Progress').getByText('Erase the old keys · done')).toBeVisible();
     await lookTwice('reshare-complete');
   }, 240_000);
 
@@ -334,8 +334,8 @@ describe('when the others agree', () => {
   it('tells who has left what to do with that node', async () => {
     const former = await pageOf(federation.at(4), '/renewal');
     await says('This guardian has left the federation', former);
-    await says('It has destroyed its old keys.', former);
-    await says('Destroy yours with all copies', former);
+    await says('The node has erased its old keys.', former);
+    await says('Destroy yours and all copies', former);
     await lookTwice('reshare-left', former);
     await former.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
     await expect(former.getByText("This node is no longer a guardian")).toBeVisible();
@@ -348,16 +348,16 @@ describe('when the others agree', () => {
 describe('when the share file is one of before', () => {
   it('says so on every screen until there is a new one', async () => {
     const alert = page.getByRole('alert', { name: 'The guardians have new keys' });
-    await expect(alert.getByText('Old share files still open the backups of that time')).toBeVisible();
+    await expect(alert.getByText('still open the backups of their time')).toBeVisible();
     await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
     await alert.getByRole('link', { name: "Create a share file" }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
     await lookTwice('share-file-outdated');
     await page.getByRole('button', { name: "Generate one" }).first().click();
     await page.getByRole('button', { name: "Download share file" }).first().click();
-    await stepUpIfAsked(page, page.getByText('The share file is complete.'));
+    await stepUpIfAsked(page, page.getByText('The share file is ready.'));
     await expect(alert).toBeDetached();
-    await expect(page.getByRole('link', { name: /^Share file of / })).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Share file from / })).toBeVisible();
   });
 });
 

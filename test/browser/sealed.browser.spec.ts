@@ -58,9 +58,9 @@ describe('when the key of a node is split among its operators', () => {
   it('says how it is kept, and what else there is', async () => {
     await page.getByRole('navigation').getByRole('link', { name: "Node key" }).click();
     await expect(page.getByText("Current: key file on the node’s machine")).toBeVisible();
-    await page.getByRole('button', { name: 'Change this' }).click();
+    await page.getByRole('button', { name: 'Change key protection' }).click();
     await page.getByLabel("Keys needed to unseal").fill('3');
-    await expect(page.getByText('None may be lost')).toBeVisible();
+    await expect(page.getByText('If any key is lost')).toBeVisible();
     await lookTwice(page, 'node-key-choose');
   });
 
@@ -74,7 +74,7 @@ describe('when the key of a node is split among its operators', () => {
   });
 
   it('uses them once each was typed back', async () => {
-    await expect(page.getByText('0 of 3 new keys were typed back')).toBeVisible();
+    await expect(page.getByText('0 of 3 new keys confirmed')).toBeVisible();
     const check = async (key: string): Promise<void> => {
       await page.getByLabel("New unseal key").fill(key);
       await page.getByRole('button', { name: "Verify" }).click();
@@ -82,12 +82,12 @@ describe('when the key of a node is split among its operators', () => {
     await check(keys[0]!.slice(1));
     await expect(page.getByRole('alert', { name: "This unseal key has a typing mistake" })).toBeVisible();
     await check(keys[0]!);
-    await expect(page.getByText('1 of 3 new keys were typed back')).toBeVisible();
+    await expect(page.getByText('1 of 3 new keys confirmed')).toBeVisible();
     await reviewer.look(page, 'node-key-verify');
     await check(keys[1]!);
-    await expect(page.getByText('2 of 3 new keys were typed back')).toBeVisible();
+    await expect(page.getByText('2 of 3 new keys confirmed')).toBeVisible();
     await check(keys[2]!);
-    await expect(page.getByText('Now: by 3 of 3 operators together')).toBeVisible();
+    await expect(page.getByText('Current: 3 of 3 unseal keys')).toBeVisible();
   });
 });
 
@@ -95,7 +95,7 @@ describe('when the node is sealed from its page', () => {
   it('shows at once how it is opened, and other guardians that it is sealed', async () => {
     await hold(page, 'Hold to seal the node');
     await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
-    await expect(page.getByText('0 of 3 keys are there')).toBeVisible();
+    await expect(page.getByText('0 of 3 keys entered')).toBeVisible();
     const other = await signIn(await personWith(), federation.at(2), '/federation');
     await expect(
       other.locator('.admin-row').filter({ hasText: '1. Guardian 1' }).getByText('sealed', { exact: true }),
@@ -105,32 +105,32 @@ describe('when the node is sealed from its page', () => {
   it('counts the keys of operators in two places, and neither the same twice nor a strange one', async () => {
     const elsewhere = await (await personWith()).open(federation.at(1).adminUrl);
     await give(page, keys[0]!);
-    await expect(page.getByText('1 of 3 keys are there')).toBeVisible();
+    await expect(page.getByText('1 of 3 keys entered')).toBeVisible();
     await give(page, keys[0]!);
-    await expect(page.getByText('That did not count')).toBeVisible();
+    await expect(page.getByText('That key did not count')).toBeVisible();
     await lookTwice(page, 'sealed-not-counted');
     await give(elsewhere, keys[2]!);
-    for (const each of [page, elsewhere]) await expect(each.getByText('2 of 3 keys are there')).toBeVisible();
+    for (const each of [page, elsewhere]) await expect(each.getByText('2 of 3 keys entered')).toBeVisible();
     await give(elsewhere, keys[1]!);
     // Nobody has logged in there; the login on the first page still holds.
     await expect(elsewhere.getByRole('heading', { level: 1, name: 'Sign in' })).toBeVisible();
-    await expect(page.getByText('Now: by 3 of 3 operators together')).toBeVisible();
+    await expect(page.getByText('Current: 3 of 3 unseal keys')).toBeVisible();
   });
 });
 
 describe('when the keys are to be replaced by a passphrase', () => {
   it('asks for those in use, and changes nothing if it is given up', async () => {
-    await page.getByRole('button', { name: 'Change this' }).click();
+    await page.getByRole('button', { name: 'Change key protection' }).click();
     await page.getByRole('radio', { name: "Passphrase at startup" }).check();
     await page.getByLabel('New passphrase').fill('nine herons over the old mill');
-    for (const [at, key] of keys.entries()) await page.getByLabel(`Key in use, ${String(at + 1)} of 3`).fill(key);
+    for (const [at, key] of keys.entries()) await page.getByLabel(`Current key ${String(at + 1)} of 3`).fill(key);
     await reviewer.look(page, 'node-key-passphrase');
     await page.getByRole('button', { name: "Continue" }).click();
     await stepUpIfAsked(page, page.getByLabel("Repeat new passphrase"));
     await page.getByRole('button', { name: "Cancel this change" }).click();
     await page.getByRole('button', { name: "Discard change" }).click();
-    await expect(page.getByRole('button', { name: 'Change this' })).toBeVisible();
-    await expect(page.getByText('Now: by 3 of 3 operators together')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Change key protection' })).toBeVisible();
+    await expect(page.getByText('Current: 3 of 3 unseal keys')).toBeVisible();
   });
 });
 
@@ -138,7 +138,7 @@ describe('when a node is sealed whose key lies in a file', () => {
   it('says that only somebody at its machine can open it', async () => {
     await federation.at(3).post('/admin/v1/seal', {});
     const third = await (await personWith()).open(federation.at(3).adminUrl);
-    await expect(third.getByText('only somebody there can open it')).toBeVisible();
+    await expect(third.getByText('it can only be unsealed there')).toBeVisible();
     await reviewer.look(third, 'sealed-by-hand');
     const opening = { kind: 'file', needed: 0, given: 0, nodeName: 'Guardian 3', opensAtStart: true };
     await third.route('**/admin/v1/seal', (route) => route.fulfill({ json: { opening } }));

@@ -65,7 +65,7 @@ describe('when an invite is made for somebody', () => {
     await expect(page.getByRole('img', { name: "QR code of the invite" })).toBeVisible();
     expect(await page.getByText('for Anna').count()).toBe(0);
     await page.getByRole('button', { name: 'Done' }).click();
-    await expect(page.locator('.admin-row').filter({ hasText: 'for Anna' }).getByText('Used by 0 of 1')).toBeVisible();
+    await expect(page.locator('.admin-row').filter({ hasText: 'for Anna' }).getByText('0 of 1 used')).toBeVisible();
     await lookTwice(page, 'invites-labelled');
   });
 });
@@ -92,7 +92,7 @@ describe('when operators change their own password', () => {
   it('ends the other logins, and takes the new one from then on', async () => {
     const elsewhere = await pageOf(1, '/cases');
     await change(PASSWORD);
-    await expect(page.getByText('Your password is changed.')).toBeVisible();
+    await expect(page.getByText('Password changed.')).toBeVisible();
     await expect(elsewhere.getByRole('dialog', { name: "Your session has ended" })).toBeVisible();
     await elsewhere.close();
     await change(PASSWORD);
@@ -120,12 +120,12 @@ describe('when guardians look at what holds', () => {
     await lookTwice(other, 'terms-propose');
     await changes.getByRole('button', { name: 'Sign and propose' }).click();
     await stepUp(other);
-    await expect(changes.getByText('You have signed it.')).toBeVisible();
+    await expect(changes.getByText('Your guardian has signed.')).toBeVisible();
     await goTo(page, 'Federation');
     const proposed = section(page, "Change the name or policies").locator('.admin-row');
     await expect(proposed.getByText('Guardian 2 proposed this')).toBeVisible();
     const text = await proposed.innerText();
-    for (const part of ['Harbour mint', 'Now: ', '2 days', 'Now: 0 seconds', '1 of 2 that are needed']) {
+    for (const part of ['Harbour mint', 'Currently: ', '2 days', 'Currently: 0 seconds', '1 of 2 needed']) {
       expect(text).toContain(part);
     }
     expect(text).not.toContain("Maximum backup size");

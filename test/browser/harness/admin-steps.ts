@@ -16,7 +16,7 @@ export async function addOperator(node: GuardianNode, name = 'maria', role = 'ad
 
 /** Fills in the sign-in form that a page shows. */
 export async function typeLogin(page: Page, name = 'maria'): Promise<void> {
-  await page.getByRole('textbox', { name: 'Name', exact: true }).fill(name);
+  await page.getByRole('textbox', { name: 'Username', exact: true }).fill(name);
   await passwordOf(page).fill(PASSWORD);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
 }
@@ -37,15 +37,15 @@ export async function signIn(person: Person, node: GuardianNode, path = '/', nam
 
 /** Proves to the dialog who sits there. */
 export async function stepUp(page: Page): Promise<void> {
-  const dialog = page.getByRole('dialog', { name: 'Is it still you?' });
+  const dialog = page.getByRole('dialog', { name: 'Confirm it’s you' });
   await passwordOf(dialog).fill(PASSWORD);
-  await dialog.getByRole('button', { name: 'Confirm with the password' }).click();
+  await dialog.getByRole('button', { name: 'Confirm password' }).click();
   await dialog.waitFor({ state: 'hidden' });
 }
 
 /** Waits for the outcome of an action. The password is asked for once in five minutes, so perhaps before it. */
 export async function stepUpIfAsked(page: Page, outcome: Locator): Promise<void> {
-  const dialog = page.getByRole('dialog', { name: 'Is it still you?' });
+  const dialog = page.getByRole('dialog', { name: 'Confirm it’s you' });
   await dialog.or(outcome).first().waitFor();
   if (await dialog.isVisible()) await stepUp(page);
   await outcome.waitFor();

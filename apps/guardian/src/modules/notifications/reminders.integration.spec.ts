@@ -48,7 +48,7 @@ describeOnBothEngines('when heirs wait for long', (databases) => {
     expect(own(weeks).length).toBeGreaterThan(0);
     for (const [, lines] of waiting) {
       expect(lines).toHaveLength(3);
-      expect(lines[0]).toContain('ada@example.org: Wardkeep: Reminder: Guardians believe');
+      expect(lines[0]).toContain('ada@example.org: Wardkeep: Reminder: Your guardians believe');
     }
     await node.db.write((tx) => node.get(WebhookSettingsRepository).save(tx, null));
     // The last week is told by every node.
@@ -56,7 +56,7 @@ describeOnBothEngines('when heirs wait for long', (databases) => {
     expect(await notified.later(7 * DAY)).toEqual([]);
     const ready = await heard([3, 4, 7, 7, 7, 7, 7].map((days) => days * DAY));
     expect(ready.map(([number]) => number)).toEqual(own([1, 2, 3, 4, 5, 6, 7]));
-    expect(ready[0]![1][0]).toContain('ada@example.org: Wardkeep: Reminder: What you have left can be handed');
+    expect(ready[0]![1][0]).toContain('ada@example.org: Wardkeep: Reminder: A claimant can now open');
   });
 
   it('reminds nobody of a claim that was stopped', async () => {

@@ -34,7 +34,7 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     const [mail = ''] = mails;
     expect([headerOf(mail, 'To'), headerOf(mail, 'Subject')]).toEqual([
       'ada@example.org',
-      'Wardkeep: 012345 is your code',
+      'Wardkeep: 012345 is your confirmation code',
     ]);
   });
 
