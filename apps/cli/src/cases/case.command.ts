@@ -44,6 +44,7 @@ export function addCaseCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'list',
     summary: 'list the claims on this node, newest first',
+    help: 'Use --status todo for the claims that wait for this guardian.',
     options: { ...DIR_OPTION, '--status <status>': `filter: ${CASE_FILTERS.join(', ')} (default: live)` },
     schema: z.strictObject({ dir: dirField, status: oneOf(CASE_FILTERS).default('live') }),
     async run({ options: { dir, status } }) {
@@ -93,7 +94,7 @@ export function addCaseCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'approve <claim>',
     args: [CLAIM_ARGUMENT],
-    summary: 'approve a claim after meeting the claimant, checking their documents and hearing the six words',
+    summary: 'approve a claim after meeting the claimant, checking their documents and hearing the verification words',
     help: IDENTITY_HELP,
     options: { ...DIR_OPTION, ...IDENTITY_OPTION, ...METHOD_OPTION, ...DEATH_OPTIONS },
     formerFlags: { '--dead-file': '--deceased-file' },

@@ -1,15 +1,23 @@
-import { LIMITS, type CaseView, type CaseBackup, type CaseSummary } from '@wardkeep/protocol';
+import {
+  isFinalClaimStatus,
+  LIMITS,
+  parseClaimContact,
+  type CaseView,
+  type CaseBackup,
+  type CaseSummary,
+} from '@wardkeep/protocol';
 import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
-import { heirsBackupLines, heirsCaseLines, nextForHeirs } from '../inheritance/case.view.js';
-import { table } from '../terminal/table.js';
+import { heirsBackupLines, heirsCaseLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
+import { nextStepLines, stageLines, statusOf } from './case-progress.view.js';
 
 export function caseListLines(cases: readonly CaseSummary[]): string[] {
   if (cases.length === 0) return ['No cases.'];
   return cases.flatMap((summary) => [
     `${summary.words.join(' ')}  (${summary.claimId})`,
-    `  ${practiceOf(summary)}${summary.status}, ${approvalsOf(summary)}; ${summary.name ?? 'identity not readable yet'}; opened ${formatTime(summary.openedAt)}`,
+    `  ${practiceOf(summary)}${statusOf(summary)}, ${approvalsOf(summary)}; ${summary.name ?? 'identity not readable yet'}; opened ${formatTime(summary.openedAt)}`,
+    ...stageLines(summary),
     ...(summary.ownDecision === null ? [] : [`  this guardian decided: ${summary.ownDecision}`]),
   ]);
 }
@@ -19,24 +27,26 @@ export function caseLines(view: CaseView): string[] {
   const { identity, votes, backups, earlierClaims, equivocations, kind } = view;
   const isOfHeirs = kind === 'inheritance';
   const named = executorsOf(view);
+  const isOver = isFinalClaimStatus(view.status) && view.status !== 'released';
   return [
-    `Case ${view.claimId}: ${practiceOf(view)}${view.status}, ${approvalsOf(view)}`,
-    `  Six words, which the claimant must read to you: ${view.words.join(' ')}`,
+    `Case ${view.claimId}: ${practiceOf(view)}${statusOf(view)}, ${approvalsOf(view)}`,
+    ...stageLines(view),
+    `  Verification words, which the claimant must read to you: ${view.words.join(' ')}`,
+    '  Never ask for the secret phrase or the memorable information.',
     `  ${isOfHeirs ? 'Heirs of' : 'Claims to be'}: ${identity?.display ?? '(not readable)'}${warningOf(view)}`,
-    ...(isOfHeirs ? heirsCaseLines(view) : [`  Contact: ${identity?.contact ?? '-'}`]),
-    `  Opened ${formatTime(view.openedAt)}, expires ${formatTime(view.expiresAt)}`,
-    ...(view.delayEndsAt === null ? [] : [`  The waiting time ends ${formatTime(view.delayEndsAt)}`]),
+    ...(isOfHeirs ? heirsCaseLines(view) : [`  Contact: ${parseClaimContact(identity?.contact ?? '-').text}`]),
+    `  Opened ${formatTime(view.openedAt)}${isFinalClaimStatus(view.status) ? '' : `, expires ${formatTime(view.expiresAt)}`}`,
     ...(earlierClaims.length === 0 ? [] : [`  ${String(earlierClaims.length)} earlier claim(s) on this identity`]),
     ...(equivocations.length === 0
       ? []
       : ['  A guardian signed conflicting statements on this claim; the evidence is stored']),
     ...votes.map(voteLine),
     ...view.overrides.map(overrideLine),
-    ...backups.flatMap((backup) => [...backupLines(backup), ...heirsBackupLines(backup, named)]),
+    ...backups.flatMap((backup) => [...backupLines(backup, isOver), ...heirsBackupLines(backup, named, isOver)]),
     ...(view.holdsBackup || (isOfHeirs && view.heirs?.mayMatch !== true)
       ? []
       : ['  No backup under this identity is known to this node.']),
-    ...(isOfHeirs ? nextForHeirs(view) : nextOf(view)),
+    ...nextStepLines(view),
   ];
 }
 
@@ -67,7 +77,12 @@ function overrideLine({ name, guardian, since, issuedAt }: CaseView['overrides']
   return `  ${name} (guardian ${String(guardian)}): the owner key is compromised${when}; signed ${formatTime(issuedAt)}`;
 }
 
-function backupLines(backup: CaseBackup): string[] {
+function waitOf({ releasableAt, approvalsNeeded }: CaseBackup): string {
+  return releasableAt === null ? ` for ${String(approvalsNeeded)} approvals` : ` until ${formatTime(releasableAt)}`;
+}
+
+/** @param isOver - Whether the claim has ended without a release. */
+function backupLines(backup: CaseBackup, isOver: boolean): string[] {
   const { backupId, backupVersion, committedAt, status, guesses, isSuperseded, isVetoed, overriddenAt, contact } =
     backup;
   const since = committedAt === null ? '' : ` of ${formatTime(committedAt)}`;
@@ -76,7 +91,8 @@ function backupLines(backup: CaseBackup): string[] {
   // A path that the guardians alone unlock has no meaningful guess limit.
   const isGuessed = guesses.limit <= LIMITS.guessLimitMaximum;
   const left = isGuessed ? `, ${String(guesses.left)} of ${String(guesses.limit)} guesses left` : '';
-  const lines = [`${which}: ${status}${left}`];
+  const until = status === 'waiting' && backup.heirs === null ? waitOf(backup) : '';
+  const lines = [`${which}: ${isOver ? 'not released' : status + until}${left}`];
   if (contact !== null)
     lines.push(
       `    owner's contact: ${contact}; a confirmation proves nothing, but a denial is a reason to investigate`,
@@ -85,13 +101,4 @@ function backupLines(backup: CaseBackup): string[] {
     lines.push('    vetoed by the owner key; meet the claimant again before you run: wardkeep case override');
   if (overriddenAt !== null) lines.push(`    the owner key is revoked from ${formatTime(overriddenAt)}`);
   return lines;
-}
-
-function nextOf({ status, ownDecision, words }: CaseView): string[] {
-  if (status !== 'open' || ownDecision !== null) return [];
-  return [
-    '',
-    'Meet the claimant, check their documents and have them read you the six words. Then approve, with the identity from the documents:',
-    ...table([[`wardkeep case approve "${words.join(' ')}" --identity-file F --method in-person --document passport`]]),
-  ];
 }

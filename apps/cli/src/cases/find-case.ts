@@ -13,7 +13,7 @@ import type { NodeConsole } from '../node/node-console.js';
 import { matchesWords } from '../terminal/confirm.js';
 import { caseLines } from './case.view.js';
 
-export const CLAIM_ARGUMENT = "claim id, id prefix, six words as one argument, or the claimant's code or link";
+export const CLAIM_ARGUMENT = "claim id, id prefix, verification words as one argument, or the claimant's code or link";
 
 const CLAIM_ID = /^[A-Za-z0-9_-]{43}$/;
 const MIN_PREFIX_LENGTH = 6;
@@ -21,7 +21,7 @@ const MIN_PREFIX_LENGTH = 6;
 /**
  * Resolves user input to a claim id. A full id is not checked against the node.
  *
- * @param named - an id, an id prefix, the six words, or the claimant's code or link
+ * @param named - an id, an id prefix, the verification words, or the claimant's code or link
  * @throws CliError USAGE if nothing matches, AMBIGUOUS if several do
  */
 export async function findCase(node: NodeConsole, named: string): Promise<string> {
@@ -33,7 +33,8 @@ export async function findCase(node: NodeConsole, named: string): Promise<string
     (each) => matchesWords(each.words, named) || (named.length >= MIN_PREFIX_LENGTH && each.claimId.startsWith(named)),
   );
   const [one, ...others] = matches;
-  if (one === undefined) throw new CliError('USAGE', 'no case with this id or these six words: see wardkeep case list');
+  if (one === undefined)
+    throw new CliError('USAGE', 'no case with this id or these verification words: see wardkeep case list');
   if (others.length > 0) throw new CliError('AMBIGUOUS', 'several case ids have that prefix: use the full id');
   return one.claimId;
 }

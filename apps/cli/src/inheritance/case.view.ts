@@ -1,6 +1,5 @@
-import type { CaseBackup, CaseView } from '@wardkeep/protocol';
+import { type CaseBackup, type CaseView, parseClaimContact } from '@wardkeep/protocol';
 import { formatTime } from '../terminal/time.js';
-import { table } from '../terminal/table.js';
 import { participantsOf, executorsOf } from './case-people.js';
 import { describeMissing } from './claim.view.js';
 
@@ -16,7 +15,7 @@ export function heirsCaseLines(view: CaseView): string[] {
     ...otherNames.map(({ identity }) => `  Also named: ${displayOf(identity)}`),
     '  Claimants:',
     ...participantsOf(view).map(({ letter, words, identity }) => {
-      const heard = words === null ? 'claims' : `joined; six words: ${words.join(' ')}`;
+      const heard = words === null ? 'claims' : `joined; verification words: ${words.join(' ')}`;
       return `    ${letter}  ${displayOf(identity)}, ${heard}; contact: ${contactOf(identity)}`;
     }),
     ...(named.length === 0 ? [] : ['  Executors named by the owner:']),
@@ -29,16 +28,24 @@ export function heirsCaseLines(view: CaseView): string[] {
 }
 
 /** A backup's release conditions, the unmet one, and the owner's notes for guardians. */
-export function heirsBackupLines({ heirs }: CaseBackup, named: ReturnType<typeof executorsOf>): string[] {
+export function heirsBackupLines(
+  { heirs, status, isSuperseded }: CaseBackup,
+  named: ReturnType<typeof executorsOf>,
+  isOver: boolean,
+): string[] {
   if (heirs === null) return [];
   const { missing, waitsUntil, isDoubled, together, standIn, papers, facts, instruction, informed, invite } = heirs;
   const numbers = named
     .filter(({ digests }) => heirs.named.some(({ digest }) => digests.has(digest)))
     .map(({ number }) => String(number));
   const twice = isDoubled ? ', twice as long as usual' : '';
-  return [
+  const isStopped = missing === 'CLAIM_VETOED' || missing === 'CLAIM_EXPIRED';
+  const progress = [
     missing === null ? 'ready for release to the heirs' : `missing: ${describeMissing(missing)}`,
-    ...(waitsUntil === null ? [] : [`waits until ${formatTime(waitsUntil)}${twice}`]),
+    ...(waitsUntil === null || missing === null || isStopped ? [] : [`waits until ${formatTime(waitsUntil)}${twice}`]),
+  ];
+  return [
+    ...(isOver || isSuperseded || status === 'released' ? [] : progress),
     numbers.length === 0
       ? 'for anyone with the phrase'
       : `for ${numbers.join(', ')}; ${String(together)} must take part; a stand-in ${standIn ? 'may' : 'may not'} replace one`,
@@ -52,31 +59,8 @@ export function heirsBackupLines({ heirs }: CaseBackup, named: ReturnType<typeof
   ].map((line) => `    ${line}`);
 }
 
-/** This guardian's next step on an inheritance claim. */
-export function nextForHeirs({ status, ownDecision, words, heirs, backups }: CaseView): string[] {
-  const named = `"${words.join(' ')}"`;
-  if (status === 'open' && ownDecision === null)
-    return [
-      '',
-      'Meet the heirs, and check their documents and the proof of death. Then approve, with all names as in the documents:',
-      ...table([
-        [`wardkeep case approve ${named} --identity-file F --method in-person --document passport \\`],
-        ['  --deceased-file F --date-of-death YYYY-MM-DD --death-check register --independent'],
-      ]),
-    ];
-  if (heirs?.mayMatch !== true || ownDecision !== 'approve') return [];
-  // An executor who joins after a match must be matched too.
-  const unsaid = ['NOT_MATCHED', 'EVIDENCE_MISSING', ...(heirs.joins.length > 0 ? ['JOINS_TOO_FEW'] : [])];
-  if (!backups.some((backup) => unsaid.includes(backup.heirs?.missing ?? ''))) return [];
-  return [
-    '',
-    'Record the backups of the deceased, the documents you checked, and which claimant (a, b …) is which executor (1, 2 …):',
-    ...table([[`wardkeep case match ${named} --backup ID --seen death identity --person a=1`]]),
-  ];
-}
-
 const displayOf = (identity: Identity): string => identity?.display ?? '(not readable)';
 const contactOf = (identity: Identity): string =>
-  identity === null || identity.contact === '' ? '-' : identity.contact;
+  identity === null || identity.contact === '' ? '-' : parseClaimContact(identity.contact).text;
 const optionalLine = (what: string, text: string | null): string[] =>
   text === null || text === '' ? [] : [`${what}: ${text}`];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CaseView } from '@wardkeep/protocol';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
-import { heirsCaseLines, nextForHeirs } from './case.view.js';
+import { heirsCaseLines } from './case.view.js';
 import { matchOf, readDeath } from './match.command.js';
 
 const personOf = (display: string) => ({ display, contact: '' });
@@ -40,19 +40,8 @@ const bruno = { personId: 'claim', executorDigest: 'n2' };
 describe('when a guardian says who the heirs are', () => {
   it('shows who has come by letters and who is named by numbers', () => {
     const lines = heirsCaseLines(view).join('\n');
-    expect(lines).toMatch(/a {2}BRUNO, claims.*\n.*b {2}CLARA, joined; six words: one two/);
+    expect(lines).toMatch(/a {2}BRUNO, claims.*\n.*b {2}CLARA, joined; verification words: one two/);
     expect(lines).toMatch(/1 {2}BRUNO.*\n.*2 {2}DORA/);
-  });
-
-  it('asks a guardian to say who has joined since', () => {
-    const nextWith = (missing: string | null, joins = view.heirs?.joins): string => {
-      const backups = [{ heirs: { missing } }];
-      const about = { status: 'approved', ownDecision: 'approve', words: ['one'], heirs: { ...view.heirs, joins } };
-      return nextForHeirs({ ...about, backups } as unknown as CaseView).join('\n');
-    };
-    expect(nextWith('NOT_MATCHED')).toContain('wardkeep case match "one"');
-    expect(nextWith('JOINS_TOO_FEW')).toContain('wardkeep case match "one"');
-    expect([nextWith('JOINS_TOO_FEW', []), nextWith('DELAY_NOT_OVER'), nextWith(null)]).toEqual(['', '', '']);
   });
 
   it('takes whoever has come under the name that the owner wrote, in each backup', () => {

@@ -1,0 +1,101 @@
+import { type CaseStage, type CaseSummary, type CaseTaskKind, type CaseView, progressOfCase } from '@wardkeep/protocol';
+import { table } from '../terminal/table.js';
+import { formatTime } from '../terminal/time.js';
+
+/** The stages that the claim's status does not already name. */
+const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
+  unadmitted: 'No guardian has admitted the claim yet',
+  voting: 'More approvals are needed',
+  approved: 'This node has no backup that it could release',
+  matching: "The owner's conditions are not met yet; no waiting period is running",
+  locked: 'The waiting period is over, but no guess is left',
+  ready: 'The waiting period is over, and the claimant can collect',
+};
+
+const TASKS: Readonly<Record<CaseTaskKind, string>> = {
+  admit: 'admit the claim, if the claimant contacts you',
+  vote: 'vote',
+  'check-death': 'verify the death from more than a copy, and vote',
+  override: 'decide on an override that another guardian has signed',
+  match: 'match the backups',
+  rematch: 'match again, because there is a new heir or backup',
+  documents: 'see the documents that your match lacks, and match again',
+  unlock: 'decide on more guesses, which another guardian has allowed',
+};
+
+/** An owner can veto heirs before their claim's status shows it. */
+export const statusOf = (one: CaseSummary): string => (progressOfCase(one).stage === 'vetoed' ? 'vetoed' : one.status);
+
+/** What the claim is waiting for, and what waits for this guardian. */
+export function stageLines(one: CaseSummary): string[] {
+  const { stage, tasks, waitEndsAt, hasVeto } = progressOfCase(one);
+  // A node of an earlier release does not say what an approved claim is waiting for.
+  const meaning = one.progress === undefined ? undefined : STAGES[stage];
+  return [
+    ...(meaning === undefined ? [] : [meaning]),
+    ...(waitEndsAt === null ? [] : [`The waiting period ends ${formatTime(waitEndsAt)}`]),
+    ...(hasVeto && stage !== 'vetoed' ? ['An owner has vetoed one of the backups'] : []),
+    ...tasks.map(({ kind }) => `TO DO: ${TASKS[kind]}`),
+  ].map((line) => `  ${line}`);
+}
+
+const MET = '--identity-file F --method in-person --document passport';
+
+/** The commands for this guardian's tasks. */
+export function nextStepLines(view: CaseView): string[] {
+  const steps = progressOfCase(view).tasks.flatMap(({ kind, backupIds }) => stepsOf(kind, backupIds, view));
+  const distinct = new Map(steps.map(([advice = '', ...command]) => [command.join(), { advice, command }]));
+  return [...distinct.values()].flatMap(({ advice, command }) => ['', advice, ...table(command.map((line) => [line]))]);
+}
+
+/** @returns For each step, a sentence and the lines of its command. */
+function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseView): string[][] {
+  const named = `"${view.words.join(' ')}"`;
+  const approve =
+    view.heirs === null
+      ? [
+          'Meet the claimant, check their documents and have them read you the verification words. Then approve, with the identity from the documents:',
+          `wardkeep case approve ${named} ${MET}`,
+        ]
+      : [
+          'Meet the heirs, and check their documents and the proof of death. Then approve, with all names as in the documents:',
+          `wardkeep case approve ${named} ${MET} \\`,
+          '  --deceased-file F --date-of-death YYYY-MM-DD --death-check register --independent',
+        ];
+  switch (kind) {
+    case 'admit':
+      return [
+        [
+          'Talk to the claimant. Then admit the claim, so that all guardians are asked to vote:',
+          `wardkeep case admit ${named}`,
+        ],
+      ];
+    case 'vote':
+    case 'check-death':
+      return [approve];
+    case 'override':
+      if (view.ownDecision === null) return [approve];
+      return backupIds.map((id) => [
+        'Meet the claimant again. If the owner key is compromised:',
+        `wardkeep case override ${named} --backup=${id} ${MET}`,
+      ]);
+    case 'unlock':
+      return backupIds.map((id) => {
+        const versions = view.backups.filter(({ backupId }) => backupId === id).map(({ manifestId }) => manifestId);
+        const limit = Math.max(...view.unlocks.map((each) => (versions.includes(each.manifestId) ? each.limit : 0)));
+        return [
+          'Meet the claimant again. If you agree:',
+          `wardkeep case unlock ${named} --backup=${id} --limit ${String(limit)}`,
+        ];
+      });
+    case 'match':
+    case 'rematch':
+    case 'documents':
+      return [
+        [
+          'Record the backups of the deceased, the documents you checked, and which claimant (a, b …) is which executor (1, 2 …):',
+          `wardkeep case match ${named} --backup ID --seen death identity --person a=1`,
+        ],
+      ];
+  }
+}

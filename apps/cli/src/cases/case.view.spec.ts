@@ -1,0 +1,55 @@
+import { describe, expect, it } from '@jest/globals';
+import type { CaseView } from '@wardkeep/protocol';
+import { formatTime } from '../terminal/time.js';
+import { caseLines, caseListLines } from './case.view.js';
+
+const [FEDERATIONS, OWNERS] = [Date.UTC(2031, 0, 3), Date.UTC(2031, 0, 20)];
+const BACKUP = {
+  ...{ backupId: 'b1', manifestId: 'm1', backupVersion: 1, committedAt: 0, status: 'waiting', releasableAt: OWNERS },
+  ...{ guesses: { left: 0, limit: 10 }, overriddenAt: null, contact: null, heirs: null, approvalsNeeded: 3 },
+};
+
+function caseOf(progress: object | null, changes: object = {}): CaseView {
+  return {
+    ...{ claimId: 'id', kind: 'recovery', words: ['a', 'b'], status: 'approved', identityStatus: 'matches', name: 'X' },
+    ...{ approvals: 2, approvalsNeeded: 2, rejections: 0, ownDecision: 'approve', openedAt: 0, expiresAt: OWNERS * 2 },
+    ...{ identity: null, heirs: null, delayEndsAt: FEDERATIONS, holdsBackup: true, backups: [BACKUP] },
+    ...{ votes: [], overrides: [], unlocks: [], earlierClaims: [], equivocations: [] },
+    ...(progress && { progress: { tasks: [], waitEndsAt: null, hasVeto: false, ...progress } }),
+    ...changes,
+  } as unknown as CaseView;
+}
+const shown = (view: CaseView): string => caseLines(view).join('\n');
+
+describe('when a case is printed', () => {
+  it("gives the owner's waiting period, not the federation's", () => {
+    const text = shown(caseOf({ stage: 'waiting', waitEndsAt: OWNERS }));
+    expect(text).toContain(`The waiting period ends ${formatTime(OWNERS)}`);
+    expect(text).not.toContain(formatTime(FEDERATIONS));
+  });
+
+  it('gives no date for a claim that has ended', () => {
+    expect(shown(caseOf({ stage: 'withdrawn' }, { status: 'withdrawn' }))).not.toMatch(/waiting|expires/);
+  });
+
+  it('asks for no vote on heirs whom the owner has stopped', () => {
+    const view = caseOf({ stage: 'vetoed', hasVeto: true }, { status: 'open', ownDecision: null });
+    expect(shown(view)).toContain('Case id: vetoed');
+    expect(shown(view)).not.toMatch(/case approve|TO DO/);
+  });
+
+  it('names each task in the list, and its command in the details', () => {
+    const tasks = ['rematch', 'documents', 'unlock'].map((kind) => ({ kind, backupIds: ['b1'] }));
+    const view = caseOf({ stage: 'locked', tasks }, { unlocks: [{ manifestId: 'm1', limit: 15 }] });
+    expect(caseListLines([view]).filter((line) => line.includes('TO DO'))).toHaveLength(3);
+    expect(shown(view).match(/wardkeep case .*/g)).toEqual([
+      expect.stringContaining('case match "a b"'),
+      'wardkeep case unlock "a b" --backup=b1 --limit 15',
+    ]);
+  });
+
+  it('asks for the vote that a node of an earlier release reports, and guesses at nothing else', () => {
+    expect(shown(caseOf(null, { status: 'open', needsVote: true, ownDecision: null }))).toContain('case approve');
+    expect(shown(caseOf(null))).not.toContain('no backup');
+  });
+});
