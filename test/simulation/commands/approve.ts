@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { checkAttachments, checkNotices } from '../invariants/cases.js';
+import { checkAttachments, checkMatchTask, checkNotices } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { standingApprovals } from '../oracle/decisions.js';
@@ -61,6 +61,7 @@ async function match(life: Life, claim: RealClaim): Promise<void> {
       // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
       ...(life.reshare === null ? [] : ['NOT_APPROVED']),
     ];
+    await checkMatchTask(life, claim, guardian);
     const matched = await decide(life, { guardian, claim, excused }, 'match', body);
     if (matched !== null) claim.matches.push(matched);
   }

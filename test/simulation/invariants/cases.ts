@@ -1,5 +1,5 @@
 // What the people around a claim get to see: the owner a notice, each operator the plan and the evidence.
-import type { CaseView } from '@wardkeep/protocol';
+import type { CasesResponse, CaseView } from '@wardkeep/protocol';
 import type { Life } from '../life.js';
 import { addressesToNotify } from '../oracle/release.js';
 import { newestOf, type RealClaim } from '../people.js';
@@ -45,6 +45,18 @@ export async function checkAttachments(life: Life, claim: RealClaim): Promise<vo
     });
     if (missing !== null) life.fail('attachments', `${guardian.name} cannot read ${missing} of ${claim.name}`);
   }
+}
+
+/** Call it before an approver's first match: if the backup lacks matches, the operator must be asked for one. */
+export async function checkMatchTask(life: Life, claim: RealClaim, guardian: Guardian): Promise<void> {
+  if (!informedGuardians(life, claim).includes(guardian)) return;
+  const { status, ownDecision, backups }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
+  const isUnmatched = backups.some(({ heirs, isSuperseded }) => !isSuperseded && heirs?.missing === 'NOT_MATCHED');
+  if (status !== 'approved' || ownDecision !== 'approve' || !isUnmatched) return;
+  const { cases }: CasesResponse = await guardian.operate('GET', '/cases?status=todo&limit=100');
+  const tasks = cases.find(({ claimId }) => claimId === claim.claimId)?.progress?.tasks ?? [];
+  if (!tasks.some(({ kind }) => kind === 'match'))
+    life.fail('tasks', `the inbox of ${guardian.name} does not ask for a match on ${claim.name}`);
 }
 
 async function findMissing(guardian: Guardian, { claimId }: RealClaim): Promise<string | null> {
