@@ -65,18 +65,18 @@ afterAll(async () => {
 
 describe('when somebody tells a guardian that a person has died', () => {
   it('tells all guardians, and empties the form for the next one', async () => {
-    await page.getByRole('link', { name: 'Somebody has died' }).click();
-    await says('Nobody at present.');
-    const form = section('Tell all guardians');
-    expect(await form.getByRole('button', { name: 'Hold to tell' }).isDisabled()).toBe(true);
+    await page.getByRole('link', { name: 'Report a death' }).click();
+    await says('No death notices.');
+    const form = section('New death notice');
+    expect(await form.getByRole('button', { name: 'Hold to send notice' }).isDisabled()).toBe(true);
     await typeIdentity(form, DEAD);
     await form.getByLabel('Who told you').fill('Her neighbour, +41 44 333 33 33');
     await reviewer.look(page, 'deaths-typed');
-    await hold(page, 'Hold to tell all guardians');
+    await hold(page, 'Hold to send notice');
     await stepUp(page);
-    await expect(section('Who is said to have died').getByText('SAMPLE, ADA MARIA')).toBeVisible();
-    await says('Told by: Her neighbour, +41 44 333 33 33');
-    await says(/^No answer yet. If the person has left anything, the heirs are told on /);
+    await expect(section('Reported deaths').getByText('SAMPLE, ADA MARIA')).toBeVisible();
+    await says('Reported by: Her neighbour, +41 44 333 33 33');
+    await says(/^No response yet. If this person has a backup, the people they named will be notified on /);
     expect(await form.getByLabel('Surname').inputValue()).toBe('');
     await waitFor('guardian 2 to hear of it', async () => {
       const { notices } = await federation.at(2).get('/admin/v1/death-notices');
@@ -87,12 +87,12 @@ describe('when somebody tells a guardian that a person has died', () => {
   it('looks the same for somebody who has left nothing, and says so once the owner answers', async () => {
     const identity = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
     await federation.at(2).post('/admin/v1/death-notices', { identity });
-    await expect(section('Who is said to have died').getByText('NOBODY, NILS')).toBeVisible();
-    expect(await page.getByText(/^No answer yet/).count()).toBe(2);
+    await expect(section('Reported deaths').getByText('NOBODY, NILS')).toBeVisible();
+    expect(await page.getByText(/^No response yet/).count()).toBe(2);
     await checkIn(owner.device, owner.backupId);
     await page.reload();
-    await says(/^The owner answered on /);
-    expect(await page.getByText(/^No answer yet/).count()).toBe(1);
+    await says(/^The owner responded on /);
+    expect(await page.getByText(/^No response yet/).count()).toBe(1);
     await reviewer.look(page, 'deaths-answered');
   });
 
@@ -135,20 +135,28 @@ describe('when somebody says no with the key of the dead', () => {
       return (await caseOn(federation, 1, claim.claimId)).backups.length === 1;
     });
     await veto(owner.device, { claimId: claim.claimId, backupId: owner.backupId });
-    await page.getByRole('button', { name: 'Owner key is in wrong hands' }).click();
-    const backups = section('Backups and guesses');
+    await page.getByRole('button', { name: 'Override the owner key' }).click();
+    const backups = section('Backups');
     await expect(backups.getByText(/ 90 days after enough guardians/)).toBeVisible();
     await typeIdentity(backups, HEIR);
     await backups.getByLabel('Met in person').check();
     await backups.getByLabel('Passport').check();
-    const since = backups.getByLabel('Since when is the key in wrong hands?');
+    const since = backups.getByLabel('Key compromised since');
     expect(await since.inputValue()).toBe(DIED);
     await reviewer.look(page, 'heirs-override');
     await since.fill('2026-11-05');
-    await hold(backups, 'Hold to sign');
-    await says(/^Guardian 1 said on .* The key has been in wrong hands since Nov 5, 2026\.$/);
+    await hold(backups, 'Hold to sign override');
+    await says(/^Guardian 1 signed an override .* Compromised since Nov 5, 2026\.$/);
     const { overrides } = await caseOn(federation, 1, claim.claimId);
     expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05') }]);
+  });
+
+  it('asks the other approver to sign too, with the form at the top', async () => {
+    await addOperator(federation.at(2));
+    const other = await signIn(people[0]!, federation.at(2), `/cases/${claim.claimId}`);
+    await expect(other.getByText('override to review')).toBeVisible();
+    expect(await other.getByRole('heading', { level: 2 }).first().innerText()).toBe('Override the owner key');
+    await reviewer.look(other, 'override-task');
   });
 });
 

@@ -25,6 +25,20 @@ async function typeIdentity(part: Locator, identity: typeof DEAD): Promise<void>
   await part.getByLabel('Date of birth').fill(identity.dateOfBirth);
 }
 
+/** Requires that a control shows in a 1280×800 window without any scrolling, and lies in no inner scroller. */
+async function expectAtTop(control: Locator): Promise<void> {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await expect(control).toBeVisible();
+  const { bottom, scrollers } = await control.evaluate((element) => {
+    let count = 0;
+    for (let parent = element.parentElement; parent !== null; parent = parent.parentElement)
+      if (/auto|scroll/.test(getComputedStyle(parent).overflowY)) count += 1;
+    return { bottom: element.getBoundingClientRect().bottom + window.scrollY, scrollers: count };
+  });
+  expect(scrollers).toBe(0);
+  expect(bottom).toBeLessThanOrEqual(800);
+}
+
 /** What the page asks the node to sign, until the node has. */
 async function signed(route: string, act: () => Promise<void>): Promise<void> {
   const answer = page.waitForResponse((response) => response.url().endsWith(`/${route}`) && response.ok());
@@ -49,32 +63,33 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when heirs open a claim', () => {
-  it('stands apart and needs no vote until somebody has talked to them', async () => {
-    await expect(section('Heirs whom nobody has talked to').getByRole('table')).toBeVisible();
-    await says('Needs my vote (0)');
-    await says('Waits for others (0)');
+  it('lists it apart, with admission as its task', async () => {
+    await expect(section('Inheritance claims not yet admitted').getByRole('table')).toBeVisible();
+    await says('Needs my action (1)');
+    await says('Waiting for others (0)');
     await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
-    await says('Do nothing until they get in touch with you.');
-    await expect(section('Who has died').getByText(DEAD.givenNames, { exact: true })).toBeVisible();
-    await expect(section('Who claims it').getByText(HEIR.givenNames, { exact: true })).toBeVisible();
-    await expect(section('Who claims it').getByText('+41 44 111 11 11')).toBeVisible();
+    await expectAtTop(page.getByRole('button', { name: 'Admit claim' }));
+    await says('Never ask for the secret phrase');
+    await expect(section('Deceased').getByText(DEAD.givenNames, { exact: true })).toBeVisible();
+    await expect(section('Claimant').getByText(HEIR.givenNames, { exact: true })).toBeVisible();
+    await expect(section('Claimant').getByText('+41 44 111 11 11')).toBeVisible();
   });
 
   it('asks for a vote once they were let in, and shows their documents by kind', async () => {
-    await page.getByRole('button', { name: 'Let them in' }).click();
-    await says('Each guardian meets the claimant');
+    await page.getByRole('button', { name: 'Admit claim' }).click();
+    await expectAtTop(page.locator('label').filter({ hasText: /^Approve$/ }));
     await says('needs your vote');
     await sendPapers(claim);
-    await expect(page.getByRole('button', { name: 'Look at it' }).nth(1)).toBeVisible();
-    const kinds = section('Evidence')
+    await expect(page.getByRole('button', { name: 'View' }).nth(1)).toBeVisible();
+    const kinds = section('Documents')
       .locator('li')
-      .getByText(/^(proof of death|other paper)$/);
-    expect(await kinds.allInnerTexts()).toEqual(['proof of death', 'other paper']);
+      .getByText(/^(proof of death|other document)$/);
+    expect(await kinds.allInnerTexts()).toEqual(['proof of death', 'other document']);
   });
 
   it('shows who joined, with words of their own', async () => {
     await joinEstate(federation, claim);
-    await expect(page.getByRole('list', { name: `Six words of ${MARRIED.givenNames}` })).toBeVisible();
+    await expect(page.getByRole('list', { name: `Verification words of ${MARRIED.givenNames}` })).toBeVisible();
   });
 });
 
@@ -90,22 +105,22 @@ describe('when guardians vote on a death', () => {
       .locator('label')
       .filter({ hasText: /^Approve$/ })
       .click();
-    await typeIdentity(group('1. The papers say'), HEIR);
+    await typeIdentity(group("1. Claimant's identity"), HEIR);
     await page.getByLabel('Met in person').check();
     await page.getByLabel('Passport').check();
-    for (const point of await group('4. Be sure').getByRole('checkbox').all()) await point.check();
-    await says('say who has died, when, and how you made sure yourself');
+    for (const point of await group('4. Confirm').getByRole('checkbox').all()) await point.check();
+    await says('enter who died and when, and confirm how you verified it');
     await typeIdentity(group('Name on the certificate'), DEAD);
     await page.getByLabel('Date of death').fill('2026-01-05');
-    await page.getByLabel('I looked into the register').check();
+    await page.getByLabel('I checked the register').check();
     expect(await page.getByRole('button', { name: 'Hold to approve' }).isDisabled()).toBe(true);
-    await page.getByLabel('I made sure of this myself').check();
+    await page.getByLabel('I verified this myself').check();
     await signed('vote', async () => {
       await hold(page, 'Hold to approve');
       await stepUp(page);
     });
-    const vote = section('Votes of all guardians').locator('li');
-    await expect(vote.getByText(/^Death on .*2026.*I looked into the register$/)).toBeVisible();
+    const vote = section('Votes').locator('li');
+    await expect(vote.getByText(/^Date of death: .*2026.*I checked the register$/)).toBeVisible();
     await expect(vote.getByText('signature verified')).toBeVisible();
   });
 });
@@ -114,23 +129,39 @@ describe('when a quorum has approved', () => {
   /** As guardian 2 says it, which has seen the same. */
   const other = (path: string, body: object) => federation.at(2).post(`/admin/v1/cases/${claim.claimId}/${path}`, body);
 
-  it('shows what the owner wrote, and chooses who has the same name', async () => {
+  it('asks for the match in the inbox and the navigation, with its form at the top of the case', async () => {
     const death = { names: [DEAD], date: '2026-01-05', check: 'copy', independent: true };
     await other('vote', { decision: 'approve', identity: HEIR, method: 'video', documents: ['passport'], death });
-    await says('Anybody can enrol under any name.');
+    await page.getByRole('link', { name: 'All cases' }).click();
+    await says('needs your match');
+    await says('In waiting period (0)');
+    await expect(page.getByRole('navigation').getByLabel('1 case needs your action')).toBeVisible();
+    await reviewer.look(page, 'inbox-match');
+    await page.goto(`${federation.at(1).adminUrl}/#/waiting`);
+    await expectAtTop(page.getByLabel('This backup belonged to the deceased'));
+  });
+
+  it('shows what the owner wrote, and chooses who has the same name', async () => {
+    await says('Anyone can enrol under any name');
     await says('Call my sister first');
     await says('Dora, her sister: +41 44 000 00 03');
-    await says('none: anybody could enrol');
-    await says('More guardians have to say that this backup is the dead person’s.');
-    await page.getByLabel('This is the dead person’s backup').check();
+    await says('none (open enrolment)');
+    await says('More guardians must match this backup to the deceased.');
+    await page.getByLabel('This backup belonged to the deceased').check();
     const chosen = page.getByLabel('Who is SAMPLE, BRUNO').locator('option:checked');
     expect(await chosen.innerText()).toMatch(/^SAMPLE, BRUNO/);
     await page.getByLabel('Who is NEWMAN, CLARA').selectOption({ index: 2 });
     await page.getByLabel('On paper: proof of identity').check();
-    await page.getByLabel('Evidence 2: proof of death').check();
+    await page.getByLabel('Document 2: proof of death').check();
     await reviewer.look(page, 'heirs-match');
-    await signed('match', () => hold(page, 'Hold to sign'));
-    await says('Guardian 1 ticked 1 backup');
+    await signed('match', () => hold(page, 'Hold to sign match'));
+    await says('Guardian 1 matched 1 backup');
+  });
+
+  it('lets the page go once the match is signed', async () => {
+    await page.getByRole('link', { name: 'All cases' }).click();
+    await says('documents to check');
+    await page.goBack();
   });
 
   it('sends another match when something was forgotten, and says what is missing until nothing is', async () => {
@@ -138,21 +169,23 @@ describe('when a quorum has approved', () => {
     const [{ seen, backups }] = (heirs as { matches: [{ seen: { kind: string; digest: null }[]; backups: object[] }] })
       .matches;
     await other('match', { seen: [...seen, { kind: 'appointment', digest: null }], backups });
-    await says('More guardians have to see all papers that the owner asks for.');
+    await says('More guardians must see all required documents.');
     expect(await page.getByLabel('On paper: proof of identity').isChecked()).toBe(true);
     await page.getByLabel('On paper: appointment of an heir or executor').check();
-    await signed('match', () => hold(page, 'Hold to sign anew'));
-    await says('All is there. The waiting period runs.');
+    await signed('match', () => hold(page, 'Hold to sign again'));
+    await says('All conditions are met. The waiting period is running.');
     await says(/^Until /);
-    await says('no notice has reached the owner');
+    await says('no notification has reached the owner');
+    await expect(page.getByRole('navigation').getByLabel(/your action/)).toBeDetached();
+    await reviewer.look(page, 'heirs-waiting');
   });
 
   it('gives two more weeks, once, to whoever says why', async () => {
-    await section('Two more weeks').getByLabel('Why?').fill('The sister is away until Monday');
-    await signed('hold', () => hold(page, 'Hold to ask for two weeks'));
-    await says('A guardian has asked for more time.');
+    await page.getByLabel('Reason for the hold').fill('The sister is away until Monday');
+    await signed('hold', () => hold(page, 'Hold to pause for two weeks'));
+    await says('A guardian has put the claim on hold.');
     await says(/^Guardian 1, until .*: The sister is away until Monday$/);
-    await expect(page.getByRole('button', { name: 'Hold to ask for two weeks' })).toBeDetached();
+    await expect(page.getByRole('button', { name: 'Hold to pause for two weeks' })).toBeDetached();
     await waitFor('guardian 2 to know', async () => {
       const { heirs } = await caseOn(federation, 2, claim.claimId);
       return (heirs as { holds: unknown[] }).holds.length === 1;
@@ -170,7 +203,7 @@ describe('when others claim the same', () => {
     };
     await waitFor('guardian 1 to have compared the names', isSeen);
     await page.reload();
-    const rivals = section('Others claim the same');
+    const rivals = section('Other claims on this person');
     await expect(rivals.getByRole('link', { name: /^RIVAL, ROLF/ })).toBeVisible();
     await expect(rivals.getByText('this claim')).toBeVisible();
   });

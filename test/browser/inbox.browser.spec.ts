@@ -61,13 +61,13 @@ afterAll(async () => {
 
 describe('when an operator looks through the cases', () => {
   it('counts them by state, and finds one by name and by words', async () => {
-    await says('Needs my vote (2)');
-    await says('Waits for others (0)');
+    await says('Needs my action (2)');
+    await says('Waiting for others (0)');
     await page.getByLabel('Search').fill('muñoz');
     await says('1 case');
     const words = await rows().locator('[translate=no]').innerText();
     await page.getByLabel('Search').fill('nobody');
-    await says('Nothing here');
+    await says('No matching cases');
     await page.getByLabel('Search').fill(words);
     await expect(rows().getByRole('link', { name: /^MUNOZ/ })).toBeVisible();
     await page.getByLabel('Search').fill('');
@@ -75,30 +75,30 @@ describe('when an operator looks through the cases', () => {
 
   it('sorts them by a column, and the other way round', async () => {
     const first = (name: RegExp): Promise<void> => expect(rows().first().getByRole('link', { name })).toBeVisible();
-    await page.getByRole('button', { name: 'Who' }).click();
+    await page.getByRole('button', { name: 'Name' }).click();
     await first(/^ABEL/);
-    await page.getByRole('button', { name: 'Who' }).click();
+    await page.getByRole('button', { name: 'Name' }).click();
     await first(/^MUNOZ/);
-    expect(await page.getByRole('columnheader', { name: 'Who' }).getAttribute('aria-sort')).toBe('descending');
+    expect(await page.getByRole('columnheader', { name: 'Name' }).getAttribute('aria-sort')).toBe('descending');
     await reviewer.look(page, 'inbox-table');
   });
 
   it('is told of a new case by the browser, once it may', async () => {
     const shown = (): Promise<string[]> => page.evaluate(() => (globalThis as unknown as Notices).shown);
-    await page.getByRole('button', { name: 'Notify me of new cases' }).click();
+    await page.getByRole('button', { name: 'Turn on notifications' }).click();
     await waitFor('the first notice', async () => (await shown()).length === 1);
     await claim('Young');
     await waitFor('a notice of the case', async () => (await shown()).length === 2);
-    expect((await shown())[1]).toBe('3 cases need your vote');
+    expect((await shown())[1]).toBe('3 cases need your action');
   });
 });
 
 describe('when operators share a case', () => {
   it('gives it to one of them and notes something, which the inbox shows', async () => {
     await page.getByRole('link', { name: /^YOUNG/ }).click();
-    await page.getByLabel('Looked after by').selectOption('nora');
+    await page.getByLabel('Assigned to').selectOption('nora');
     await page.getByLabel('New note').fill('Calls again at noon');
-    await page.getByRole('button', { name: 'Save the note' }).click();
+    await page.getByRole('button', { name: 'Save note' }).click();
     await says(/^paul · /);
     await reviewer.look(page, 'case-columns');
     await page.getByRole('link', { name: 'All cases' }).click();
@@ -110,15 +110,15 @@ describe('when operators share a case', () => {
   });
 
   it('removes a note after asking', async () => {
-    await section('Among your operators').getByRole('button', { name: 'Remove' }).click();
-    await page.getByRole('button', { name: 'Yes, remove' }).click();
+    await section('Internal notes').getByRole('button', { name: 'Delete' }).click();
+    await page.getByRole('button', { name: 'Delete note' }).click();
     await expect(page.getByText('Calls again at noon')).toBeDetached();
   });
 });
 
 describe('when an operator works on a case', () => {
   it('has the words in view while the rest scrolls, and all below each other on a phone', async () => {
-    const words = page.getByRole('list', { name: 'The six words' });
+    const words = page.getByRole('list', { name: 'Verification words' });
     const isInView = (): Promise<boolean> =>
       words.evaluate((list) => {
         const { top, bottom } = list.getBoundingClientRect();
@@ -135,28 +135,28 @@ describe('when an operator works on a case', () => {
   });
 
   it('saves an appointment that names neither person nor words', async () => {
-    await page.getByLabel('Date and time, by your clock').fill('2031-05-06T14:30');
+    await page.getByRole('button', { name: 'Save calendar file' }).click();
+    await says('Enter a full date and time.');
+    await page.getByLabel('Date and time (your time zone)').fill('2031-05-06T14:30');
     await page.getByLabel('Video link').fill('http://meet.example/room');
-    await says('Give the whole address, beginning with https://');
-    const save = page.getByRole('button', { name: 'Save the calendar file' });
-    expect(await save.isDisabled()).toBe(true);
-    await page.getByLabel('Video link').fill('https://meet.example/room');
+    await says('Enter a full link that starts with https:// and has no user name or password.');
+    await page.getByLabel('Video link').fill('https://call_room.example/a');
     await page.getByLabel('Note for the claimant').fill('Have your passport ready');
-    const file = await textOfDownload(page, 'Save the calendar file');
+    const file = await textOfDownload(page, 'Save calendar file');
     expect(file).toMatch(/^BEGIN:VCALENDAR\r\n/);
     expect(file).toContain(`(${claims.at(-1)?.slice(0, 8) ?? '?'})`);
-    expect(file).toContain('https://meet.example/room');
+    expect(file).toContain('https://call_room.example/a');
     expect(file).not.toMatch(/young/i);
   });
 
   it('prints who it is, the words, votes and timeline in black on white, and nothing else', async () => {
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-    for (const name of ['Who claims to be whom', 'The six words', 'Votes of all guardians', 'Timeline'])
+    for (const name of ['Claimant', 'Verification words', 'Votes', 'Timeline'])
       expect(await page.getByRole('heading', { name, exact: true }).isVisible()).toBe(true);
-    for (const name of ['Your decision', 'Among your operators', 'Appointment', 'Backups and guesses'])
+    for (const name of ['Your vote', 'Internal notes', 'Appointment', 'Backups'])
       expect(await page.getByText(name, { exact: true }).isVisible()).toBe(false);
     expect(await page.locator('nav').isVisible()).toBe(false);
-    const colours = await section('The six words').evaluate((card) => {
+    const colours = await section('Verification words').evaluate((card) => {
       const { color, backgroundColor } = getComputedStyle(card);
       return [color, backgroundColor];
     });

@@ -10,7 +10,7 @@ let federation: RunningFederation;
 let person: Person;
 let page: Page;
 
-const question = () => page.getByRole('dialog', { name: 'Leave what you have typed?' });
+const question = () => page.getByRole('dialog', { name: 'Leave this page?' });
 const answer = (name: string): Promise<void> => question().getByRole('button', { name }).click();
 const choose = (name: string): Promise<void> =>
   page
@@ -53,21 +53,21 @@ describe('when a guardian decides on a case', () => {
     await fillApproval(page, identity);
     await choose('Reject');
     await expect(surname()).toBeHidden();
-    await page.getByLabel('In your own words (optional)').fill('no answer');
-    await choose('Not yet');
+    await page.getByLabel('Comment (optional)').fill('no answer');
+    await choose('Undecided');
     await choose('Approve');
     await expect(surname()).toBeVisible();
     expect(await surname().inputValue()).toBe(identity.surname);
     expect(await page.getByLabel('Met in person').isChecked()).toBe(true);
     await choose('Reject');
-    expect(await page.getByLabel('In your own words (optional)').inputValue()).toBe('no answer');
+    expect(await page.getByLabel('Comment (optional)').inputValue()).toBe('no answer');
   });
 
   it('asks before the page is left, and stays when told to', async () => {
-    await choose('Not yet');
+    await choose('Undecided');
     for (const leave of [() => page.goBack(), () => page.getByRole('link', { name: 'Invites' }).click()]) {
       await leave();
-      await answer('Stay here');
+      await answer('Stay on this page');
       await expect(question()).toBeHidden();
     }
     await choose('Approve');
@@ -77,7 +77,7 @@ describe('when a guardian decides on a case', () => {
   it('asks no more once the decision is sent', async () => {
     await hold(page, 'Hold to approve');
     await stepUp(page);
-    await expect(page.getByText('You have approved this claim.')).toBeVisible();
+    await expect(page.getByText('You approved this claim.')).toBeVisible();
     await page.getByRole('link', { name: 'Invites' }).click();
     await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
   });
@@ -118,10 +118,10 @@ describe('when a guardian proposes a federation', () => {
 
   it('asks before the proposal is left, and leaves when told to', async () => {
     await page.getByRole('link', { name: 'Operators' }).click();
-    await answer('Stay here');
+    await answer('Stay on this page');
     expect(await name().inputValue()).toBe('Valley mint');
     await page.getByRole('link', { name: 'Operators' }).click();
-    await answer('Leave');
+    await answer('Leave page');
     await expect(page.getByRole('heading', { name: 'Operators', exact: true })).toBeVisible();
   });
 });

@@ -62,7 +62,7 @@ export async function fillApproval(page: Page, identity: IdentityInput): Promise
   await page.getByLabel('Date of birth').fill(identity.dateOfBirth);
   await page.getByLabel('Met in person').check();
   await page.getByLabel('Passport').check();
-  const points = page.getByRole('group', { name: '3. Be sure' }).getByRole('checkbox');
+  const points = page.getByRole('group', { name: '3. Confirm' }).getByRole('checkbox');
   for (const point of await points.all()) await point.check();
 }
 

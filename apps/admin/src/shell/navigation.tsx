@@ -5,7 +5,9 @@ import { useTranslation } from 'react-i18next';
 import { Link, NavLink } from 'react-router';
 import { useAdminQuery, useFederation } from '../api/queries.js';
 import { useCaseNotices } from '../modules/cases/case-notices.js';
+import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
 import { hasLeft } from '../modules/federation/find-self.js';
+import { useAttention } from './use-attention.js';
 
 interface Place {
   readonly to: string;
@@ -40,12 +42,30 @@ function ShareFileAge(): React.JSX.Element | null {
   );
 }
 
+function Count({ count, message }: { readonly count: number; readonly message: string }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  return count === 0 ? null : (
+    <Badge color="orange" aria-label={t(message, { count })}>
+      {count}
+    </Badge>
+  );
+}
+
 export function Navigation(props: { readonly isOpen: boolean; readonly role: OperatorRole }): React.JSX.Element {
   const { t } = useTranslation();
   const isSealed = useFederation().data?.sealed === true;
-  const cases = useAdminQuery('cases', { query: { status: 'live', limit: 100 }, isWanted: isSealed });
-  useCaseNotices(cases.data?.cases);
-  const waiting = cases.data?.cases.filter((one) => one.needsVote).length ?? 0;
+  const todo = useAdminQuery('cases', {
+    query: { status: 'todo', limit: 10 },
+    everyMs: CASES_EVERY_MS,
+    isWanted: isSealed,
+  }).data;
+  useCaseNotices(todo);
+  const { federation, founding } = useAttention(props.role);
+  const waiting: Readonly<Record<string, number>> = {
+    '/cases': todo?.groups?.todo ?? 0,
+    '/federation': federation,
+    '/founding': founding,
+  };
   const health = useAdminQuery('backupHealth', { everyMs: 60_000, isWanted: isSealed }).data;
   const short = health?.replication?.underReplicated ?? 0;
   const isAdmin = props.role === 'admin';
@@ -72,11 +92,10 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
               <NavLink to={place.to}>
                 <Icon name={place.icon} />
                 {place.label}
-                {place.to === '/cases' && waiting > 0 ? (
-                  <Badge color="orange" aria-label={t('inbox.waitingCount', { count: waiting })}>
-                    {waiting}
-                  </Badge>
-                ) : null}
+                <Count
+                  count={waiting[place.to] ?? 0}
+                  message={place.to === '/cases' ? 'inbox.waitingCount' : 'task.decisions'}
+                />
                 {place.to === '/backup-health' && short > 0 ? (
                   <Badge color="orange" aria-label={t('health.attention')}>
                     !

@@ -42,6 +42,16 @@ describe('when an appointment becomes a calendar file', () => {
     expect(appointmentFile({ ...APPOINTMENT, link: null })).not.toMatch(/LOCATION|URL|https/);
   });
 
+  it.each([
+    'https://call_room.example.net/x',
+    'https://localhost:8443/x',
+    'https://[2001:db8::1]/x',
+    'https://reunión.example/sala ñ',
+  ])('saves any link that the form accepts, such as %s', (typed) => {
+    const link = findVideoLink(typed)!;
+    expect(appointmentFile({ ...APPOINTMENT, link }).replace(/\r\n[\t ]/g, '')).toContain(`LOCATION:${link}`);
+  });
+
   it('throws when the moment is none', () => {
     expect(() => appointmentFile({ ...APPOINTMENT, startsAt: Number.NaN })).toThrow();
   });

@@ -1,6 +1,6 @@
-import { Alert, Button, Checkbox, Fieldset, Stack, Text, TextInput } from '@mantine/core';
+import { Button, Checkbox, Fieldset, Stack, Text, TextInput } from '@mantine/core';
 import type { CaseView } from '@wardkeep/protocol';
-import { ConfirmByHold, ErrorNotice, Form, Icon } from '@wardkeep/ui';
+import { ConfirmByHold, ErrorNotice, Form } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';
@@ -8,6 +8,7 @@ import { useAction } from '../../api/use-action.js';
 import { CheckFields, documentsOf, EMPTY_CHECK } from './check-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
 import { DeathFields, deathOf, EMPTY_DEATH } from './inheritance/death-fields.js';
+import { isComplete, MissingParts } from './missing-parts.js';
 
 const CHECKS = ['person', 'face', 'words', 'alone'] as const;
 
@@ -21,13 +22,6 @@ function wordsMatch(typed: string, words: readonly string[]): boolean {
   );
 }
 
-/** Lists the incomplete parts of the form, to explain why the button is disabled. */
-function missingOf(parts: Readonly<Record<string, boolean>>): readonly string[] {
-  return Object.entries(parts)
-    .filter(([, isThere]) => !isThere)
-    .map(([name]) => name);
-}
-
 /** Collects the identity from the documents and how it was verified, then asks for a deliberate confirmation. */
 export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
@@ -39,14 +33,15 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
   const vote = useAction('vote', nothing, { refetch: ['case', 'cases'], done: t('vote.sent') });
   const isForHeirs = one.heirs !== null;
   const proof = isForHeirs ? deathOf(death) : null;
-  const missing = missingOf({
+  const parts = {
     identity: isIdentityTyped(identity),
     method: check.method !== '',
     documents: documentsOf(check).length > 0,
     death: !isForHeirs || proof !== null,
     checks: ticked.length === CHECKS.length,
-  });
-  const isReady = missing.length === 0;
+  };
+  const isReady = isComplete(parts);
+  const isMistyped = typed.trim().split(/[\s,]+/).length >= one.words.length && !wordsMatch(typed, one.words);
   const send = (): void => {
     const body = {
       decision: 'approve',
@@ -82,16 +77,7 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
           </Stack>
         </Checkbox.Group>
       </Fieldset>
-      {isReady ? null : (
-        <Alert color="gray" icon={<Icon name="info" />} role="status">
-          {t('vote.missing')}
-          <ul>
-            {missing.map((name) => (
-              <li key={name}>{t(`vote.missingParts.${name}`)}</li>
-            ))}
-          </ul>
-        </Alert>
-      )}
+      <MissingParts parts={parts} />
       <ErrorNotice error={vote.error} />
       <ConfirmByHold label={t('vote.approveNow')} disabled={!isReady} loading={vote.isPending} onConfirm={send} />
       <Form
@@ -103,6 +89,7 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
           <TextInput
             label={t('vote.typeWords')}
             description={t('vote.typeWordsHint')}
+            error={isMistyped ? t('vote.typeWordsWrong') : null}
             autoComplete="off"
             autoCapitalize="none"
             spellCheck={false}

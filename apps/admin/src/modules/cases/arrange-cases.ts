@@ -1,10 +1,15 @@
-import { CLAIM_STATUSES, type CaseSummary } from '@wardkeep/protocol';
+import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/protocol';
+
+/** Cases with a task come first, and the others by stage. */
+function rankOf(one: CaseSummary): number {
+  const { stage, tasks } = progressOfCase(one);
+  return CASE_STAGES.indexOf(stage) - (tasks.length > 0 ? CASE_STAGES.length : 0);
+}
 
 /** Ascending comparators for the inbox columns. */
 export const COLUMNS = {
   name: (a, b) => (a.name ?? '').localeCompare(b.name ?? ''),
-  status: (a, b) =>
-    Number(b.needsVote) - Number(a.needsVote) || CLAIM_STATUSES.indexOf(a.status) - CLAIM_STATUSES.indexOf(b.status),
+  status: (a, b) => rankOf(a) - rankOf(b),
   opened: (a, b) => a.openedAt - b.openedAt,
   approvals: (a, b) => a.approvals - b.approvals,
   assignee: (a, b) =>
@@ -23,7 +28,7 @@ export const NEWEST_FIRST: Sorting = { by: 'opened', isDescending: true };
 /** Lower case without diacritics: stored names use only A–Z, but a search may use the real spelling. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
-/** Filters and sorts cases. Each term of `typed` must occur in the name, six words, id, assignee or latest note. */
+/** Filters and sorts cases. Each term of `typed` must occur in the name, verification words, id, assignee or latest note. */
 export function arrangeCases(cases: readonly CaseSummary[], typed: string, sorting: Sorting): readonly CaseSummary[] {
   const parts = plain(typed)
     .split(/[\s,]+/)

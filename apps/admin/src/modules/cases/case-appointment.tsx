@@ -1,4 +1,5 @@
-import { Button, Stack, Textarea, TextInput } from '@mantine/core';
+import { Alert, Button, Stack, Textarea, TextInput } from '@mantine/core';
+import { useMutation } from '@tanstack/react-query';
 import type { CaseView } from '@wardkeep/protocol';
 import { Form, Icon, saveFile, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -20,19 +21,28 @@ export function CaseAppointment({ one }: { readonly one: CaseView }): React.JSX.
   const isLinkWrong = typed.trim() !== '' && link === null;
   // A `datetime-local` value is in the browser's time zone.
   const startsAt = new Date(when).getTime();
-  const save = async (): Promise<void> => {
-    const { appointmentFile } = await import('./appointment-file.js');
-    const title = t('appointment.fileTitle', { guardian });
-    const text = appointmentFile({ claimId, title, startsAt, link, note });
-    saveFile(`appointment-${referenceOf(claimId)}.ics`, 'text/calendar', text);
+  const [isTried, setTried] = useState(false);
+  const save = useMutation({
+    mutationFn: async () => {
+      const { appointmentFile } = await import('./appointment-file.js');
+      const title = t('appointment.fileTitle', { guardian });
+      const text = appointmentFile({ claimId, title, startsAt, link, note });
+      saveFile(`appointment-${referenceOf(claimId)}.ics`, 'text/calendar', text);
+    },
+  });
+  const submit = (): void => {
+    setTried(true);
+    if (!Number.isNaN(startsAt) && !isLinkWrong) save.mutate();
   };
   return (
     <SectionCard title={t('appointment.title')} text={t('appointment.text')}>
-      <Form onSubmit={() => void save()}>
+      <Form noValidate onSubmit={submit}>
         <Stack gap="sm">
           <TextInput
             type="datetime-local"
             label={t('appointment.when')}
+            max="9999-12-31T23:59"
+            error={isTried && Number.isNaN(startsAt) ? t('appointment.whenWrong') : null}
             value={when}
             onChange={(event) => setWhen(event.currentTarget.value)}
           />
@@ -52,12 +62,17 @@ export function CaseAppointment({ one }: { readonly one: CaseView }): React.JSX.
             value={note}
             onChange={(event) => setNote(event.currentTarget.value)}
           />
+          {save.isError ? (
+            <Alert color="red" role="alert" icon={<Icon name="warning" />}>
+              {t('appointment.failed')}
+            </Alert>
+          ) : null}
           <div>
             <Button
               type="submit"
               size="sm"
               variant="default"
-              disabled={Number.isNaN(startsAt) || isLinkWrong}
+              loading={save.isPending}
               leftSection={<Icon name="download" size={16} />}
             >
               {t('appointment.save')}

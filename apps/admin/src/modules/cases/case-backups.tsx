@@ -1,68 +1,29 @@
-import { Alert, Badge, Button, Group, List, NumberInput, Stack, Text } from '@mantine/core';
-import { type CaseBackup, type CaseView, LIMITS, unlockResponse } from '@wardkeep/protocol';
-import { ConfirmByHold, ErrorNotice, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
+import { Alert, Badge, Button, Group, List, Stack, Text } from '@mantine/core';
+import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol';
+import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';
-import { useAction } from '../../api/use-action.js';
 import { Fact } from '../../shell/facts.js';
+import { backupsWithTask, hasReleaseDate, isDecidable, isGuessed, isUnderWay, noonOf } from './case-state.js';
 import { OverrideForm } from './override-form.js';
+import { UnlockForm } from './unlock-form.js';
 
-type Backup = CaseView['backups'][number];
 interface Props {
   readonly one: CaseView;
-  readonly backup: Backup;
+  readonly backup: CaseBackup;
   readonly mayDecide: boolean;
 }
 
-interface UnlockFormProps {
-  readonly one: CaseView;
-  readonly backup: CaseView['backups'][number];
-  readonly onClose: () => void;
-}
-
-/** Raises the guess limit for one backup's memorable information. */
-function UnlockForm({ one, backup, onClose }: UnlockFormProps): React.JSX.Element {
-  const { t } = useTranslation();
-  const most = LIMITS.guessLimitMaximum;
-  const [limit, setLimit] = useState(Math.min(backup.guesses.limit + 5, most));
-  const unlock = useAction('unlock', unlockResponse, { refetch: ['case'], done: t('unlock.done'), onDone: onClose });
-  const body = { manifestId: backup.manifestId, path: backup.path, limit };
-  return (
-    <Stack gap="sm">
-      <Text size="sm">{t('unlock.text')}</Text>
-      <NumberInput
-        label={t('unlock.limit')}
-        description={t('unlock.limitHint', { most })}
-        min={backup.guesses.limit + 1}
-        max={most}
-        value={limit}
-        onChange={(value) => setLimit(Number(value))}
-      />
-      <ErrorNotice error={unlock.error} />
-      <ConfirmByHold
-        label={t('unlock.submit')}
-        loading={unlock.isPending}
-        disabled={limit <= backup.guesses.limit || limit > most}
-        onConfirm={() => unlock.mutate({ params: { claimId: one.claimId }, body })}
-      />
-      <Group>
-        <Button variant="subtle" size="sm" onClick={onClose}>
-          {t('common.cancel')}
-        </Button>
-      </Group>
-    </Stack>
-  );
-}
-
 /** The unmet condition for releasing a backup to heirs, the release date, and the reasons for a doubled wait. */
-function HeirsMissing({ backup }: { readonly backup: CaseBackup }): React.JSX.Element | null {
+function HeirsMissing({ one, backup }: Omit<Props, 'mayDecide'>): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const { heirs, status } = backup;
-  if (heirs === null || status === 'released') return null;
+  const now = useNow(60_000);
+  const { heirs, status, isSuperseded } = backup;
+  if (heirs === null || status === 'released' || isSuperseded || !isUnderWay(one, now)) return null;
   const { missing, waitsUntil, doubledBy } = heirs;
-  const isWaiting = missing !== null && waitsUntil !== null;
+  const isWaiting = missing !== null && waitsUntil !== null && hasReleaseDate(one, backup, now);
   return (
     <Alert color={missing === null ? 'green' : 'gray'} icon={<Icon name={isWaiting ? 'clock' : 'info'} />}>
       <Text size="sm" fw={600}>
@@ -101,7 +62,7 @@ function Decisions({ one, backup }: Omit<Props, 'mayDecide'>): React.JSX.Element
           {t('backup.overridden', { name: override.name, time: format.time(override.issuedAt) })}
           {override.since === undefined
             ? null
-            : ` ${t('backup.overriddenSince', { date: format.date(override.since) })}`}
+            : ` ${t('backup.overriddenSince', { date: format.date(noonOf(new Date(override.since).toISOString().slice(0, 10))) })}`}
         </li>
       ))}
     </ul>
@@ -117,32 +78,42 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
   const isOverridden = one.overrides.some(
     ({ guardian, backupId }) => guardian === self && backupId === backup.backupId,
   );
+  const now = useNow(60_000);
+  // A task's form is at the top of the page already.
+  const isAsked = (kind: 'unlock' | 'override'): boolean => backupsWithTask(one, kind).includes(backup);
+  const mayUnlock = one.approvedAt !== null && guesses.limit < LIMITS.guessLimitMaximum && !isAsked('unlock');
+  const mayOverride = isDecidable(one) && one.ownDecision === 'approve' && !isOverridden && !isAsked('override');
   const close = (): void => setOpened(null);
   return (
     <li className="admin-row">
       <Stack gap="sm">
         <Group justify="space-between" gap="xs">
-          <Text fw={650}>{t('backup.version', { version: backup.backupVersion })}</Text>
+          <Text fw={650}>
+            {t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
+          </Text>
           <Group gap={6}>
             {backup.isSuperseded ? <Badge color="gray">{t('backup.superseded')}</Badge> : null}
             <Badge color={backup.held ? 'green' : 'yellow'}>{t(backup.held ? 'backup.held' : 'backup.notHeld')}</Badge>
+            {backup.status === 'released' ? <Badge color="green">{t('status.released')}</Badge> : null}
             {backup.isVetoed ? <Badge color="red">{t('status.vetoed')}</Badge> : null}
             {guesses.left === 0 ? <Badge color="red">{t('backup.locked')}</Badge> : null}
           </Group>
         </Group>
-        <HeirsMissing backup={backup} />
+        <HeirsMissing one={one} backup={backup} />
         {backup.isSuperseded ? <Text size="sm">{t('backup.supersededText')}</Text> : null}
         <dl className="admin-facts">
-          <Fact
-            label={t('backup.guesses')}
-            value={t('backup.guessesOf', { spent: guesses.spent, limit: guesses.limit })}
-          />
+          {isGuessed(backup) ? (
+            <Fact
+              label={t('backup.guesses')}
+              value={t('backup.guessesOf', { spent: guesses.spent, limit: guesses.limit })}
+            />
+          ) : null}
           <Fact label={t('backup.approvals')} value={backup.approvalsNeeded} />
           <Fact
             label={t('backup.committed')}
             value={backup.committedAt === null ? t('backup.notCommitted') : format.date(backup.committedAt)}
           />
-          {backup.releasableAt === null ? null : (
+          {backup.releasableAt === null || !hasReleaseDate(one, backup, now) ? null : (
             <Fact label={t('backup.releasable')} value={format.time(backup.releasableAt)} />
           )}
         </dl>
@@ -156,18 +127,20 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
         )}
         {backup.overriddenAt === null ? null : (
           <Alert color="yellow" icon={<Icon name="info" />}>
-            {t('backup.overrideInForce', { time: format.time(backup.overriddenAt) })}
+            {t(now < backup.overriddenAt ? 'backup.overridePending' : 'backup.overrideInForce', {
+              time: format.time(backup.overriddenAt),
+            })}
           </Alert>
         )}
         <Decisions one={one} backup={backup} />
         {mayDecide && !backup.isSuperseded && opened === null ? (
           <Group gap="sm">
-            {one.approvedAt === null ? null : (
+            {!mayUnlock ? null : (
               <Button size="sm" variant="default" onClick={() => setOpened('unlock')}>
                 {t('unlock.open')}
               </Button>
             )}
-            {one.ownDecision === 'approve' && !isOverridden ? (
+            {mayOverride ? (
               <Button size="sm" variant="default" onClick={() => setOpened('override')}>
                 {t('override.open')}
               </Button>
@@ -181,9 +154,10 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
   );
 }
 
-function textOf({ holdsBackup, practice, heirs }: CaseView): string {
+function textOf({ holdsBackup, practice, heirs, identityStatus }: CaseView): string {
   if (holdsBackup) return 'backup.text';
   if (heirs !== null && !heirs.mayMatch) return 'heirs.notLookedUp';
+  if (identityStatus !== 'matches') return 'backup.notLookedUp';
   return practice ? 'backup.practiceText' : 'backup.noneText';
 }
 

@@ -12,7 +12,8 @@ const refetch = ['case', 'cases'];
 
 function Assignee({ one, mayChange }: Props): React.JSX.Element {
   const { t } = useTranslation();
-  const officers = useAdminQuery('officers').data?.officers ?? [];
+  const found = useAdminQuery('officers');
+  const officers = found.data?.officers ?? [];
   const assign = useAction('assign', nothing, { refetch });
   const { claimId, assignedTo } = one;
   // Keeps the current assignee in the list even if they may no longer vote.
@@ -29,7 +30,7 @@ function Assignee({ one, mayChange }: Props): React.JSX.Element {
           assign.mutate({ params: { claimId }, body: { operator: value === '' ? null : value } })
         }
       />
-      <ErrorNotice error={assign.error} />
+      <ErrorNotice error={assign.error ?? found.error} />
     </>
   );
 }

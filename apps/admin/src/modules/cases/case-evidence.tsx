@@ -102,33 +102,48 @@ function Piece(props: { readonly claimId: string; readonly item: Item; readonly 
   );
 }
 
-/** Message keys of the prompt to admit a claim. */
-const FIRST_CALL = {
-  others: { title: null, text: 'evidence.askedOthers', button: 'evidence.spoken' },
-  claimant: { title: 'evidence.askTitle', text: 'evidence.askText', button: 'evidence.ask' },
-  heirs: { title: 'heirs.admit.askTitle', text: 'heirs.admit.askText', button: 'heirs.admit.ask' },
-} as const;
+function AdmitButton(props: {
+  readonly one: CaseView;
+  readonly label: string;
+  readonly isMain?: boolean;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const admit = useAction('admit', caseView, { refetch: ['case', 'cases'], done: t('evidence.asked') });
+  return (
+    <>
+      <ErrorNotice error={admit.error} />
+      <div>
+        <Button
+          {...(props.isMain === true ? {} : { size: 'sm', variant: 'default' })}
+          loading={admit.isPending}
+          onClick={() => admit.mutate({ params: { claimId: props.one.claimId } })}
+        >
+          {props.label}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** The first step of an inheritance claim. */
+export function AdmitPanel({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <SectionCard title={t('heirs.admit.askTitle')} text={t('heirs.admit.askText')}>
+      <AdmitButton one={one} label={t('heirs.admit.ask')} isMain />
+    </SectionCard>
+  );
+}
 
 /** Files from an unauthenticated claimant are stored only after a guardian confirms here that it has talked to them. */
 function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const admit = useAction('admit', caseView, { refetch: ['case', 'cases'], done: t('evidence.asked') });
-  const { title, text, button } = FIRST_CALL[one.isAdmitted ? 'others' : one.heirs === null ? 'claimant' : 'heirs'];
+  const { isAdmitted } = one;
   return (
-    <Alert color="gray" icon={<Icon name="info" />} title={title === null ? undefined : t(title)}>
+    <Alert color="gray" icon={<Icon name="info" />} title={isAdmitted ? undefined : t('evidence.askTitle')}>
       <Stack gap="sm">
-        <Text size="sm">{t(text)}</Text>
-        <ErrorNotice error={admit.error} />
-        <div>
-          <Button
-            size="sm"
-            variant="default"
-            loading={admit.isPending}
-            onClick={() => admit.mutate({ params: { claimId: one.claimId } })}
-          >
-            {t(button)}
-          </Button>
-        </div>
+        <Text size="sm">{t(isAdmitted ? 'evidence.askedOthers' : 'evidence.askText')}</Text>
+        <AdmitButton one={one} label={t(isAdmitted ? 'evidence.spoken' : 'evidence.ask')} />
       </Stack>
     </Alert>
   );

@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import type { CaseSummary } from '@wardkeep/protocol';
+import { type CasesResponse, progressOfCase } from '@wardkeep/protocol';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
@@ -25,19 +25,24 @@ function notify(title: string, body: string): boolean {
 
 const permission = (): NotificationPermission => ('Notification' in window ? Notification.permission : 'denied');
 
-/** Notifies the operator, if permitted, of cases that have started to need a vote since the app was opened. */
-export function useCaseNotices(cases: readonly CaseSummary[] | undefined): void {
+/**
+ * Notifies the operator, if permitted, of tasks that have arisen since the app was opened.
+ *
+ * @param todo - The newest cases with a task. An older one shows in the total.
+ */
+export function useCaseNotices(todo: CasesResponse | undefined): void {
   const { t } = useTranslation();
-  const known = useRef<ReadonlySet<string> | null>(null);
+  const known = useRef<{ readonly tasks: readonly string[]; readonly count: number } | null>(null);
   useEffect(() => {
-    if (cases === undefined) return;
-    const waiting = cases.filter(({ needsVote }) => needsVote).map(({ claimId }) => claimId);
+    if (todo === undefined) return;
+    const tasks = todo.cases.flatMap((one) => progressOfCase(one).tasks.map(({ kind }) => `${one.claimId}/${kind}`));
+    const count = todo.groups?.todo ?? 0;
     const before = known.current;
-    known.current = new Set([...(before ?? []), ...waiting]);
-    const isNew = before !== null && waiting.some((claimId) => !before.has(claimId));
-    if (isNew && permission() === 'granted')
-      notify(t('common.product'), t('inbox.waitingCount', { count: waiting.length }));
-  }, [cases, t]);
+    known.current = { tasks, count };
+    if (before === null || count < before.count) return;
+    const isNew = count > before.count || tasks.some((task) => !before.tasks.includes(task));
+    if (isNew && permission() === 'granted') notify(t('common.product'), t('inbox.waitingCount', { count }));
+  }, [todo, t]);
 }
 
 /** Requests permission for notifications and shows a test one. */

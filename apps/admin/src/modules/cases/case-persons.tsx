@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, encodeClaimCode } from '@wardkeep/protocol';
+import { type CaseView, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol';
 import { CopyText, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -23,6 +23,7 @@ function IdentityFacts({ identity, hasContact = true, children }: IdentityFactsP
       </Alert>
     );
   }
+  const contact = parseClaimContact(identity.contact).text;
   return (
     <dl className="admin-facts">
       <Fact label={t('identity.surname')} value={identity.surname} isLarge />
@@ -32,9 +33,7 @@ function IdentityFacts({ identity, hasContact = true, children }: IdentityFactsP
         <dt>{t('case.letters')}</dt>
         <dd className="ward-mono">{identity.display ?? t('case.lettersNone')}</dd>
       </div>
-      {hasContact ? (
-        <Fact label={t('case.contact')} value={identity.contact === '' ? t('case.contactNone') : identity.contact} />
-      ) : null}
+      {hasContact ? <Fact label={t('case.contact')} value={contact === '' ? t('case.contactNone') : contact} /> : null}
       {children}
     </dl>
   );
@@ -73,11 +72,14 @@ function Words({ one }: Props): React.JSX.Element {
   return (
     <SectionCard title={t('case.words')} text={t('case.wordsText')}>
       <PublicWords kind="verification" words={one.words} label={t('case.words')} />
+      <Text size="sm" fw={600}>
+        {t('case.neverAsk')}
+      </Text>
     </SectionCard>
   );
 }
 
-/** The deceased, the claimant and the heirs who joined. Each heir has their own six words. */
+/** The deceased, the claimant and the heirs who joined. Each heir has their own verification words. */
 function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['heirs']> }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
@@ -99,7 +101,6 @@ function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['h
           <CopyText text={encodeClaimCode(one.claimId)} label={t('heirs.code')} />
         </details>
       </SectionCard>
-      <Words one={one} />
       {heirs.joins.map(({ joinId, identity, words, joinedAt }) => (
         <SectionCard
           key={joinId}
@@ -123,16 +124,22 @@ function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['h
 /** The people in a case, and the verification words that they read aloud. */
 export function CasePersons({ one }: Props): React.JSX.Element {
   const { t } = useTranslation();
-  if (one.heirs !== null) return <Heirs one={one} heirs={one.heirs} />;
+  const format = useFormat();
+  if (one.erasedAt !== undefined)
+    return <SectionCard title={t('case.who')} text={t('case.erased', { date: format.date(one.erasedAt) })} />;
   return (
     <>
-      <SectionCard title={t('case.who')} text={t('case.whoText')}>
-        <IdentityFacts identity={one.identity}>
-          <Opened one={one} />
-        </IdentityFacts>
-        <Differs one={one} />
-      </SectionCard>
       <Words one={one} />
+      {one.heirs === null ? (
+        <SectionCard title={t('case.who')} text={t('case.whoText')}>
+          <IdentityFacts identity={one.identity}>
+            <Opened one={one} />
+          </IdentityFacts>
+          <Differs one={one} />
+        </SectionCard>
+      ) : (
+        <Heirs one={one} heirs={one.heirs} />
+      )}
     </>
   );
 }

@@ -10,7 +10,12 @@ describe('when the story of a case is told', () => {
   const votes = [vote('first'), vote('second')];
 
   it('says after which vote it was approved, and until when the delay runs', () => {
-    const steps = caseSteps({ timeline, votes, approvedAt: 3, delayEndsAt: 8 });
+    const steps = caseSteps({
+      timeline,
+      votes,
+      approvedAt: 3,
+      progress: { stage: 'waiting', tasks: [], hasVeto: false, waitEndsAt: 8 },
+    });
     const told = steps.map((step) => (step.kind === 'signed' ? step.entry.id : step.kind));
     expect(told).toEqual(['claim', 'first', 'second', 'approved', 'delay', 'ticket']);
     expect(steps.flatMap((step) => (step.kind === 'signed' && step.vote !== null ? [step.vote.id] : []))).toEqual([
@@ -20,6 +25,6 @@ describe('when the story of a case is told', () => {
   });
 
   it('has only what was signed before there are enough approvals', () => {
-    expect(caseSteps({ timeline, votes, approvedAt: null, delayEndsAt: null })).toHaveLength(4);
+    expect(caseSteps({ timeline, votes, approvedAt: null })).toHaveLength(4);
   });
 });

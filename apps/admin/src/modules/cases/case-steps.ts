@@ -8,18 +8,17 @@ export type CaseStep =
   | { readonly kind: 'signed'; readonly at: number; readonly entry: Entry; readonly vote: Vote | null }
   | { readonly kind: 'approved' | 'delay'; readonly at: number };
 
-/** A case's history in the order this node received it, including the end of the delay, which may be in the future. */
-export function caseSteps(
-  one: Pick<CaseView, 'timeline' | 'votes' | 'approvedAt' | 'delayEndsAt'>,
-): readonly CaseStep[] {
-  const { timeline, votes, approvedAt, delayEndsAt } = one;
+/** A case's history in the order this node received it, and the end of the waiting period if one is running. */
+export function caseSteps(one: Pick<CaseView, 'timeline' | 'votes' | 'approvedAt' | 'progress'>): readonly CaseStep[] {
+  const { timeline, votes, approvedAt } = one;
+  const waitEndsAt = one.progress?.waitEndsAt ?? null;
   const signed = timeline.map((entry): CaseStep => {
     const vote = votes.find(({ id }) => id === entry.id) ?? null;
     return { kind: 'signed', at: entry.receivedAt, entry, vote };
   });
   const outcomes: CaseStep[] = [
     ...(approvedAt === null ? [] : [{ kind: 'approved' as const, at: approvedAt }]),
-    ...(delayEndsAt === null ? [] : [{ kind: 'delay' as const, at: delayEndsAt }]),
+    ...(waitEndsAt === null ? [] : [{ kind: 'delay' as const, at: waitEndsAt }]),
   ];
   // The sort is stable, so an outcome follows the statement that caused it.
   return [...signed, ...outcomes].sort((a, b) => a.at - b.at);

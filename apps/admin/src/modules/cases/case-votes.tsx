@@ -3,6 +3,7 @@ import type { CaseView } from '@wardkeep/protocol';
 import { Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { noonOf } from './case-state.js';
 import { useVerdicts } from './use-verdicts.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
@@ -55,7 +56,7 @@ export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Elemen
               {vote.death === null ? null : (
                 <Text size="sm">
                   {t('votes.death', {
-                    date: format.date(Date.parse(vote.death.date)),
+                    date: format.date(noonOf(vote.death.date)),
                     check: t(`death.checks.${vote.death.check}`),
                   })}
                 </Text>

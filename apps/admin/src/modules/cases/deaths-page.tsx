@@ -19,6 +19,7 @@ import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
+import { MissingParts } from './missing-parts.js';
 
 /** Polled, because an owner's response raises no event for this page. */
 const AGAIN_MS = 30_000;
@@ -43,6 +44,7 @@ function Fields({ onDone }: { readonly onDone: () => void }): React.JSX.Element 
         onChange={(event) => setContact(event.currentTarget.value)}
       />
       <Text size="sm">{t('deaths.harmless')}</Text>
+      <MissingParts parts={{ person: isIdentityTyped(identity) }} />
       <ErrorNotice error={tell.error} />
       <ConfirmByHold
         label={t('deaths.submit')}

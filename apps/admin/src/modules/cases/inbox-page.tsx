@@ -1,5 +1,5 @@
 import { Button, Chip, Group, Modal, Stack, Text, TextInput, UnstyledButton } from '@mantine/core';
-import { admissionCodeResponse, type CaseSummary } from '@wardkeep/protocol';
+import { admissionCodeResponse, type CaseSummary, progressOfCase } from '@wardkeep/protocol';
 import { CopyText, EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -18,7 +18,7 @@ function CaseRow({ one, now }: { readonly one: CaseSummary; readonly now: number
   const { t } = useTranslation();
   const format = useFormat();
   return (
-    <tr data-urgent={one.needsVote}>
+    <tr data-urgent={progressOfCase(one).tasks.length > 0}>
       <td>
         <Link to={`/cases/${one.claimId}`}>{one.name ?? t('case.nameUnreadable')}</Link>
         <Text component="span" display="block" size="sm" c="dimmed" mt={4} translate="no">

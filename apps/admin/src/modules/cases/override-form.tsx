@@ -8,6 +8,7 @@ import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { CheckFields, documentsOf, EMPTY_CHECK } from './check-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
+import { isComplete, MissingParts } from './missing-parts.js';
 
 /** The date of death in a guardian's approval of an inheritance claim, if there is one. */
 const deathDateBy = (guardian: number | null | undefined, { votes }: CaseView): string | undefined =>
@@ -36,7 +37,8 @@ function SinceField(props: {
 interface Props {
   readonly one: CaseView;
   readonly backup: CaseView['backups'][number];
-  readonly onClose: () => void;
+  /** Omit for a form that cannot be dismissed. */
+  readonly onClose?: () => void;
 }
 
 /** After a second meeting with the claimant, declares the owner key compromised so that its veto no longer counts. */
@@ -47,12 +49,20 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [check, setCheck] = useState(EMPTY_CHECK);
   const [typedSince, setSince] = useState<string | null>(null);
-  const override = useAction('override', nothing, { refetch: ['case'], done: t('override.done'), onDone: onClose });
+  const override = useAction('override', nothing, {
+    refetch: ['case', 'cases'],
+    done: t('override.done'),
+    onDone: () => onClose?.(),
+  });
   const documents = documentsOf(check);
   const isOfHeirs = one.heirs !== null;
   const since = typedSince ?? diedOn ?? '';
-  const isReady =
-    isIdentityTyped(identity) && check.method !== '' && documents.length > 0 && (!isOfHeirs || since !== '');
+  const parts = {
+    identity: isIdentityTyped(identity),
+    method: check.method !== '',
+    documents: documents.length > 0,
+    since: !isOfHeirs || since !== '',
+  };
   const body = {
     backupId: backup.backupId,
     identity: identityOf(identity),
@@ -67,19 +77,22 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
       <IdentityFields value={identity} onChange={setIdentity} />
       <CheckFields value={check} onChange={setCheck} />
       {isOfHeirs ? <SinceField value={since} diedOn={diedOn} onChange={setSince} /> : null}
+      <MissingParts parts={parts} />
       <ErrorNotice error={override.error} />
       <ConfirmByHold
         label={t('override.submit')}
         color="red.9"
         loading={override.isPending}
-        disabled={!isReady}
+        disabled={!isComplete(parts)}
         onConfirm={() => override.mutate({ params: { claimId: one.claimId }, body })}
       />
-      <Group>
-        <Button variant="subtle" size="sm" onClick={onClose}>
-          {t('common.cancel')}
-        </Button>
-      </Group>
+      {onClose === undefined ? null : (
+        <Group>
+          <Button variant="subtle" size="sm" onClick={onClose}>
+            {t('common.cancel')}
+          </Button>
+        </Group>
+      )}
     </Stack>
   );
 }

@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { useAction } from '../../api/use-action.js';
 import { IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
+import { MissingParts } from './missing-parts.js';
 
 const INVENTED = { surname: 'Practice', givenNames: 'Penelope', dateOfBirth: '1970-01-01', cyrillicLanguage: '' };
 
@@ -33,6 +34,7 @@ export default function PracticePage(): React.JSX.Element {
           <Alert color="grape" icon={<Icon name="info" />}>
             {t('practice.safe')}
           </Alert>
+          <MissingParts parts={{ person: isIdentityTyped(identity) }} />
           <ErrorNotice error={open.error} />
           <div>
             <Button

@@ -1,10 +1,15 @@
 import { Badge, Group } from '@mantine/core';
-import type { CaseSummary } from '@wardkeep/protocol';
+import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/protocol';
 import { useTranslation } from 'react-i18next';
 
-const COLORS: Readonly<Record<CaseSummary['status'], string>> = {
-  open: 'blue',
-  approved: 'yellow',
+const COLORS: Readonly<Record<CaseStage, string>> = {
+  unadmitted: 'gray',
+  voting: 'blue',
+  approved: 'blue',
+  matching: 'blue',
+  waiting: 'yellow',
+  locked: 'red',
+  ready: 'green',
   released: 'green',
   rejected: 'red',
   vetoed: 'red',
@@ -12,10 +17,9 @@ const COLORS: Readonly<Record<CaseSummary['status'], string>> = {
   expired: 'gray',
 };
 
-type Shown = Pick<CaseSummary, 'status' | 'practice' | 'needsVote' | 'kind' | 'identityStatus'>;
-
-export function StatusBadges({ one }: { readonly one: Shown }): React.JSX.Element {
+export function StatusBadges({ one }: { readonly one: CaseSummary }): React.JSX.Element {
   const { t } = useTranslation();
+  const { stage, tasks, hasVeto } = progressOfCase(one);
   return (
     <Group gap={6} component="span">
       {one.practice ? (
@@ -23,8 +27,13 @@ export function StatusBadges({ one }: { readonly one: Shown }): React.JSX.Elemen
           {t('case.practice')}
         </Badge>
       ) : null}
-      {one.needsVote ? <Badge color="orange">{t('inbox.needsVote')}</Badge> : null}
-      <Badge color={COLORS[one.status]}>{t(`status.${one.status}`)}</Badge>
+      {tasks.map(({ kind }) => (
+        <Badge key={kind} color="orange">
+          {t(`task.badge.${kind}`)}
+        </Badge>
+      ))}
+      <Badge color={COLORS[stage]}>{t(`status.${stage}`)}</Badge>
+      {hasVeto && stage !== 'vetoed' ? <Badge color="red">{t('case.partlyVetoed')}</Badge> : null}
       {one.kind === 'inheritance' ? <Badge color="gray">{t('case.inheritance')}</Badge> : null}
       {one.identityStatus === 'differs' ? <Badge color="red">{t('case.identityDiffers')}</Badge> : null}
     </Group>

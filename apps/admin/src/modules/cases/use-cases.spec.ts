@@ -1,29 +1,27 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseSummary } from '@wardkeep/protocol';
-import { countOf, FILTERS } from './use-cases.js';
+import type { CaseStage, CaseSummary } from '@wardkeep/protocol';
+import { countOf, type FilterName, FILTERS } from './use-cases.js';
 
-const caseOf = (status: CaseSummary['status'], needsVote = false, isUnadmitted = false): CaseSummary =>
-  ({ status, needsVote, isUnadmitted }) as unknown as CaseSummary;
-const ALL = (['open', 'approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'] as const).map((status) =>
-  caseOf(status),
-);
+const NAMES = Object.keys(FILTERS) as FilterName[];
+function filtersOf(status: CaseSummary['status'], stage: CaseStage, ...kinds: string[]): string {
+  const progress = { stage, tasks: kinds.map((kind) => ({ kind })), hasVeto: stage === 'vetoed' };
+  return NAMES.filter((name) => FILTERS[name].fits({ status, progress } as unknown as CaseSummary)).join(' ');
+}
 
 describe('when cases are filtered', () => {
-  it('shows each in one of vote, others, waiting, released and closed, but heirs whom nobody has let in, and counts as many', () => {
-    const cases = [caseOf('open', true), caseOf('open', true), caseOf('open', false, true), ...ALL];
-    const counts = { open: 4, approved: 1, released: 1, rejected: 1, vetoed: 1, withdrawn: 1, expired: 1 };
-    const names = ['vote', 'others', 'waiting', 'released', 'closed', 'all'] as const;
-    const numbers = names.map((name) => [
-      cases.filter(FILTERS[name].fits).length,
-      countOf(name, { counts, waiting: 2, unadmitted: 1 }),
-    ]);
-    expect(numbers).toEqual([
-      [2, 2],
-      [1, 1],
-      [1, 1],
-      [1, 1],
-      [4, 4],
-      [10, 10],
-    ]);
+  it('goes by what a case is waiting for, not by its status', () => {
+    expect(filtersOf('approved', 'matching', 'match')).toBe('vote all');
+    expect(filtersOf('approved', 'matching')).toBe('others all');
+    expect(filtersOf('approved', 'waiting')).toBe('waiting all');
+    expect(filtersOf('approved', 'ready')).toBe('ready all');
+    expect(filtersOf('open', 'vetoed')).toBe('vetoed all');
+    expect(filtersOf('released', 'released', 'match')).toBe('vote released all');
+    expect(filtersOf('expired', 'expired')).toBe('closed all');
+  });
+
+  it("takes its counts from the node's", () => {
+    const counts = { open: 4, approved: 9, released: 1, rejected: 1, vetoed: 1, withdrawn: 1, expired: 1 };
+    const groups = { todo: 2, others: 3, waiting: 5, ready: 6, vetoed: 7 };
+    expect(NAMES.map((name) => countOf(name, { counts, groups }))).toEqual([2, 3, 5, 6, 7, 1, 4, 18]);
   });
 });

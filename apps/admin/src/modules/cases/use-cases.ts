@@ -5,11 +5,14 @@ import {
   type UseInfiniteQueryResult,
 } from '@tanstack/react-query';
 import {
+  type CaseGroup,
   type CasesResponse,
   casesResponse,
   type CasesQuery,
   type CaseSummary,
   isClosedStatus,
+  isInCaseGroup,
+  progressOfCase,
 } from '@wardkeep/protocol';
 import { call } from '../../api/request.js';
 
@@ -23,24 +26,34 @@ interface Filter {
   readonly fits: (one: CaseSummary) => boolean;
 }
 
+const group = (status: Filter['status'], name: CaseGroup): Filter => ({
+  status,
+  fits: (one) => isInCaseGroup(name, progressOfCase(one)),
+});
+
+/** The names occur in links, so `vote` has kept its name although it covers every task. */
 export const FILTERS = {
-  vote: { status: 'live', fits: (one) => one.needsVote },
-  others: { status: 'live', fits: (one) => one.status === 'open' && !one.needsVote && !one.isUnadmitted },
-  waiting: { status: 'live', fits: (one) => one.status === 'approved' },
+  vote: group('todo', 'todo'),
+  others: group('live', 'others'),
+  waiting: group('live', 'waiting'),
+  ready: group('live', 'ready'),
+  vetoed: group('live', 'vetoed'),
   released: { status: 'released', fits: (one) => one.status === 'released' },
   closed: { status: 'closed', fits: (one) => isClosedStatus(one.status) },
   all: { status: 'all', fits: () => true },
 } as const satisfies Readonly<Record<string, Filter>>;
 export type FilterName = keyof typeof FILTERS;
 
-type Counted = Pick<CasesResponse, 'counts' | 'waiting' | 'unadmitted'>;
-
-export function countOf(name: FilterName, { counts, waiting, unadmitted }: Counted): number {
+export function countOf(name: FilterName, { counts, groups }: Pick<CasesResponse, 'counts' | 'groups'>): number {
   const { open, approved, released, rejected, vetoed, withdrawn, expired } = counts;
   const closed = rejected + vetoed + withdrawn + expired;
-  const all = open + approved + released + closed;
-  return { vote: waiting, others: open - waiting - unadmitted, waiting: approved, released, closed, all }[name];
+  if (name === 'released' || name === 'closed' || name === 'all')
+    return { released, closed, all: open + approved + released + closed }[name];
+  return groups?.[name === 'vote' ? 'todo' : name] ?? 0;
 }
+
+/** Polling interval. The end of a waiting period or of a claim raises no event. */
+export const CASES_EVERY_MS = 60_000;
 
 const FIRST: { readonly before?: number; readonly beforeId?: string } = {};
 
@@ -51,6 +64,7 @@ export function useCases(name: FilterName): UseInfiniteQueryResult<InfiniteData<
     queryFn: ({ pageParam, signal }) =>
       call('cases', casesResponse, { query: { status, limit: PAGE, ...pageParam }, signal }) as Promise<CasesResponse>,
     placeholderData: keepPreviousData,
+    refetchInterval: CASES_EVERY_MS,
     initialPageParam: FIRST,
     getNextPageParam: ({ cases }: CasesResponse) => {
       const last = cases.at(-1);

@@ -3,7 +3,7 @@ import { Navigate } from 'react-router';
 import { Loading } from '../../shell/loading.js';
 import { FILTERS, useCases } from './use-cases.js';
 
-/** Target of links in mail. Redirects to the one case that needs a vote, or else to the list. */
+/** Target of links in mail. Redirects to the one case that has a task, or else to the list. */
 export default function WaitingCase(): React.JSX.Element {
   const { data, error, hasNextPage } = useCases('vote');
   if (data === undefined) {

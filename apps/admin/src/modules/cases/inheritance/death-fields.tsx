@@ -1,4 +1,4 @@
-import { Button, Checkbox, Fieldset, Radio, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Checkbox, Fieldset, Radio, Stack, TextInput } from '@mantine/core';
 import { DEATH_CHECKS, type VoteRequest } from '@wardkeep/protocol';
 import { Hint, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -92,6 +92,11 @@ export function DeathFields({ value, onChange }: Props): React.JSX.Element {
           ))}
         </Stack>
       </Radio.Group>
+      {value.check === 'copy' ? (
+        <Alert color="yellow" icon={<Icon name="warning" />}>
+          {t('death.copyWarning')}
+        </Alert>
+      ) : null}
       <Checkbox
         label={t('death.independent')}
         checked={value.isIndependent}

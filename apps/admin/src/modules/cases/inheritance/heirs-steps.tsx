@@ -1,18 +1,29 @@
 import { Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol';
+import { type CaseStage, type CaseView, progressOfCase } from '@wardkeep/protocol';
 import { SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { HEIRS_STEPS, stepOf } from './heirs-progress.js';
+
+const STEPS = ['admit', 'vote', 'match', 'wait', 'collect'] as const;
+
+/** A claim in any other stage has stopped, or has no backup here. */
+const STEP_OF: Readonly<Partial<Record<CaseStage, (typeof STEPS)[number]>>> = {
+  unadmitted: 'admit',
+  voting: 'vote',
+  matching: 'match',
+  waiting: 'wait',
+  locked: 'collect',
+  ready: 'collect',
+};
 
 export function HeirsSteps({ one }: { readonly one: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const step = stepOf(one);
-  if (step === null) return null;
-  const now = HEIRS_STEPS.indexOf(step);
+  const step = STEP_OF[progressOfCase(one).stage];
+  if (step === undefined || one.heirs === null) return null;
+  const now = STEPS.indexOf(step);
   return (
     <SectionCard title={t('heirs.way')}>
       <ol className="admin-timeline">
-        {HEIRS_STEPS.map((name, at) => (
+        {STEPS.map((name, at) => (
           <li
             key={name}
             data-state={at < now ? 'done' : at === now ? 'now' : 'coming'}
@@ -22,7 +33,6 @@ export function HeirsSteps({ one }: { readonly one: CaseView }): React.JSX.Eleme
               {t(`heirs.steps.${name}`)}
               {at < now ? ` · ${t('heirs.done')}` : ''}
             </Text>
-            {at === now ? <Text size="sm">{t(`heirs.now.${name}`)}</Text> : null}
           </li>
         ))}
       </ol>

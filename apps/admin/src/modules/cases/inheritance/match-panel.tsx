@@ -102,7 +102,7 @@ function MatchBackup({ one, backup, number, draft, onChange }: MatchBackupProps)
     ...(heirs.standIn ? [{ value: STAND_IN, label: t('match.standIn') }] : []),
   ];
   return (
-    <Fieldset legend={t('match.backup', { number })}>
+    <Fieldset legend={t('match.backup', { number, id: backup.backupId.slice(0, 8) })}>
       <Stack gap="sm">
         <OwnerWords backup={backup} />
         {draft === undefined ? null : (
@@ -203,9 +203,7 @@ function MatchForm(props: {
             }}
           />
         </>
-      ) : (
-        <Hint>{t('match.notYours')}</Hint>
-      )}
+      ) : null}
     </Stack>
   );
 }
@@ -229,6 +227,11 @@ export function MatchPanel(props: { readonly one: CaseView; readonly mayDecide: 
           {t('match.anybody')}
         </Alert>
       )}
+      {/* The key resets the form and its guard when this guardian's match is stored or more backups arrive. */}
+      <UnsavedInputGuard key={[own?.id, self, ...found.map(({ manifestId }) => manifestId)].join()} isStored={false}>
+        <MatchForm one={one} before={own} mayMatch={mayDecide && one.ownDecision === 'approve' && found.length > 0} />
+      </UnsavedInputGuard>
+      {mayDecide && one.ownDecision !== 'approve' ? <Hint>{t('match.notYours')}</Hint> : null}
       {standing.length === 0 ? null : (
         <ul>
           {standing.map(({ id, name, issuedAt, backups }) => (
@@ -236,15 +239,6 @@ export function MatchPanel(props: { readonly one: CaseView; readonly mayDecide: 
           ))}
         </ul>
       )}
-      <UnsavedInputGuard isStored={false}>
-        {/* The key resets the form when this guardian's match changes or more backups arrive. */}
-        <MatchForm
-          key={[own?.id, self, ...found.map(({ manifestId }) => manifestId)].join()}
-          one={one}
-          before={own}
-          mayMatch={mayDecide && one.ownDecision === 'approve' && found.length > 0}
-        />
-      </UnsavedInputGuard>
     </SectionCard>
   );
 }

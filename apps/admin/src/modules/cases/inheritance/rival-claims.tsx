@@ -1,6 +1,6 @@
 import { SimpleGrid, Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol';
-import { SectionCard, useFormat } from '@wardkeep/ui';
+import { type CaseView, parseClaimContact } from '@wardkeep/protocol';
+import { ErrorNotice, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useCase } from '../../../api/queries.js';
@@ -15,7 +15,7 @@ function Claim(props: { readonly one: CaseView; readonly isShown: boolean }): Re
   const claimant = one.heirs?.claimant;
   const name = claimant?.display ?? t('case.nameUnreadable');
   const facts = [
-    [t('case.contact'), claimant?.contact ?? t('case.contactNone')],
+    [t('case.contact'), parseClaimContact(claimant?.contact ?? '').text || t('case.contactNone')],
     [t('case.opened'), format.time(one.openedAt)],
     [t('case.approvals'), t('case.of', { count: one.approvals, needed: one.approvalsNeeded })],
     [t('heirs.joinedCount'), String(one.heirs?.joins.length ?? 0)],
@@ -32,9 +32,9 @@ function Claim(props: { readonly one: CaseView; readonly isShown: boolean }): Re
   );
 }
 
-function Rival({ claimId }: { readonly claimId: string }): React.JSX.Element | null {
-  const { data } = useCase(claimId);
-  return data === undefined ? null : <Claim one={data} isShown={false} />;
+function Rival({ claimId }: { readonly claimId: string }): React.JSX.Element {
+  const { data, error } = useCase(claimId);
+  return data === undefined ? <ErrorNotice error={error} /> : <Claim one={data} isShown={false} />;
 }
 
 /** Competing claims on the same estate. */

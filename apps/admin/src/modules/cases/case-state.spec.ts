@@ -1,0 +1,42 @@
+import { describe, expect, it } from '@jest/globals';
+import { CASE_STAGES, CASE_TASKS, type CaseBackup, type CaseView, type HeirsRejectionCode } from '@wardkeep/protocol';
+import en from '../../messages/cases.en.json' with { type: 'json' };
+import { hasReleaseDate, isUnderWay, noonOf } from './case-state.js';
+
+const backupOf = (status: string, changes: object = {}) =>
+  ({ status, isSuperseded: false, heirs: null, ...changes }) as CaseBackup;
+const caseOf = (status: string, ...backups: CaseBackup[]) =>
+  ({ status, expiresAt: 10, backups }) as unknown as CaseView;
+
+describe('when a case is shown', () => {
+  it('stays open after a release only while another backup can follow', () => {
+    const both = caseOf('released', backupOf('released'), backupOf('waiting'));
+    expect([isUnderWay(both, 10), isUnderWay(both, 11)]).toEqual([true, false]);
+    expect(isUnderWay(caseOf('released', backupOf('released')), 0)).toBe(false);
+  });
+
+  it.each([
+    ['approved', backupOf('waiting'), true],
+    ['approved', backupOf('vetoed'), false],
+    ['approved', backupOf('waiting', { isSuperseded: true }), false],
+    ['approved', backupOf('waiting', { heirs: { missing: 'CLAIM_EXPIRED' } }), false],
+    ['withdrawn', backupOf('releasable'), false],
+    ['rejected', backupOf('waiting'), false],
+    ['expired', backupOf('releasable'), false],
+  ])('promises a release only if one can happen: %s %j', (status, backup, expected) => {
+    expect(hasReleaseDate(caseOf(status, backup), backup, 0)).toBe(expected);
+  });
+
+  it('keeps a date of death on its day in every time zone', () => {
+    const noon = new Date(noonOf('2026-11-02'));
+    expect([noon.getDate(), noon.getHours()]).toEqual([2, 12]);
+  });
+
+  it('has a text for every stage, task and unmet condition', () => {
+    const conditions: Readonly<Record<HeirsRejectionCode, string>> = en.heirs.missing;
+    expect(Object.keys(conditions)).toHaveLength(10);
+    for (const texts of [en.status, en.case.meaning])
+      expect(Object.keys(texts)).toEqual(expect.arrayContaining([...CASE_STAGES]));
+    for (const texts of [en.task.badge, en.task.text]) expect(Object.keys(texts)).toEqual([...CASE_TASKS]);
+  });
+});
