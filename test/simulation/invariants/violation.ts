@@ -10,6 +10,7 @@ export const INVARIANTS = {
   guesses: 'no path allows more than ten wrong guesses',
   notice: 'each guardian notifies the owner, at every address that counts',
   attachments: 'each guardian can read the plan and the evidence of an open claim',
+  tasks: 'each inbox asks for the match that a claim is waiting for',
   erasure: 'deleted and replaced versions are erased, and stay erased',
   departure: 'a guardian that has left erases its shares and payloads',
 } as const;
