@@ -121,7 +121,7 @@ describe('when a node has lists of offices of its own', () => {
     await page.getByLabel('Country').selectOption('CH');
     await write('it.json', { lines: [] });
     await page.reload();
-    const fault = page.getByRole('alert').filter({ hasText: 'A list of your node cannot be read' });
+    const fault = page.getByRole('alert').filter({ hasText: 'A checklist on your node is invalid' });
     await fault.getByText('Details', { exact: true }).click();
     await expect(fault.getByText('checklists/it.json')).toBeVisible();
     await page.getByLabel('Country').selectOption('CH');

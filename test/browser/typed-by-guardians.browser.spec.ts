@@ -84,14 +84,14 @@ describe('when a guardian decides on a case', () => {
 });
 
 describe('when a guardian proposes a federation', () => {
-  const name = () => page.getByLabel('Name of the federation');
-  const recover = () => page.getByLabel('Parts to recover');
-  const approvals = () => page.getByLabel('Approvals of a claim');
+  const name = () => page.getByLabel('Federation name');
+  const recover = () => page.getByLabel('Shares needed to recover');
+  const approvals = () => page.getByLabel('Approvals needed for a claim');
   let cards: string[];
 
   const addCard = async (): Promise<void> => {
-    await page.getByLabel('Card of another guardian').fill(cards.pop() ?? '');
-    await page.getByRole('button', { name: 'Add this card' }).click();
+    await page.getByLabel('Another guardian’s card').fill(cards.pop() ?? '');
+    await page.getByRole('button', { name: 'Add card' }).click();
   };
 
   beforeAll(async () => {
