@@ -1,12 +1,12 @@
 import { Alert, Button } from '@mantine/core';
 import { encodeClaimCode, findClaimCode, verificationWords } from '@wardkeep/protocol';
 import { CopyText, Icon, Page, PublicWords, SectionCard } from '@wardkeep/ui';
-import { useEffect, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { Waiting } from '../shell/waiting.js';
-import { forgetOpenedCode, openedCode, wasDiverted } from './opened-link.js';
+import { forgetOpenedCode, openedCode, openedLinks, wasDiverted } from './opened-link.js';
 import { findPaper, type Flow } from './scanned-paper.js';
 
 const ROUTES: Readonly<Record<Flow, string>> = { protect: '/protect', recover: '/recover', inherit: '/heirs' };
@@ -69,8 +69,7 @@ function ShownClaim({ claimId }: { readonly claimId: string }): React.JSX.Elemen
   );
 }
 
-/** Redirects a link with a code to the page that handles the code. */
-export default function OpenPage(): React.JSX.Element {
+function OpenedLink(): React.JSX.Element {
   const overview = useOverview();
   const [code] = useState(openedCode);
   const claimId = findClaimCode(code);
@@ -83,4 +82,15 @@ export default function OpenPage(): React.JSX.Element {
   if (overview.isPending) return <Waiting />;
   const isOwn = overview.data?.claims.some((claim) => claim.claimId === claimId) === true;
   return isOwn ? <Navigate replace to={`/claims/${claimId}`} /> : <ShownClaim claimId={claimId} />;
+}
+
+function onPopState(listener: () => void): () => void {
+  window.addEventListener('popstate', listener);
+  return () => window.removeEventListener('popstate', listener);
+}
+
+/** Redirects a link with a code to the page that handles the code. */
+export default function OpenPage(): React.JSX.Element {
+  // A second link has the same route as the first, so the router would keep showing the first.
+  return <OpenedLink key={useSyncExternalStore(onPopState, openedLinks)} />;
 }

@@ -4,12 +4,14 @@ const CODE = /^#(?:\/letter\/)?(w[ck]1.*)$/i;
 
 let code = '';
 let isDiverted = false;
+let links = 0;
 
 /** Removes the code, which may hold names, from the address bar and the tab's history before any other code sees it. */
 function take(): void {
   const found = CODE.exec(window.location.hash)?.[1];
   if (found === undefined) return;
   code = found;
+  links += 1;
   isDiverted = false;
   window.history.replaceState(null, '', '#/open');
 }
@@ -20,6 +22,9 @@ window.addEventListener('popstate', take);
 
 /** The code from the last opened link, or '' if there is none or it was used. Kept only in memory. */
 export const openedCode = (): string => code;
+
+/** How many links this tab has opened. Changes only with `popstate`. */
+export const openedLinks = (): number => links;
 
 /** Whether the code was entered in another flow than its own. */
 export const wasDiverted = (): boolean => isDiverted;
