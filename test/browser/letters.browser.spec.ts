@@ -1,22 +1,13 @@
 /** Letters and kits as they come out of a printer. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { enrol, nameExecutors } from '@wardkeep/client';
 import type { FederationView } from '@wardkeep/client/browser';
-import { encodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput, parsePaperCode } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto';
+import { parsePaperCode } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { joinedDevice } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import {
-  EXECUTOR_PHRASE,
-  goHome,
-  goToPath,
-  launchChromium,
-  Person,
-  Reviewer,
-  takeOver,
-  textOfDownload,
-} from './harness/index.js';
+import { goHome, goToPath, launchChromium, Person, Reviewer, takeOver, textOfDownload } from './harness/index.js';
+import { addNameToSheet, leaveItem } from './harness/leave-item.js';
 import { scanCode } from './harness/scan.js';
 
 const OWNER = {
@@ -91,23 +82,14 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3 }),
   ]);
   const device = await joinedDevice(federation);
-  const leave = async (label: string, people: readonly IdentityInput[]) => {
-    const { named, told } = await nameExecutors(
-      device,
-      people.map((identity) => ({ identity })),
-    );
-    const papers = ['appointment', 'court-order', 'other'] as const;
-    const policy = { ...DEFAULT_INHERITANCE, executors: named, together: people.length, papers: [...papers] };
-    return enrol(device, {
-      identity: OWNER,
-      memorable: 'the blue boat at Arosa',
-      secrets: [{ label, kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
-      inheritance: { phrase: EXECUTOR_PHRASE, policy },
-      plan: { ...EMPTY_PLAN, executors: told },
-    });
-  };
-  ({ backupId: seed } = await leave('Savings', [LARS]));
-  await leave('Boathouse', [LARS, EVA]);
+  const papers = ['appointment' as const, 'court-order' as const, 'other' as const];
+  seed = await leaveItem(device, { owner: OWNER, label: 'Savings', people: [LARS] });
+  await leaveItem(device, {
+    owner: OWNER,
+    label: 'Boathouse',
+    people: [LARS, EVA],
+    conditions: { together: 2, papers },
+  });
   kitPath = `/kit/${encodeBase64url(parsePaperCode(federation.plainInvite()).invite.federationId)}`;
   person = await Person.with(browser, { deviceScaleFactor: 2 });
   page = await takeOver(person, federation.at(1).url, device);
@@ -134,11 +116,7 @@ describe('when an owner leaves two items to one person, and one of them to anoth
   });
 
   it('asks for the enrolled name if this device lacks it, and prints it in the text and the code', async () => {
-    const form = page.locator('form');
-    await form.getByLabel('Given names').fill(OWNER.givenNames);
-    await form.getByLabel('Surname').fill(OWNER.surname);
-    await form.getByLabel('Date of birth').fill(OWNER.dateOfBirth);
-    await page.getByRole('button', { name: 'Add to the sheet' }).click();
+    await addNameToSheet(page, OWNER);
     await show(`/backups/${seed}/letters`);
     expect(await sheets().getByRole('definition').allInnerTexts()).toEqual(Object.values(OWNER));
     expect(parsePaperCode(await scanPrint())).toMatchObject({

@@ -1,7 +1,7 @@
 /** Codes that a telephone's camera opens: each is scanned from the screen, and its link opened in another browser. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { encodeClaimCode, encodeInvite, encodePaperCode, parseInvite, verificationWords } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
-import decodeQR from 'qr/decode.js';
 import { RunningFederation, World } from '../e2e/harness/index.js';
 import { makeCertificate } from '../faults/self-signed.js';
 import {
@@ -15,6 +15,7 @@ import {
   typeMemorable,
   typeNote,
 } from './harness/index.js';
+import { scanCode } from './harness/scan.js';
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
 
@@ -43,28 +44,7 @@ async function somebody(): Promise<Person> {
   return person;
 }
 
-/** What a camera reads of a QR code as it stands on the screen. */
-async function scan(page: Page, name: string): Promise<string> {
-  const picture = await page.getByRole('img', { name }).screenshot();
-  const blank = await page.context().newPage();
-  const image = await blank.evaluate(async (base64) => {
-    const file = await (await fetch(`data:image/png;base64,${base64}`)).blob();
-    const bitmap = await createImageBitmap(file);
-    const context = new OffscreenCanvas(bitmap.width, bitmap.height).getContext('2d');
-    context?.drawImage(bitmap, 0, 0);
-    const { width, height, data } = context!.getImageData(0, 0, bitmap.width, bitmap.height);
-    // Text crosses to the test at once, a list of numbers one by one.
-    const light = Array.from({ length: width * height }, (_, at) => ((data[at * 4] ?? 0) > 127 ? '1' : '0'));
-    return { width, height, light: light.join('') };
-  }, picture.toString('base64'));
-  await blank.close();
-  const { width, height, light } = image;
-  return decodeQR({
-    width,
-    height,
-    data: Uint8Array.from([...light].flatMap((one) => Array<number>(4).fill(one === '1' ? 255 : 0))),
-  });
-}
+const scan = (page: Page, name: string): Promise<string> => scanCode(page.getByRole('img', { name }));
 
 /** Every address that the tab could go back to. */
 const historyOf = (page: Page): Promise<string> =>
@@ -101,21 +81,17 @@ describe('when an invite is scanned', () => {
     await reviewer.look(page, 'invite-link');
   });
 
-  it('has it filled in, and no trace of it in the address bar and the way back', async () => {
+  it('uses it at once, and leaves no trace of it in the address bar or the history', async () => {
     protecting = await (await somebody()).open(invite);
-    await heading(protecting, 'Your invite');
-    expect(await field(protecting).inputValue()).toBe(codeOf(invite));
+    await heading(protecting, 'Check your guardians');
     expect(await historyOf(protecting)).not.toContain('wk1');
-    await goOn(protecting);
-    await heading(protecting, 'Are these your guardians?');
   });
 
   it('opens in a tab that shows the portal already', async () => {
     const page = await (await somebody()).open(`${federation.at(1).url}/#/backups`);
-    await heading(page, 'My backup');
+    await heading(page, 'My backups');
     await page.evaluate((link) => void (window.location.href = link), invite);
-    await heading(page, 'Your invite');
-    expect(await field(page).inputValue()).toBe(codeOf(invite));
+    await heading(page, 'Check your guardians');
     expect(await historyOf(page)).not.toContain('wk1');
   });
 
@@ -123,7 +99,7 @@ describe('when an invite is scanned', () => {
     const page = await (await somebody()).open(`${federation.at(1).url}/#/protect`);
     await field(page).fill(`https://wk1qqqqqqqqqqqqqqqqqqqqqqqqqqqq.example/?a=wk1qqqqqqqq#${codeOf(invite)}`);
     await goOn(page);
-    await heading(page, 'Are these your guardians?');
+    await heading(page, 'Check your guardians');
   });
 });
 
@@ -133,38 +109,81 @@ describe("when an owner's kit is scanned", () => {
     await goOn(protecting);
     await typeNote(protecting, 'the key of the boat is under the third stone');
     await typeIdentity(protecting, IDENTITY);
-    await goOn(protecting);
     await typeMemorable(protecting, 'the blue boat at Arosa sank in a dry winter');
     await protecting.getByRole('button', { name: 'Protect it now' }).click();
-    await expect(protecting.getByRole('heading', { name: 'It is protected' })).toBeVisible();
+    await expect(protecting.getByRole('heading', { name: 'Your backup is protected' })).toBeVisible();
     kit = await scan(protecting, 'Code that finds your guardians');
     expect(kit).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
   });
 
-  it('leads to the guardians and to a claim, which has a code too', async () => {
+  it('leads to a recovery under the enrolled name, whose claim has a code too', async () => {
     const page = await (await somebody()).open(kit);
-    await heading(page, 'Who are your guardians?');
-    await goOn(page);
-    await page.getByRole('checkbox').check();
-    await goOn(page);
-    await typeIdentity(page, IDENTITY);
-    await page.getByRole('button', { name: 'Ask the guardians' }).click();
-    await heading(page, 'Read six words to your guardians');
-    words = await wordsOn(page, 'Your six words');
-    await page.getByText('Let a guardian scan them').click();
-    claim = await scan(page, 'Your claim as QR code');
+    await heading(page, 'Recover your own backup');
+    expect(await page.getByLabel('Given names').inputValue()).toBe(IDENTITY.givenNames);
+    await page.getByRole('checkbox', { name: /fingerprint|matches/ }).check();
+    await page.getByRole('button', { name: 'Start recovery' }).click();
+    await heading(page, 'Call your guardians');
+    words = await wordsOn(page, 'Verification words');
+    await page.getByText('Show QR code').click();
+    claim = await scan(page, 'QR code of your claim');
     expect(claim).toMatch(new RegExp(`^${federation.at(1).url}/#wc1`));
     await reviewer.look(page, 'claim-code');
+  });
+});
+
+describe('when a letter or an old paper is scanned', () => {
+  let page: Page;
+  const bare = () => {
+    const { federationId, epoch, configHash, guardianUrls } = parseInvite(kit);
+    return { federationId, epoch, configHash, guardianUrls };
+  };
+  const letter = (): string => {
+    const beneficiary = { surname: 'Eriksson', givenNames: 'Lars' };
+    return `${federation.at(1).url}/#/letter/${encodePaperCode({ kind: 'letter', invite: bare(), owner: IDENTITY, beneficiary })}`;
+  };
+  const choose = (name: RegExp): Promise<void> => page.getByRole('link', { name }).click();
+
+  it("opens the beneficiary's flow from a letter, whose names reach neither the history nor a guardian", async () => {
+    const person = await somebody();
+    const sent: string[] = [];
+    person.context.on('request', (request) => void sent.push(JSON.stringify([request.url(), request.headers()])));
+    page = await person.open(letter());
+    await heading(page, 'Check the guardians');
+    expect(await historyOf(page)).not.toContain('wk1');
+    expect(sent.filter((request) => /wk1q|Eriksson/.test(request))).toEqual([]);
+  });
+
+  it('asks which flow is meant if a letter is pasted into a recovery', async () => {
+    await page.goto(`${federation.at(1).url}/#/recover`);
+    await field(page).fill(letter());
+    await goOn(page);
+    await expect(page.getByText('This code is from a letter to a beneficiary.')).toBeVisible();
+  });
+
+  it.each([
+    [/^Claim an inheritance/, 'Check the guardians'],
+    [/^Recover my backup/, 'Recover your own backup'],
+    [/^Create a backup/, 'Check your guardians'],
+  ])('asks which flow an old code is for, and follows %s', async (choice, title) => {
+    await page.evaluate((code) => void (window.location.hash = code), encodeInvite(bare()));
+    await expect(page.getByText('This code finds the guardians.')).toBeVisible();
+    if (title === 'Check the guardians') await reviewer.look(page, 'old-code');
+    await choose(choice);
+    await heading(page, title);
   });
 });
 
 describe('when a claim is scanned', () => {
   it('shows a guardian its words, and where to go', async () => {
     const page = await (await somebody()).open(claim);
-    await heading(page, 'Somebody shows you their claim');
-    expect(await wordsOn(page, 'Six words of this claim')).toEqual(words);
+    await heading(page, "Someone else's claim");
+    expect(await wordsOn(page, 'Verification words')).toEqual(words);
     expect(await historyOf(page)).not.toContain('wc1');
     await reviewer.look(page, 'claim-opened');
+
+    const other = `${'A'.repeat(42)}E`;
+    await page.evaluate((code) => void (window.location.hash = code), encodeClaimCode(other));
+    await expect(page.getByText(verificationWords(other).join(''))).toBeVisible();
   });
 
   it('opens the case in the admin app', async () => {

@@ -2,7 +2,17 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { goHome, goOn, goToPath, launchChromium, Person, Reviewer } from './harness/index.js';
+import {
+  goHome,
+  goOn,
+  goToPath,
+  launchChromium,
+  Person,
+  Reviewer,
+  takeInvite,
+  typeMemorable,
+  typeNote,
+} from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -36,10 +46,10 @@ describe('when somebody looks for their guardians', () => {
   const field = () => page.getByLabel(/^Invite code/);
 
   it.each([
-    ['http://guardian.example', 'Over http, anybody on the way could answer'],
-    ['https://ada:pass@guardian.example', 'This is not the address of a guardian'],
+    ['http://guardian.example', 'This address is not secure'],
+    ['https://ada:pass@guardian.example', "This is not a guardian's address"],
     ['legal winner thank year wave sausage', 'These are words, not an invite'],
-    ['wardkeep-card:["{}","{}"]', 'This is the card of a guardian'],
+    ['wardkeep-card:["{}","{}"]', "This is a guardian's card, not an invite"],
   ])('says what is wrong with %s, and leaves it in the field', async (text, answer) => {
     await start('/recover');
     await field().fill(text);
@@ -59,7 +69,7 @@ describe('when somebody looks for their guardians', () => {
   it('takes an address without scheme, in quotes and with a full stop', async () => {
     await field().fill(` “${new URL(federation.at(2).url).host}”. `);
     await goOn(page);
-    await heading('Are these your guardians?');
+    await heading('Recover your own backup');
   });
 
   it("takes a whole owner's kit", async () => {
@@ -69,7 +79,7 @@ describe('when somebody looks for their guardians', () => {
       `Guardians of Valley mint\nhttps://a.example\nCode that finds your guardians\n${code}\nDigest\nabab`,
     );
     await goOn(page);
-    await heading('Are these your guardians?');
+    await heading('Recover your own backup');
   });
 
   it('says that an address is no invite where an invite belongs', async () => {
@@ -80,40 +90,13 @@ describe('when somebody looks for their guardians', () => {
   });
 });
 
-describe('when somebody types a seed phrase', () => {
-  const words = 'legal winner thank year wave sausage worth useful legal winner thank yellow'.split(' ');
-  const numbered = words.map((word, at) => `${String(at + 1)}. ${word}`).join(' ');
-  const field = () => page.getByRole('textbox', { name: 'Seed phrase' });
-  const grid = () => page.getByRole('list', { name: 'Your words as they were understood' }).getByRole('listitem');
-
-  it('reads a numbered list, and shows it back', async () => {
-    await start('/protect');
-    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
-    await goOn(page);
-    await page.getByRole('checkbox').check();
-    await goOn(page);
-    await field().fill(numbered.replace('thank', 'than'));
-    await says('12 words, checksum right.');
-    expect(await grid().allInnerTexts()).toEqual(
-      words.map((word, at) => expect.stringMatching(`^${at + 1}\\s*${word}$`)),
-    );
-    await look('seed-numbered');
-  });
-
-  it('names a mistake by its place', async () => {
-    await field().fill(numbered.replace('sausage', 'sausge'));
-    await says('word 6 “sausge”');
-  });
-
-  it('reads other languages, whose lists are loaded then', async () => {
-    await field().fill('ligero vista talar yogur venta queso yacer trozo ligero vista talar zafiro');
-    await says('12 words, checksum right.');
-    await goOn(page);
-    await heading('Who are you?');
-  });
-});
-
 describe('when somebody does not know the day of their birth', () => {
+  beforeAll(async () => {
+    await start('/protect');
+    await takeInvite(page, federation.plainInvite());
+    await typeNote(page, 'under the third stone');
+  });
+
   it('says that a date is in the future', async () => {
     await page.getByLabel('Surname').fill('Sample');
     await page.getByLabel('Date of birth').fill('2999-01-01');
@@ -121,12 +104,12 @@ describe('when somebody does not know the day of their birth', () => {
   });
 
   it('takes it as the passport prints it', async () => {
-    await page.getByLabel('The papers print XX for the day or the month').check();
+    await page.getByLabel('Day or month is unknown').check();
     await page.getByRole('textbox', { name: 'Date of birth' }).fill('1974-xx-xx');
     await says('SAMPLE, 1974-XX-XX');
     await look('birth-date-partial');
-    await goOn(page);
-    await heading('Something only you know');
+    await typeMemorable(page, 'the blue boat at Arosa sank in a dry winter');
+    await heading('Review and protect');
   });
 });
 

@@ -10,7 +10,7 @@ import {
   veto,
   type ClientContext,
 } from '@wardkeep/client';
-import { fingerprintOf } from '@wardkeep/protocol';
+import { fingerprintOf, parseInvite, printableCode } from '@wardkeep/protocol';
 import { cpSync, writeFileSync } from 'node:fs';
 import { approveOn, claimAs, enrolPerson, newIdentity, textOf, untilReleasable } from './claims/index.js';
 import type { Person, TestClaim } from './claims/index.js';
@@ -116,6 +116,9 @@ it('opens a claim by the code or the twelve words on an old paper, and by no oth
     (await wardkeep(['claim', 'open', ...target, ...file('identity', newIdentity()), ...state(device)])).json;
   const { federationId } = federation.proposal;
   expect(await open('a', federation.plainInvite(), '--address', url)).toMatchObject({ federationId });
+  const letter = { kind: 'letter', invite: parseInvite(federation.plainInvite()), owner: owner.identity } as const;
+  const { scanned } = printableCode(letter, 'https://retired.example');
+  expect(await open('letter', scanned, '--address', url)).toMatchObject({ federationId });
   expect(await open('b', url, '--fingerprint', words.join(' '))).toMatchObject({ federationId });
   const others = words.toReversed().join(' ');
   expect(await open('c', url, '--fingerprint', others)).toMatchObject({ code: 'FINGERPRINT_DIFFERS' });

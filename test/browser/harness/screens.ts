@@ -1,15 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { encodeBase64url } from '@wardkeep/crypto';
+import { parseInvite } from '@wardkeep/protocol';
 import type Axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs } from '../../e2e/claims/index.js';
+import { claimAs, joinedDevice } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { addOperator, signIn } from './admin-steps.js';
-import { enrolNote, openClaim } from './portal-steps.js';
+import { addNameToSheet, leaveItem } from './leave-item.js';
+import { goToPath, openClaim, takeOver } from './portal-steps.js';
 import { Person, SIZES } from './tab.js';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
+const BENEFICIARY = { surname: 'Sample', givenNames: 'Ben', dateOfBirth: '2004-06-01' };
 
 /** A screen of one of the apps. */
 export interface Screen {
@@ -33,9 +37,9 @@ const ADMIN_PATHS = [
   'account',
   'mail',
 ];
-const PORTAL_PATHS = ['protect', 'backups', 'move', 'recover', 'heirs'];
+const PORTAL_PATHS = ['protect', 'backups', 'move', 'recover', 'heirs', 'inheritance'];
 
-/** Somebody has a backup, somebody else claims it, an operator looks at it: every screen has something to show. */
+/** Gives every screen something to show: an owner with an inheritance plan, a claimant and an operator. */
 export async function prepareScreens(
   browser: Browser,
   federation: RunningFederation,
@@ -45,14 +49,12 @@ export async function prepareScreens(
   const [owner, claimant, operator, visitor] = await Promise.all([1, 2, 3, 4].map(() => Person.with(browser)));
   if (owner === undefined || claimant === undefined || operator === undefined || visitor === undefined)
     throw new Error();
-  const ownerPage = await owner.open(node.url);
-  const { code } = await federation.createInvite();
-  const kept = { identity: IDENTITY, memorable: 'the blue boat at Arosa', note: 'a note' };
-  await enrolNote(ownerPage, code, kept);
-  const kit = new URL(ownerPage.url()).hash.slice(2);
-  await ownerPage.goto(`${node.url}/#/backups`);
-  const change = await ownerPage.getByRole('link', { name: 'Change or renew' }).getAttribute('href');
-  const backup = (change ?? '').slice(2);
+  const device = await joinedDevice(federation);
+  const backup = `backups/${await leaveItem(device, { owner: IDENTITY, label: 'Savings wallet', people: [BENEFICIARY] })}`;
+  const kit = `kit/${encodeBase64url(parseInvite(federation.plainInvite()).federationId)}`;
+  const ownerPage = await takeOver(owner, node.url, device);
+  await goToPath(ownerPage, '/inheritance/letters');
+  await addNameToSheet(ownerPage, IDENTITY);
   const claimantPage = await claimant.open(node.url);
   const claimId = await openClaim(claimantPage, node.url, { ...IDENTITY, surname: 'Example' });
   await claimAs(federation, { ...IDENTITY, surname: 'Another' });
@@ -71,9 +73,8 @@ export async function prepareScreens(
     portal(''),
     ...PORTAL_PATHS.map((path) => portal(path)),
     portal(kit, 'kit'),
-    portal(backup, 'change'),
-    portal(backup.replace(/change$/, 'delete'), 'delete'),
-    portal(backup.replace(/change$/, 'family'), 'family'),
+    portal('inheritance/letters', 'letters'),
+    ...['change', 'delete', 'family'].map((name) => portal(`${backup}/${name}`, name)),
     screen('portal', claimantPage)(`claims/${claimId}`, 'claim'),
   ];
   return { screens, people: [owner, claimant, operator, visitor] };
@@ -89,7 +90,7 @@ export async function showScreen({ page, path }: Screen): Promise<void> {
   }, `#/${path}`);
   await page.waitForFunction(() => document.title !== '');
   await page.getByRole('heading', { level: 1 }).first().waitFor();
-  await page.waitForFunction(() => document.querySelector('[role=status][aria-label="Loading …"]') === null);
+  await page.waitForFunction(() => document.querySelector('[role=status][aria-label^="Loading"]') === null);
 }
 
 /** Sets the window size and the colours together, so that the page is laid out and painted once. */
