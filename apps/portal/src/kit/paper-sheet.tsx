@@ -22,6 +22,7 @@ const excessOf = (sheet: HTMLElement): number => sheet.getBoundingClientRect().h
 function fitSheet(sheet: HTMLElement): number | null {
   const width = `${String(SHEET_MM.width)}mm`;
   Object.assign(sheet.style, { width, maxWidth: width, padding: '0' });
+  sheet.removeAttribute('data-dense');
   sheet.toggleAttribute('data-dense', excessOf(sheet) > 0);
   const excess = excessOf(sheet);
   const bottoms = [...sheet.querySelectorAll('tr')].map((row) => row.getBoundingClientRect().bottom);
@@ -95,16 +96,20 @@ export function PaperGuardians(props: Pick<PaperSheetProps, 'kit'> & { readonly 
   );
 }
 
-function FittedSheet(props: PaperSheetProps): React.JSX.Element {
+/** A dated sheet that lists as many guardians as fit on one page. */
+export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
   const { kind, kit, code, owner, intro, steps, warning, footer } = props;
-  const { t } = useTranslation('later');
+  const { t, i18n } = useTranslation('later');
   const format = useFormat();
   const [printedAt] = useState(Date.now);
   const sheet = useRef<HTMLElement>(null);
-  const [fitting, setFitting] = useState<number | null>(null);
+  const content = JSON.stringify([i18n.language, kit, code, owner, steps, Boolean(footer)]);
+  const [fit, setFit] = useState<{ readonly content: string; readonly guardians: number | null } | null>(null);
   useLayoutEffect(() => {
-    if (sheet.current !== null) setFitting(fitSheet(sheet.current));
-  }, []);
+    if (sheet.current !== null) setFit({ content, guardians: fitSheet(sheet.current) });
+  }, [content]);
+  // New content is measured with the full list.
+  const fitting = fit?.content === content ? fit.guardians : null;
   const isLink = code.scanned.startsWith('https://');
   return (
     <article ref={sheet} className="portal-sheet portal-paper">
@@ -136,12 +141,4 @@ function FittedSheet(props: PaperSheetProps): React.JSX.Element {
       {footer}
     </article>
   );
-}
-
-/** A dated sheet that lists as many guardians as fit on one page. */
-export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
-  const { i18n } = useTranslation();
-  const { kit, code, owner, steps, footer } = props;
-  // Other content needs a new measurement, which starts from the full list.
-  return <FittedSheet key={JSON.stringify([i18n.language, kit, code, owner, steps, Boolean(footer)])} {...props} />;
 }
