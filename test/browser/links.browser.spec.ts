@@ -75,8 +75,8 @@ afterAll(async () => {
 describe('when an invite is scanned', () => {
   it('opens the portal of the guardian who made it', async () => {
     const page = await signIn(await somebody(), federation.at(1), '/invites');
-    await page.getByRole('button', { name: 'Create the invite' }).click();
-    invite = await scan(page, 'Invite as QR code');
+    await page.getByRole('button', { name: 'Create invite' }).click();
+    invite = await scan(page, 'QR code of the invite');
     expect(invite).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
     await reviewer.look(page, 'invite-link');
   });

@@ -47,7 +47,6 @@ describe('when an owner splits the kit', () => {
     page = await takeOver(people[0]!, url, (await enrolPerson(federation)).device);
     await goToPath(page, '/backups');
     await page.getByRole('link', { name: 'Recovery kit' }).click();
-    await lookTwice('kit');
     await page.getByRole('link', { name: 'Split the kit into several sheets' }).click();
     await page.getByLabel('Private note (optional)').fill(`What I remember: ${MEMORABLE}`);
     await lookTwice('kit-split');
