@@ -188,13 +188,13 @@ describe('when a claim is scanned', () => {
 
   it('opens the case in the admin app', async () => {
     const page = await signIn(await somebody(), federation.at(1), '/find');
-    const code = page.getByLabel('Code of a claim, or the link with it');
+    const code = page.getByLabel('Claim code or link');
     await code.fill('a wrong one');
-    await page.getByRole('button', { name: 'Open the case' }).click();
+    await page.getByRole('button', { name: 'Open case' }).click();
     await expect(page.getByText('There is no whole code of a claim in this')).toBeVisible();
     await reviewer.look(page, 'find-case');
     await code.fill(claim);
-    await page.getByRole('button', { name: 'Open the case' }).click();
+    await page.getByRole('button', { name: 'Open case' }).click();
     await expect(page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ })).toBeVisible();
   });
 });
