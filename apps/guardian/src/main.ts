@@ -133,7 +133,7 @@ async function init(values: Values): Promise<void> {
   const file = fileOf(values, { publicPort, adminPort });
   const config = await initNode({ folder, databaseUrl, file, rootKey: values['root-key'], onSetupCode });
   const database = describeDatabase(config.database);
-  writeJson(process.stdout, { folder: config.folder, name: config.file.name, database, setupCode });
+  writeLine(process.stdout, JSON.stringify({ folder: config.folder, name: config.file.name, database, setupCode }));
 }
 
 /** Builds the content of `node.json` from the command line. Defaults are filled in later. */
@@ -162,7 +162,7 @@ async function backup(values: Values): Promise<void> {
   removeTemporaryOnSignal();
   const { backUpNode } = await import('./node/back-up-node.js');
   const made = await backUpNode(await loadConfig(optionsOf(values)), values.out, await readNewPassphrase());
-  writeJson(process.stdout, made);
+  writeLine(process.stdout, JSON.stringify(made));
 }
 
 async function restore(values: Values): Promise<void> {
@@ -179,7 +179,7 @@ async function restore(values: Values): Promise<void> {
     isCheck: values.check === true,
     onProgress: progressReporter(),
   });
-  writeJson(process.stdout, restored);
+  writeLine(process.stdout, JSON.stringify(restored));
 }
 
 /** Returns a callback that writes a JSON line to standard error each time a step advances by one percent. */
@@ -212,8 +212,8 @@ async function readPassphrase(): Promise<string[] | null> {
 }
 
 /** Writes one line of JSON, which is safe on a terminal. */
-function writeJson(stream: NodeJS.WriteStream, value: object): void {
-  stream.write(`${escapeControls(JSON.stringify(value))}\n`);
+function writeLine(stream: NodeJS.WriteStream, json: string): void {
+  stream.write(`${escapeControls(json)}\n`);
 }
 
 async function start(values: Values): Promise<void> {
@@ -274,7 +274,7 @@ function describeFailure(cause: unknown, what = 'node cannot run'): number {
   const isExpected = error instanceof StartError || (error instanceof Error && error.name === 'ProtocolError');
   const code = isExpected ? codeOf(error) : 'INTERNAL';
   const message = error instanceof Error ? error.message : String(error);
-  writeJson(process.stderr, { code, message });
+  writeLine(process.stderr, JSON.stringify({ code, message }));
   return code === 'USAGE' ? 2 : 1;
 }
 
