@@ -66,8 +66,9 @@ export class SlowLine {
   }
 
   async #relayTo(host: string, port: number): Promise<number> {
-    const server = createServer((device) => {
-      const node = connect(port, host);
+    // Half-open, so that data still in the line arrives after its sender has closed an idle connection.
+    const server = createServer({ allowHalfOpen: true }, (device) => {
+      const node = connect({ port, host, allowHalfOpen: true });
       this.#sockets.add(device).add(node);
       // A broken connection closes both ends, which the client then reports.
       void Promise.allSettled([
