@@ -41,6 +41,23 @@ describe.each(APPS)('when apps/%s is built', (app) => {
     expect(sum).toBeLessThan(BUDGET);
   });
 
+  it('has the styles of every Mantine component that it uses', () => {
+    const classesIn = (text: string): string[] => text.match(/\bm_[\da-f]{6,8}\b/g) ?? [];
+    const built = (ending: string): Set<string> => {
+      const names = readdirSync(join(folder, 'assets')).filter((name) => name.endsWith(ending));
+      return new Set(names.flatMap((name) => classesIn(readFileSync(join(folder, 'assets', name), 'utf8'))));
+    };
+    const [used, styled] = [built('.js'), built('.css')];
+    const sheets = join(ROOT, 'node_modules/@mantine/core/styles');
+    const missing = readdirSync(sheets)
+      .filter((name) => /^\w+\.css$/.test(name))
+      .filter((name) =>
+        classesIn(readFileSync(join(sheets, name), 'utf8')).some((id) => used.has(id) && !styled.has(id)),
+      );
+    expect(used.size).toBeGreaterThan(20);
+    expect(missing).toEqual([]);
+  });
+
   it('has a page without scripts, styles or handlers of its own, which the policy forbids', () => {
     const page = readFileSync(join(folder, 'index.html'), 'utf8');
     expect(page).toContain('content="__NONCE__"');

@@ -1,6 +1,6 @@
 /** Providers for both apps: theme, messages, queries and notifications. Every style carries the page's CSP nonce. */
 import { MantineProvider } from '@mantine/core';
-import '@mantine/core/styles.css';
+import './theme/mantine.css';
 import { Notifications } from '@mantine/notifications';
 import '@mantine/notifications/styles.css';
 import { type QueryClient, QueryClientProvider } from '@tanstack/react-query';
