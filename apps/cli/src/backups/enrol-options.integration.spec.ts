@@ -1,0 +1,32 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from '@jest/globals';
+import { z } from 'zod';
+import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
+import { backupFields, readBackup } from './enrol-options.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'wardkeep-enrol-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function write(name: string, content: string): string {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+describe('when a secret is read from a file', () => {
+  const identityFile = write('me', JSON.stringify({ surname: 'Berg', givenNames: 'Anna', dateOfBirth: '1974-08-12' }));
+  const memorableFile = write('boat', 'the boat we called Margit');
+
+  it.each([
+    ['Rainy-abab-part1of2.vult', { label: ['phone'] }, { label: 'phone', fileName: 'Rainy-abab-part1of2.vult' }],
+    ['will.pdf', { label: ['Will'], kind: ['will'] }, { label: 'Will', fileName: 'will.pdf' }],
+    ['seed.txt', { label: ['wallet'], kind: ['bip39'] }, { label: 'wallet', fileName: undefined }],
+    ['Tre\u0301sor.kdbx', {}, { label: 'Tr\u00e9sor.kdbx' }],
+    [`${'x'.repeat(100)}.kdbx`, {}, { label: `${'x'.repeat(75)}.kdbx` }],
+  ])('names %s', async (name, given, expected) => {
+    const options = z.object(backupFields).parse({ identityFile, memorableFile, ...given });
+    const { secrets } = await readBackup(options, [write(name, 'secret')], fakeTerminal());
+    expect(secrets).toMatchObject([expected]);
+  });
+});

@@ -1,0 +1,198 @@
+/** Seeds, files and memorable information as owners enter them in the portal. */
+import { createCipheriv, createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { recover } from '@wardkeep/client';
+import type { Browser, Page } from 'playwright-core';
+import { claimAs, enrolPerson, newIdentity } from '../e2e/claims/index.js';
+import { RunningFederation } from '../e2e/harness/index.js';
+import {
+  englishOn,
+  goHome,
+  goOn,
+  goToPath,
+  launchChromium,
+  Person,
+  Reviewer,
+  takeOver,
+  typeIdentity,
+} from './harness/index.js';
+
+const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
+const ELECTRUM = 'ocean ladder mirror cabin velvet orbit maple tunnel harbor lemon arrive wagon';
+const MEMORABLE = 'walnut ferry quietly purple ladder';
+
+let browser: Browser;
+let federation: RunningFederation;
+let page: Page;
+const reviewer = new Reviewer();
+const requested: string[] = [];
+
+const says = (text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name })).toBeVisible();
+const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+const memorable = () => page.getByLabel('Memorable information', { exact: true });
+const choose = (name: string, bytes: Uint8Array): Promise<void> =>
+  page
+    .locator('input[type=file]')
+    .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) });
+
+async function start(kind: 'Seed' | 'File'): Promise<void> {
+  await goHome(page);
+  await goToPath(page, '/protect');
+  await page.getByRole('button', { name: 'Valley mint' }).click();
+  await page.getByRole('radio', { name: kind }).check();
+}
+
+/** Enrols from the owner's step on, then recovers on another device. Returns each secret's kind, label and text. */
+async function roundTrip(): Promise<readonly (readonly string[])[]> {
+  const identity = newIdentity();
+  await typeIdentity(page, identity);
+  await memorable().fill(MEMORABLE);
+  await page.getByLabel(/again/).fill(MEMORABLE);
+  await goOn(page);
+  await page.getByRole('button', { name: 'Protect it now' }).click();
+  await page.waitForURL(/#\/kit\//);
+  const { device } = await claimAs(federation, identity, { approvedBy: [1, 2, 3] });
+  const { secrets } = await recover(device, { memorable: MEMORABLE, afterwards: 'nothing' });
+  return secrets.map(({ kind, label, bytes }) => [kind, label, Buffer.from(bytes.reveal()).toString()]);
+}
+
+/** A length-delimited protobuf field of less than 16 KiB. */
+function protobufField(field: number, value: string): Buffer {
+  const length = value.length < 128 ? [value.length] : [0x80 | (value.length & 0x7f), value.length >> 7];
+  return Buffer.from([field * 8 + 2, ...length, ...Buffer.from(value)]);
+}
+
+/** A share of the vault Savings without key material, optionally encrypted in Vultisig's older format. */
+function shareOf(device: string, password?: string): Buffer {
+  const fields = [
+    [1, 'Savings'],
+    [2, '02'.repeat(33)],
+    [4, 'Phone-1A2'],
+    [4, 'Laptop-3B4'],
+    [7, device],
+    [8, device],
+  ] as const;
+  let vault = Buffer.concat(fields.map(([field, value]) => protobufField(field, value)));
+  if (password !== undefined) {
+    const nonce = Buffer.alloc(12, 1);
+    const cipher = createCipheriv('aes-256-gcm', createHash('sha256').update(password).digest(), nonce);
+    vault = Buffer.concat([nonce, cipher.update(vault), cipher.final(), cipher.getAuthTag()]);
+  }
+  const container = [8, 1, ...protobufField(2, vault.toString('base64')), 24, password === undefined ? 0 : 1];
+  return Buffer.from(Buffer.from(container).toString('base64'));
+}
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
+  ]);
+  const { device } = await enrolPerson(federation);
+  page = await takeOver(await Person.with(browser), federation.at(1).url, device);
+  page.on('request', (request) => requested.push(request.url()));
+}, 120_000);
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+describe('when a seed is typed', () => {
+  const words = () => page.getByRole('list', { name: 'Your seed words' }).getByRole('listitem');
+
+  it('names a mistake by its place, and does not go on', async () => {
+    await start('Seed');
+    await field('Wallet seed').fill(SEED.replace('sausage', 'sausge'));
+    await says('word 6 “sausge”');
+    await goOn(page);
+    await says('Correct the seed');
+  });
+
+  it('loads the lists of other languages, and shows the words as they will be saved', async () => {
+    await field('Wallet seed').fill('1. lige vista talar yogur venta queso yacer trozo ligero vista talar zafiro');
+    await says('Valid seed.');
+    expect(await words().first().innerText()).toContain('ligero');
+  });
+
+  it('asks about text after the seed, and takes it as the passphrase', async () => {
+    await field('Wallet seed').fill(`${SEED}\n73059184#!`);
+    await says('“73059184#!” isn’t part of it');
+    await reviewer.look(page, 'seed-extra');
+    await page.getByRole('button', { name: 'Save as seed passphrase' }).click();
+    expect(await field('Seed passphrase').inputValue()).toBe('73059184#!');
+    await field('Seed passphrase').fill('73059184#! Ñu ');
+    await says('has an extra space');
+    await reviewer.look(page, 'seed-passphrase');
+  });
+
+  it('loads the strength meter’s lists only with its field', async () => {
+    const lists = () => requested.filter((url) => /passwords|commonWords/.test(url));
+    expect(lists()).toEqual([]);
+    await goOn(page);
+    await memorable().fill(MEMORABLE);
+    await says('Strong');
+    expect(lists()).toHaveLength(3);
+    await memorable().fill('1qaz2wsx3edc4rfv');
+    await says('Weak');
+    await page.getByText('What this means').click();
+    await says('they would need less than a minute');
+    await reviewer.look(page, 'strength');
+  });
+
+  it('gives back the seed and the exact passphrase', async () => {
+    expect(await roundTrip()).toEqual([
+      ['bip39', 'Wallet seed', SEED],
+      ['bip39-passphrase', 'Seed passphrase', '73059184#! Ñu '],
+    ]);
+  });
+
+  it('recognises an Electrum seed, and stores it as typed once the owner confirms', async () => {
+    await start('Seed');
+    await field('Wallet seed').fill(`${ELECTRUM}\n`);
+    await says('Other wallets use other kinds of seed');
+    await page.getByLabel('Language').selectOption('es');
+    expect(await englishOn(page)).toEqual([]);
+    await reviewer.look(page, 'seed-electrum-es');
+    await page.getByLabel('Idioma').selectOption('en');
+    await page.getByLabel('This seed is from Electrum').check();
+    await goOn(page);
+    expect(await roundTrip()).toEqual([['seed', 'Electrum seed', `${ELECTRUM}\n`]]);
+  });
+});
+
+describe('when a file is chosen', () => {
+  it('refuses one that is too large, and a damaged vault share', async () => {
+    await start('File');
+    await choose('film.mp4', new Uint8Array(6 * 1024 * 1024));
+    await says('This file is too large');
+    await choose('Savings.vult', Buffer.from('not a share'));
+    await expect(page.getByRole('alert').filter({ hasText: /vault share/ })).toBeVisible();
+  });
+
+  it('keeps its extension under another name', async () => {
+    const archive = gzipSync(shareOf('Phone-1A2'));
+    await choose('phone.vult.gz', archive);
+    await says('This archive contains a Vultisig vault share');
+    await page.getByText('Add a name').click();
+    await field('Backup name').fill('My vault');
+    await goOn(page);
+    expect(await roundTrip()).toEqual([['file', 'My vault.vult.gz', archive.toString()]]);
+  });
+
+  it('warns of a second share of that vault, and goes on only if the owner insists', async () => {
+    await start('File');
+    await choose('Savings-sdk-1234-share2of2.vult', shareOf('Laptop-3B4', 'otter'));
+    await says('Another share may belong to the same vault');
+    await reviewer.look(page, 'vault-locked');
+    await page.getByLabel('Vault share password').fill('otter');
+    await page.getByRole('button', { name: 'Check password' }).click();
+    await says('The other share is from Phone-1A2');
+    await goOn(page);
+    await page.getByLabel('I understand. Keep both').check();
+    await goOn(page);
+    await heading('About you');
+  });
+});
+
+it('fits every screen and passes axe', () => expect(reviewer.faults).toEqual([]));
