@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recover } from '@wardkeep/client';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, enrolPerson, newIdentity } from '../e2e/claims/index.js';
+import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   englishOn,
@@ -53,8 +53,9 @@ async function roundTrip(): Promise<readonly (readonly string[])[]> {
   await goOn(page);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.waitForURL(/#\/kit\//);
-  const { device } = await claimAs(federation, identity, { approvedBy: [1, 2, 3] });
-  const { secrets } = await recover(device, { memorable: MEMORABLE, afterwards: 'nothing' });
+  const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
+  await untilReleasable(claim);
+  const { secrets } = await recover(claim.device, { memorable: MEMORABLE, afterwards: 'nothing' });
   return secrets.map(({ kind, label, bytes }) => [kind, label, Buffer.from(bytes.reveal()).toString()]);
 }
 
@@ -164,7 +165,7 @@ describe('when a seed is typed', () => {
 describe('when a file is chosen', () => {
   it('refuses one that is too large, and a damaged vault share', async () => {
     await start('File');
-    await choose('film.mp4', new Uint8Array(6 * 1024 * 1024));
+    await choose('film.mp4', new Uint8Array(20 * 1024 * 1024));
     await says('This file is too large');
     await choose('Savings.vult', Buffer.from('not a share'));
     await expect(page.getByRole('alert').filter({ hasText: /vault share/ })).toBeVisible();
@@ -189,6 +190,7 @@ describe('when a file is chosen', () => {
     await page.getByRole('button', { name: 'Check password' }).click();
     await says('The other share is from Phone-1A2');
     await goOn(page);
+    await says('tick the box to accept the warning');
     await page.getByLabel('I understand. Keep both').check();
     await goOn(page);
     await heading('About you');

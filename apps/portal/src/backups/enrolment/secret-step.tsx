@@ -5,6 +5,7 @@ import { otherMnemonicLists, SecretBytes } from '@wardkeep/crypto';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasHiddenSpace } from '../../recovery/secret-display.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import type { DraftSecret } from './draft.js';
 import { fileFault, FileField } from './file-field.js';
@@ -34,9 +35,6 @@ interface SecretStepProps {
 
 /** Separate chunks, which are not loaded for an English seed. */
 const mnemonicLists = queryOptions({ queryKey: ['mnemonic-lists'], queryFn: otherMnemonicLists, staleTime: Infinity });
-
-/** White space that is easily overlooked, and that makes a different wallet. */
-const HIDDEN_SPACE = /^\s|\s$|\s\s|[^\S ]|\p{Cf}/u;
 
 function secretBytes(bytes: Uint8Array): SecretBytes {
   const secret = SecretBytes.from(bytes);
@@ -70,7 +68,8 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const check = checkSeedPhrase(isSeed ? text : '', lists.data);
   const isFileFit = file !== null && fileFault(file, limit) === null;
   const findFault = (): string | null => {
-    if (kind === 'file') return file === null ? t('secret.missing.file') : null;
+    if (kind === 'file' && file === null) return t('secret.missing.file');
+    if (kind === 'file') return share?.isFit === false ? t('secret.missing.share') : null;
     if (text.trim() === '') return t(isSeed ? 'secret.missing.phrase' : 'secret.missing.note');
     if (new Blob([text, isSeed ? passphrase : '']).size > limit) {
       return t('secret.faults.long', { limit: format.mostBytes(limit) });
@@ -182,7 +181,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
                   value={passphrase}
                   onChange={(event) => setPassphrase(event.currentTarget.value)}
                 />
-                {HIDDEN_SPACE.test(passphrase) ? <ErrorText>{t('secret.passphraseSpace')}</ErrorText> : null}
+                {hasHiddenSpace(passphrase) ? <ErrorText>{t('secret.passphraseSpace')}</ErrorText> : null}
               </div>
             ) : null}
             <TextInput

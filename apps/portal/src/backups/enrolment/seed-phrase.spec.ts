@@ -69,6 +69,7 @@ describe('when more than a seed is typed', () => {
     [`73059184#!\n${PHRASE}`, { status: 'stray', stray: '73059184#!' }],
     [PHRASE.replace('wave', '42 wave'), { status: 'stray', stray: '42' }],
     [PHRASE.replace('wave', 'wave$'), { status: 'stray', stray: '$' }],
+    [`${PHRASE} legal winer thank`, { status: 'unknown-words' }],
     [`${PHRASE} legal winner thank year`, { status: 'wrong-count' }],
     [`${PHRASE} `.repeat(100), { status: 'too-long' }],
   ])('does not accept %#', (text, expected) => expect(checkSeedPhrase(text)).toMatchObject(expected));

@@ -18,7 +18,7 @@ const ELECTRUM_COUNTS: readonly number[] = [12, 13];
 /** This many unknown words suggest another language. A single one is usually a typo. */
 const FOREIGN = 2;
 /** This many list words after a seed suggest a longer seed, whose beginning passes the checksum by chance. */
-const LONGER_SEED = 3;
+const LONGER_SEED = 2;
 /** Several times the longest seed of any wallet. */
 const MAX_LENGTH = 2000;
 /** Chinese words are one character each, often without spaces. */
