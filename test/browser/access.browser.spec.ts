@@ -70,7 +70,7 @@ describe('when operators sign in and vote', () => {
       },
     });
     await typeLogin(page);
-    await page.getByLabel("Device name").fill('my phone');
+    await page.getByLabel('Device name').fill('my phone');
     await page.getByRole('button', { name: 'Add a passkey' }).click();
     await stepUp(page);
     await expect(page.getByText('my phone', { exact: true })).toBeVisible();
@@ -113,7 +113,7 @@ describe('when operators sign in and vote', () => {
     await tabTo('Or type the six words');
     await page.keyboard.type(words.join(' '));
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: "Confirm it’s you" })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: 'Confirm it’s you' })).toBeVisible();
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
@@ -128,7 +128,7 @@ describe('when operators sign in and vote', () => {
     await fillApproval(page, identity);
     await person.context.clearCookies();
     await hold(page, 'Hold to approve');
-    const dialog = page.getByRole('dialog', { name: "Your session has ended" });
+    const dialog = page.getByRole('dialog', { name: 'Your session has ended' });
     await dialog.getByRole('textbox', { name: 'Username', exact: true }).fill('paul');
     await passwordOf(dialog).fill(PASSWORD);
     await dialog.getByRole('button', { name: 'Sign in', exact: true }).click();
@@ -146,7 +146,7 @@ describe('when operators sign in and vote', () => {
     for (const page of pages) {
       await fillApproval(page, identity);
       await hold(page, 'Hold to approve');
-      await expect(page.getByRole('dialog', { name: "Confirm it’s you" })).toBeVisible();
+      await expect(page.getByRole('dialog', { name: 'Confirm it’s you' })).toBeVisible();
     }
     await Promise.all(
       pages.map(async (page) => {
@@ -176,11 +176,9 @@ describe('when a page is given what is wrong or hostile', () => {
 
   it('refuses evidence that is not what it says', async () => {
     await page.goto(`${federation.at(1).url}/#/recover`);
-    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
+    await page.getByRole('textbox').fill(federation.plainInvite());
     await goOn(page);
-    await page.getByRole('checkbox').check();
-    await goOn(page);
-    await page.getByText("Documents or admission code").click();
+    await page.getByText('Documents or admission code').click();
     for (const [name, text] of FALSE_EVIDENCE) {
       await page
         .locator('input[type=file]')

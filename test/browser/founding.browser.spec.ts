@@ -20,7 +20,7 @@ const all = <T>(work: (tab: Page, index: number) => Promise<T>): Promise<T[]> =>
 
 /** As its operator copies it from the page. */
 async function cardOf(tab: Page): Promise<string> {
-  const button = await tab.getByRole('button', { name: "Copy card" }).elementHandle();
+  const button = await tab.getByRole('button', { name: 'Copy card' }).elementHandle();
   // The confirmation lasts 2.5 seconds, so the page itself records it.
   const texts = await button.evaluateHandle((element) => {
     const seen: string[] = [];
@@ -53,15 +53,15 @@ describe('when five operators found a federation in their browsers', () => {
     tabs = await Promise.all(nodes.map((node) => person.open(node.adminUrl)));
     await all(async (tab, at) => {
       const { code } = await (nodes[at] as GuardianNode).post('/admin/v1/setup/code');
-      const create = tab.getByRole('button', { name: "Create account" });
+      const create = tab.getByRole('button', { name: 'Create account' });
       await tab
         .getByLabel('Setup code')
         .fill(at === 0 ? `${code.slice(0, -1)}${code.endsWith('2') ? '3' : '2'}` : code);
-      await tab.getByLabel("Choose a username").fill(at === 0 ? 'Ada' : `operator${String(at + 1)}`);
+      await tab.getByLabel('Choose a username').fill(at === 0 ? 'Ada' : `operator${String(at + 1)}`);
       await passwordOf(tab).fill(PASSWORD);
       await create.click();
       if (at === 0) {
-        await expect(tab.getByText("Incorrect setup code")).toBeVisible();
+        await expect(tab.getByText('Incorrect setup code')).toBeVisible();
         await tab.getByRole('textbox', { name: 'Setup code' }).fill(code);
         await create.click();
       }
@@ -78,8 +78,8 @@ describe('when five operators found a federation in their browsers', () => {
     const first = tabAt(0);
     await first.bringToFront();
     const paste = async (text: string): Promise<void> => {
-      await first.getByLabel("Another guardian’s card").fill(text);
-      await first.getByRole('button', { name: "Add card" }).click();
+      await first.getByLabel('Another guardian’s card').fill(text);
+      await first.getByRole('button', { name: 'Add card' }).click();
     };
     await paste('<script>alert(1)</script>');
     await expect(first.getByText('This is not a complete guardian card')).toBeVisible();
@@ -95,16 +95,16 @@ describe('when five operators found a federation in their browsers', () => {
     tabs[0] = await person.reopen(tabAt(0));
     const first = tabAt(0);
     await expect(first.getByText('4 cards added')).toBeVisible();
-    await first.getByLabel("Federation name").fill('Valley mint');
-    await first.getByLabel("Recovery waiting period").fill('0.01');
+    await first.getByLabel('Federation name').fill('Valley mint');
+    await first.getByLabel('Recovery waiting period').fill('0.01');
     await expect(first.getByText('The owner has 36 seconds to veto a claim.')).toBeVisible();
-    const borne = first.getByRole('region', { name: "Fault tolerance" }).locator('dd:nth-of-type(1)');
+    const borne = first.getByRole('region', { name: 'Fault tolerance' }).locator('dd:nth-of-type(1)');
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '2 of 5', '1 of 5', '0 of 5']);
-    await first.getByLabel("Approvals needed for a claim").fill('4');
+    await first.getByLabel('Approvals needed for a claim').fill('4');
     await expect(borne.nth(3).filter({ hasText: '1 of 5' })).toBeVisible();
     expect(await borne.allInnerTexts()).toEqual(['2 of 5', '1 of 5', '1 of 5', '1 of 5']);
-    await first.getByLabel("Approvals needed for a claim").fill('3');
-    await first.getByLabel("Make this a trial federation").check();
+    await first.getByLabel('Approvals needed for a claim').fill('3');
+    await first.getByLabel('Make this a trial federation').check();
     await first.getByRole('button', { name: 'Propose to all 5 guardians' }).click();
     await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible());
     await all((tab) => expect(tab.getByText('36 seconds')).toBeVisible());
@@ -113,7 +113,7 @@ describe('when five operators found a federation in their browsers', () => {
 
   it('shows that all nodes reach each other, and the same twelve words to everybody', async () => {
     await all((tab) => expect(tab.getByText('All 5 nodes can reach each other')).toBeVisible());
-    const words = await all((tab) => tab.getByRole('list', { name: "Federation fingerprint" }).innerText());
+    const words = await all((tab) => tab.getByRole('list', { name: 'Federation fingerprint' }).innerText());
     expect(new Set(words).size).toBe(1);
     expect(words[0]?.match(/[a-z]{3,}/g)).toHaveLength(12);
   });

@@ -66,9 +66,9 @@ afterAll(async () => {
 describe('when two guardians practise', () => {
   it('opens a claim of an invented person, which all say is practice', async () => {
     await page.getByRole('link', { name: 'Practise' }).click();
-    await page.getByRole('button', { name: 'Open the practice claim' }).click();
+    await page.getByRole('button', { name: 'Open practice claim' }).click();
     await expect(page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ })).toBeVisible();
-    await says('Nobody has lost anything');
+    await says('This is a drill');
     await says('A practice claim has no backup.');
   });
 
@@ -77,7 +77,7 @@ describe('when two guardians practise', () => {
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, [2]);
     const other = await pageOf(2, 'nora', `/cases/${claimId}`);
-    await expect(other.getByText('Nobody has lost anything')).toBeVisible();
+    await expect(other.getByText('This is a drill')).toBeVisible();
     await approveCase(other, identity);
     await other.close();
     await approveCase(page, identity);
@@ -91,10 +91,10 @@ describe('when two guardians practise', () => {
 describe('when owners are invited', () => {
   it('shows the code once, to scan, to copy and to print', async () => {
     await goTo('Invites');
-    await page.getByLabel("Number of people").fill('2');
-    await page.getByRole('button', { name: "Create invite" }).click();
+    await page.getByLabel('Number of people').fill('2');
+    await page.getByRole('button', { name: 'Create invite' }).click();
     await expect(page.getByRole('heading', { name: `Invite to ${NAME}` })).toBeVisible();
-    await expect(page.getByRole('img', { name: "QR code of the invite" })).toBeVisible();
+    await expect(page.getByRole('img', { name: 'QR code of the invite' })).toBeVisible();
     await reviewer.look(page, 'invite-sheet');
     const code = await page.locator('.ward-mono').first().innerText();
     await page.getByRole('button', { name: 'Done' }).click();
@@ -113,7 +113,7 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'invite-revoke');
     await page.getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('button', { name: 'Revoke' }).click();
-    await page.getByRole('button', { name: "Revoke invite" }).click();
+    await page.getByRole('button', { name: 'Revoke invite' }).click();
     await expect(page.locator('.admin-list').getByText('revoked')).toBeVisible();
     await reviewer.look(page, 'invites');
   });
@@ -153,24 +153,24 @@ describe('when an operator reads the log', () => {
   it('verifies it in the browser', async () => {
     await goTo('Log');
     await page.getByRole('button', { name: 'Verify in this browser' }).click();
-    await says("The log is intact");
+    await says('The log is intact');
     await reviewer.look(page, 'log-verified');
   });
 
   it('finds entries by kind, signer and id', async () => {
     await page.getByLabel('Type').selectOption({ label: 'Invite' });
     await says(/^Showing 1 of/);
-    await page.getByLabel('Type').selectOption({ label: "All types" });
-    await page.getByLabel("Signer (guardian number)").fill('2');
+    await page.getByLabel('Type').selectOption({ label: 'All types' });
+    await page.getByLabel('Signer (guardian number)').fill('2');
     const entries = page.locator('ol.admin-list > li');
     await says(/^Showing [1-9]\d* of/);
     await expect(page.getByText(/guardian 2$/).first()).toBeVisible();
     await expect(entries.filter({ hasText: 'guardian 1' }).first()).toBeDetached();
     const id = await entries.first().locator('.ward-mono').innerText();
-    await page.getByLabel("Related ID").fill(id);
+    await page.getByLabel('Related ID').fill(id);
     await says(/^Showing 1 of/);
-    await page.getByLabel("Related ID").fill('A'.repeat(43));
-    await says("No matching entries");
+    await page.getByLabel('Related ID').fill('A'.repeat(43));
+    await says('No matching entries');
     await reviewer.look(page, 'log-nothing');
   });
 
@@ -189,21 +189,21 @@ describe('when an admin looks after operators', () => {
     const theirs = await pageOf(1, 'paul', '/account');
     await goTo('Operators');
     await page.getByLabel('Role of paul').selectOption('admin');
-    await says("Role changed.");
-    await expect(theirs.getByRole('navigation').getByRole('link', { name: "Email" })).toBeVisible();
+    await says('Role changed.');
+    await expect(theirs.getByRole('navigation').getByRole('link', { name: 'Email' })).toBeVisible();
     await theirs.close();
   });
 
   it('ends a login, whose page asks to sign in again', async () => {
     const theirs = await pageOf(1, 'paul', '/cases');
-    const ends = section("Active sessions").getByRole('button', { name: 'End session of paul' });
+    const ends = section('Active sessions').getByRole('button', { name: 'End session of paul' });
     await waitFor('both logins to be listed', async () => (await ends.count()) === 2);
     await reviewer.look(page, 'operators');
     for (const left of [1, 0]) {
       await ends.first().click();
       await waitFor('it to be gone', async () => (await ends.count()) === left);
     }
-    await expect(theirs.getByRole('dialog', { name: "Your session has ended" })).toBeVisible();
+    await expect(theirs.getByRole('dialog', { name: 'Your session has ended' })).toBeVisible();
     await reviewer.look(theirs, 'login-ended');
     await theirs.close();
   });
@@ -217,7 +217,7 @@ describe('when an admin looks after operators', () => {
 
   it('disables an account after asking', async () => {
     await page.getByRole('button', { name: 'Disable' }).click();
-    await page.getByRole('button', { name: "Disable account" }).click();
+    await page.getByRole('button', { name: 'Disable account' }).click();
     await expect(section('Accounts').getByText('disabled', { exact: true })).toBeVisible();
     await says('wardkeep operator reset NAME');
   });
@@ -248,19 +248,19 @@ describe('when mail is set up', () => {
   afterAll(() => new Promise<void>((resolve) => server.close(resolve)));
 
   it('refuses a server elsewhere without encryption', async () => {
-    await goTo("Email");
+    await goTo('Email');
     await page.getByLabel('Host').fill('mail.example.org');
     await page.getByLabel('Encryption').selectOption('none');
     await page.getByLabel('Sender').fill('node@example.org');
     await page.getByRole('button', { name: 'Save' }).click();
-    await says("A remote mail server requires encryption");
+    await says('A remote mail server requires encryption');
   });
 
   it('takes a sender with a name, and says what a sender looks like', async () => {
     const sender = page.getByLabel('Sender');
     await sender.fill('Ada <ada@example>');
     await page.getByRole('button', { name: 'Save' }).click();
-    await says("Enter an email address, optionally with a name: Ada <ada@example.org>.");
+    await says('Enter an email address, optionally with a name: Ada <ada@example.org>.');
     await sender.fill('Ada <ada@example.org>');
   });
 
@@ -270,7 +270,7 @@ describe('when mail is set up', () => {
     await page.getByLabel('Port').fill(String(port));
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
-    await page.getByRole('button', { name: "Send test email" }).click();
+    await page.getByRole('button', { name: 'Send test email' }).click();
     await says('The mail server accepted the email.');
     expect(mails).toHaveLength(1);
     expect(mails[0]).toMatch(/^From: Ada <ada@example\.org>/m);
@@ -280,16 +280,16 @@ describe('when mail is set up', () => {
     await page.getByRole('button', { name: 'Save' }).click();
     await saved;
     await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
-    await page.getByRole('button', { name: "Send test email" }).click();
-    await says("The email could not be sent");
+    await page.getByRole('button', { name: 'Send test email' }).click();
+    await says('The email could not be sent');
     await reviewer.look(page, 'mail-refused');
   });
 });
 
 describe('when a program is to hear of claims', () => {
   it('is named by its address, and the secret for it is shown', async () => {
-    await goTo("Email");
-    const address = page.getByLabel("Webhook URL");
+    await goTo('Email');
+    const address = page.getByLabel('Webhook URL');
     await address.fill('http://hooks.example.org');
     await page.getByRole('button', { name: 'Save webhook' }).click();
     await says('Enter an HTTPS address');
@@ -303,7 +303,7 @@ describe('when a program is to hear of claims', () => {
 describe('when the federation winds down', () => {
   it('is declared by typing its name and holding', async () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
-    await page.getByRole('button', { name: "Wind down this federation" }).click();
+    await page.getByRole('button', { name: 'Wind down this federation' }).click();
     await page.getByLabel(`To confirm, type the federation’s name: ${NAME}`).fill('valley mint');
     expect(await page.getByRole('button', { name: 'Hold to wind down' }).isDisabled()).toBe(true);
     await page.getByLabel(`To confirm, type the federation’s name: ${NAME}`).fill(NAME);
@@ -318,7 +318,7 @@ describe('when the federation winds down', () => {
     await reviewer.look(page, 'winding-down');
     await goTo('Invites');
     await says('You cannot create invites');
-    expect(await page.getByRole('button', { name: "Create invite" }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Create invite' }).count()).toBe(0);
     await reviewer.look(page, 'invites-closed');
   });
 });

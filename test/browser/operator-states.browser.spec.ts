@@ -49,7 +49,9 @@ async function show(claimId: string): Promise<void> {
   await page.waitForURL(`**/cases/${claimId}`);
   // Until the case is there, the page may still show the one before.
   const words = new RegExp(verificationWords(claimId).join('.*'));
-  await expect(page.getByRole('list', { name: 'The six words' }).filter({ hasText: words })).toBeVisible();
+  await expect(
+    page.getByRole('list', { name: 'Verification words', exact: true }).filter({ hasText: words }),
+  ).toBeVisible();
 }
 
 /** Opens a page of an operator of guardian 1 in a browser of their own. */
@@ -90,7 +92,7 @@ describe('when claims are approved', () => {
   });
 
   it('shows live that guardians approve, and counts the delay down', async () => {
-    await says('Nobody has voted yet.');
+    await says('No guardian has voted.');
     for (const index of [1, 2]) {
       await untilKnown(federation, claim.claimId, [index]);
       await approve(federation, index, claim.claimId, owner.identity);
@@ -100,36 +102,36 @@ describe('when claims are approved', () => {
     const first = await timer.innerText();
     await waitFor('a second to pass', async () => (await timer.innerText()) < first);
     await says('2 of 2');
-    await says('held here');
+    await says('shard stored here');
     await reviewer.look(page, 'case-delay');
   });
 
   it('lets an approval be taken back until the end of the delay', async () => {
-    await page.locator('label').filter({ hasText: 'Take back' }).click();
+    await page.locator('label').filter({ hasText: 'Revoke' }).click();
     await expect(page.getByRole('radio', { name: 'My approval was a mistake' })).toBeVisible();
-    await page.locator('label').filter({ hasText: 'Leave it' }).click();
+    await page.locator('label').filter({ hasText: 'Keep approval' }).click();
   });
 
   it('says by itself when the delay is over, and when the claimant has collected', async () => {
     await time.pass(DELAY_SECONDS * 1000);
     await page.clock.fastForward(DELAY_SECONDS * 1000);
-    await says('the delay is over: the claimant can collect it.');
+    await says('The claimant can collect a backup.');
     await recover(claim.device, { memorable: owner.memorable, afterwards: 'nothing' });
-    await says('Handed over to the claimant.');
-    expect(await page.getByRole('heading', { name: 'Your decision' }).count()).toBe(0);
+    await says('A backup has been released to the claimant.');
+    expect(await page.getByRole('heading', { name: 'Your vote' }).count()).toBe(0);
     // A guardian that was not asked for its parts does not know that the guess was right.
-    await expect(section('Backups and guesses').getByText(/^[01] of 10$/)).toBeVisible();
-    await expect(section('Timeline').getByText('Enough guardians have approved')).toBeVisible();
-    const timeline = section('Timeline').locator('ol > li').filter({ hasText: 'Show the statement' });
+    await expect(section('Backups').getByText(/^[01] of 10$/)).toBeVisible();
+    await expect(section('Timeline').getByText('Approval quorum reached')).toBeVisible();
+    const timeline = section('Timeline').locator('ol > li').filter({ hasText: 'Show statement' });
     await expect(timeline.filter({ hasText: 'Release' }).first()).toBeVisible();
     const texts = await timeline.allInnerTexts();
-    for (const kind of ['Claim', 'Vote', "Guess ticket", 'Release']) {
+    for (const kind of ['Claim', 'Vote', 'Guess ticket', 'Release']) {
       expect(texts.some((text) => text.startsWith(kind))).toBe(true);
     }
     await waitFor('all signatures to be checked', async () =>
       (await timeline.allInnerTexts()).every((text) => text.toLowerCase().includes('signature verified')),
     );
-    await timeline.first().getByRole('button', { name: 'Show the statement' }).click();
+    await timeline.first().getByRole('button', { name: 'Show statement' }).click();
     await says('"type":"claim"');
     await reviewer.look(page, 'case-released');
   });
@@ -141,11 +143,11 @@ describe('when claims are approved', () => {
       await raw.ticketsOf([1, 2], raw.attempt(locked.manifestId, attempt, alpha));
     }
     await show(lockedClaim.claimId);
-    await expect(section('Backups and guesses').getByText('10 of 10')).toBeVisible();
+    await expect(section('Backups').getByText('10 of 10')).toBeVisible();
     await says('locked');
     await reviewer.look(page, 'case-locked');
     await page.getByRole('button', { name: 'Allow more guesses' }).click();
-    expect(await page.getByLabel('Guesses in all').inputValue()).toBe('15');
+    expect(await page.getByLabel('Total guesses').inputValue()).toBe('15');
     await reviewer.look(page, 'case-unlock');
     await hold(page, 'Hold to allow');
     await stepUp(page);
@@ -154,7 +156,7 @@ describe('when claims are approved', () => {
       manifestId: locked.manifestId,
       limit: 15,
     });
-    await expect(section('Backups and guesses').getByText('10 of 15')).toBeVisible();
+    await expect(section('Backups').getByText('10 of 15')).toBeVisible();
     await reviewer.look(page, 'case-unlocked');
   });
 });
@@ -173,27 +175,26 @@ describe('when a claim comes with evidence', () => {
     const device = await time.device();
     const { claimId } = await openClaim(device, { identity: newIdentity(), evidence: documents });
     await show(claimId);
-    evidence = section('Evidence');
-    await expect(evidence.getByText('Documents are not sent yet')).toBeVisible();
+    evidence = section('Documents');
+    await expect(evidence.getByText('No guardian has requested documents')).toBeVisible();
     await reviewer.look(page, 'case-evidence-waits');
-    await evidence.getByRole('button', { name: 'Ask for documents' }).click();
-    await expect(evidence.getByText('Documents are not sent yet')).toBeDetached();
+    await evidence.getByRole('button', { name: 'Request documents' }).click();
+    await expect(evidence.getByText('No guardian has requested documents')).toBeDetached();
     await sendEvidence(device);
     const pieces = evidence.getByRole('listitem');
     await waitFor('all to be here', async () => (await pieces.getByRole('button').count()) === documents.length);
     for (let at = 0; at < documents.length; at++) await pieces.nth(at).getByRole('button').click();
-    const shown = pieces.nth(0).getByRole('img', { name: 'Evidence 1' });
+    const shown = pieces.nth(0).getByRole('img', { name: 'Document 1' });
     await expect(shown).toBeVisible();
     await waitFor('the picture', () => shown.evaluate((image) => (image as HTMLImageElement).naturalWidth === 600));
-    await expect(pieces.nth(1).getByText('A PDF is not shown here')).toBeVisible();
-    for (const at of [2, 3])
-      await expect(pieces.nth(at).getByText('This file is not what it claims to be')).toBeVisible();
+    await expect(pieces.nth(1).getByText('PDFs are not shown here')).toBeVisible();
+    for (const at of [2, 3]) await expect(pieces.nth(at).getByText('This file does not match its type')).toBeVisible();
     await reviewer.look(page, 'case-evidence');
   });
 
   it('saves files under the type that they were sent as', async () => {
     const saving = page.waitForEvent('download');
-    await evidence.getByRole('listitem').nth(1).getByRole('link', { name: 'Save the file' }).click();
+    await evidence.getByRole('listitem').nth(1).getByRole('link', { name: 'Save file' }).click();
     expect((await saving).suggestedFilename()).toMatch(/^evidence-.{8}\.pdf$/);
   });
 
@@ -211,12 +212,12 @@ describe('when guardians disagree with a claim', () => {
     await show(claimId);
     await fillApproval(page, { ...identity, surname: 'Somebody' });
     await hold(page, 'Hold to approve');
-    await says("The document does not match the claim");
+    await says('The document does not match the claim');
     await reviewer.look(page, 'case-papers-differ');
     await page.getByRole('link', { name: 'All cases' }).click();
-    await expect(page.getByRole('dialog', { name: "Leave this page?" })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: 'Leave this page?' })).toBeVisible();
     await reviewer.look(page, 'case-leave');
-    await page.getByRole('button', { name: "Leave page", exact: true }).click();
+    await page.getByRole('button', { name: 'Leave page', exact: true }).click();
   });
 
   it('shows a rejection with its reason, and that it closed the case', async () => {
@@ -226,16 +227,16 @@ describe('when guardians disagree with a claim', () => {
       .locator('label')
       .filter({ hasText: /^Reject$/ })
       .click();
-    await page.getByLabel('The six words do not match').check();
-    await page.getByLabel('In your own words (optional)').fill('they read <b>five</b> words');
+    await page.getByLabel('The verification words do not match').check();
+    await page.getByLabel('Comment (optional)').fill('they read <b>five</b> words');
     await reviewer.look(page, 'case-reject');
     await hold(page, 'Hold to reject');
-    await says('You have rejected this claim.');
+    await says('You rejected this claim.');
     await untilKnown(federation, claimId, [2]);
     await reject(federation, 2, claimId);
-    await says('Too many guardians have rejected it.');
+    await says('Too many guardians rejected this claim.');
     await expect(
-      section('Votes of all guardians').getByText('The six words do not match: they read <b>five</b> words'),
+      section('Votes').getByText('The verification words do not match: they read <b>five</b> words'),
     ).toBeVisible();
     await reviewer.look(page, 'case-rejected');
   });
@@ -245,14 +246,14 @@ describe('when guardians disagree with a claim', () => {
     const { claimId } = await claimOf(person.identity);
     await show(claimId);
     await veto(person.device, { claimId, backupId: person.backupId });
-    await says('The owner has stopped this claim');
+    await says('An owner has vetoed this claim');
     await reviewer.look(page, 'case-vetoed');
-    expect(await page.getByRole('button', { name: 'Owner key is in wrong hands' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Override the owner key' }).count()).toBe(0);
     await fillApproval(page, person.identity);
     await hold(page, 'Hold to approve');
-    await says('You have approved this claim.');
-    await page.getByRole('button', { name: 'Owner key is in wrong hands' }).click();
-    const part = section('Backups and guesses');
+    await says('You approved this claim.');
+    await page.getByRole('button', { name: 'Override the owner key' }).click();
+    const part = section('Backups');
     await part.getByLabel('Surname').fill(person.identity.surname);
     await part.getByLabel('Given names').fill(person.identity.givenNames);
     await part.getByLabel('Date of birth').fill(person.identity.dateOfBirth);
@@ -260,7 +261,7 @@ describe('when guardians disagree with a claim', () => {
     await part.getByLabel('Passport').check();
     await reviewer.look(page, 'case-override');
     await hold(part, 'Hold to sign');
-    await says(/Guardian 1 said on .* that the owner key is in wrong hands/);
+    await says(/Guardian 1 signed an override of the owner key on/);
     await reviewer.look(page, 'case-overridden');
   });
 
@@ -268,15 +269,15 @@ describe('when guardians disagree with a claim', () => {
     const identity = newIdentity();
     const claim = await claimOf(identity, { approvedBy: [2] });
     await show(claim.claimId);
-    await expect(section('Votes of all guardians').getByText('approved')).toBeVisible();
+    await expect(section('Votes').getByText('approved')).toBeVisible();
     const liar = await federation.corrupt(2);
     const { votes } = await caseOn(federation, 1, claim.claimId);
     const [yes] = votes as [{ text: string }];
     const again = liar.resign(yes.text, 'vote', (body) => ({ ...body, method: 'video' }));
     const no = liar.resign(yes.text, 'vote', (body) => ({ ...body, decision: 'reject', documents: [] }));
     expect(await (await RawClaimant.of(claim.device, claim.claimId)).carry(1, again, no)).toEqual(['ok', 'ok']);
-    await says('A signer has said two things');
-    const taken = section('Votes of all guardians').getByText('does not count');
+    await says('Conflicting statements');
+    const taken = section('Votes').getByText('does not count');
     await waitFor('no approval to count', async () => (await taken.count()) === 2);
     await reviewer.look(page, 'case-equivocation');
   });
@@ -285,23 +286,31 @@ describe('when guardians disagree with a claim', () => {
 describe('when cases are many', () => {
   it('filters them', async () => {
     await page.getByRole('link', { name: 'All cases' }).click();
-    const expected = { Released: 1, Closed: 2, 'In the delay': 1, 'Waits for others': 0, 'Needs my vote': 3, All: 7 };
+    const expected = {
+      Released: 1,
+      Closed: 1,
+      Vetoed: 1,
+      'Ready to collect': 1,
+      'Waiting for others': 0,
+      'Needs my action': 3,
+      All: 7,
+    };
     for (const [name, count] of Object.entries(expected)) {
       await page.getByText(new RegExp(`^${name}( \\(\\d+\\))?$`)).click();
       await says(new RegExp(`^${String(count)} cases?$`));
       expect(await page.locator('.admin-cases tbody tr').count()).toBe(count);
     }
     await reviewer.look(page, 'inbox');
-    await page.getByText(/^Closed \(2\)$/).click();
-    await says('2 cases');
+    await page.getByText(/^Closed \(1\)$/).click();
+    await says(/^1 case$/);
     await reviewer.look(page, 'inbox-closed');
   });
 
   it('lets a viewer look, and not vote', async () => {
     const tab = await pageOf('vera', '/cases?show=vote');
     await tab.locator('.admin-cases a').first().click();
-    await expect(tab.getByText('You can look at this case.')).toBeVisible();
-    for (const name of ['Your decision', 'Hold to approve']) {
+    await expect(tab.getByText('You have view-only access.')).toBeVisible();
+    for (const name of ['Your vote', 'Hold to approve']) {
       expect(await tab.getByRole('heading', { name }).or(tab.getByRole('button', { name })).count()).toBe(0);
     }
     await reviewer.look(tab, 'case-viewer');

@@ -23,7 +23,7 @@ import {
   useRealArgon2,
 } from './harness/index.js';
 
-const TITLE = "This node’s database was rolled back";
+const TITLE = 'This node’s database was rolled back';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -88,9 +88,9 @@ afterAll(async () => {
 describe('when the database of a node was put back and a guardian is down', () => {
   it('says so on every screen, and leads to what to do', async () => {
     page = await pageOf('maria', '/cases');
-    await expect(alert().getByText("This node cannot vote, count guesses or release shares.")).toBeVisible();
+    await expect(alert().getByText('This node cannot vote, count guesses or release shares.')).toBeVisible();
     await lookTwice('put-back-elsewhere');
-    await alert().getByRole('link', { name: "See what to do" }).click();
+    await alert().getByRole('link', { name: 'See what to do' }).click();
     await page.waitForURL('**/federation');
     await expect(alert().getByText('Acknowledged by 1 of the 2 guardians needed.')).toBeVisible();
     expect(await alert().count()).toBe(1);
@@ -101,9 +101,9 @@ describe('when the database of a node was put back and a guardian is down', () =
     expect(text).toContain('It may have lost recent signatures and guess counts.');
     expect(text).toContain('Waiting for Guardian 3.');
     expect(await page.getByText('This node is catching up').count()).toBe(0);
-    await alert().getByRole('button', { name: "Troubleshoot" }).click();
+    await alert().getByRole('button', { name: 'Troubleshoot' }).click();
     await expect(
-      alert().getByRole('checkbox', { name: "All other machines of this guardian are destroyed" }),
+      alert().getByRole('checkbox', { name: 'All other machines of this guardian are destroyed' }),
     ).toBeVisible();
     await lookTwice('put-back-missing');
   });
@@ -111,7 +111,7 @@ describe('when the database of a node was put back and a guardian is down', () =
   it('tells a viewer whom to ask, and offers no button', async () => {
     const own = page;
     page = await pageOf('vera');
-    await expect(alert().getByText("If this does not resolve itself, ask an admin of this node.")).toBeVisible();
+    await expect(alert().getByText('If this does not resolve itself, ask an admin of this node.')).toBeVisible();
     expect(await alert().getByRole('button').count()).toBe(0);
     await lookTwice('put-back-viewer');
     await page.close();
@@ -137,7 +137,7 @@ describe('when another guardian was restored on its operator’s word', () => {
     await expect(
       page.getByRole('status', { name: "Guardian 2 was restored on its operator's word alone" }),
     ).toBeVisible();
-    const badge = page.getByText("restored without a quorum");
+    const badge = page.getByText('restored without a quorum');
     expect(await badge.count()).toBe(1);
     expect(await page.getByRole('listitem').filter({ has: badge }).innerText()).toContain('2. Guardian 2');
     await lookTwice('attended');
@@ -154,7 +154,7 @@ describe('when an administrator makes a share file', () => {
   });
 
   it('saves the steps by which an empty machine becomes this guardian, as this node needs them', async () => {
-    const text = await textOfDownload(page, "Download these steps");
+    const text = await textOfDownload(page, 'Download these steps');
     expect(text).toContain('from its share file');
     expect(text).toMatch(/^1\. Prepare a clean Linux server/m);
     const { url } = federation.at(1);
@@ -165,13 +165,13 @@ describe('when an administrator makes a share file', () => {
 
   it('suggests a passphrase, and saves a file that it opens', async () => {
     const form = page.locator('form').first();
-    await form.getByRole('button', { name: "Download share file" }).click();
+    await form.getByRole('button', { name: 'Download share file' }).click();
     await expect(form.getByText('At least 12 characters')).toBeVisible();
-    await form.getByRole('button', { name: "Generate one" }).click();
+    await form.getByRole('button', { name: 'Generate one' }).click();
     await expect(form.getByText('Strong.')).toBeVisible();
     const passphrase = await form.getByLabel('Share file passphrase').first().inputValue();
     const saved = page.waitForEvent('download');
-    await form.getByRole('button', { name: "Download share file" }).click();
+    await form.getByRole('button', { name: 'Download share file' }).click();
     await stepUp(page);
     const download = await saved;
     expect(download.suggestedFilename()).toMatch(/-epoch1-share1of3\.wkshare$/);
@@ -197,7 +197,7 @@ describe('when no server is left', () => {
     }
     page = await (await browser.newContext({ offline: true, reducedMotion: 'reduce' })).newPage();
     await page.goto(pathToFileURL(join(ROOT, 'apps/portal/emergency/dist/index.html')).href);
-    await expect(page.getByRole('heading', { name: "Emergency recovery" })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Emergency recovery' })).toBeVisible();
     await page.locator('input[type=file]').setInputFiles(shares);
     await page.getByLabel('Surname').fill(owner.identity.surname);
     await page.getByLabel('Given names').fill(owner.identity.givenNames);
@@ -206,28 +206,26 @@ describe('when no server is left', () => {
     await typed.fill('something else entirely');
     const photo = { name: 'photo.wkshare', mimeType: 'image/png', buffer: Buffer.alloc(100) };
     await page.locator('input[type=file]').setInputFiles([photo]);
-    await page.getByRole('button', { name: "Open backup" }).click();
-    await expect(page.getByText('It is the file photo.wkshare.')).toBeVisible();
-    await page.getByRole('button', { name: "Remove" }).last().click();
-    await page.getByRole('button', { name: "Open backup" }).click();
-    await expect(page.getByText('These words open no backup of this person')).toBeVisible();
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await expect(page.getByText('File: photo.wkshare')).toBeVisible();
+    await page.getByRole('button', { name: 'Remove' }).last().click();
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await expect(page.getByText('These words open none of')).toBeVisible();
     await reviewer.look(page, 'emergency');
     await typed.fill(owner.memorable);
-    await page.getByRole('button', { name: "Open backup" }).click();
-    await expect(page.getByRole('heading', { name: "Backup opened" })).toBeVisible();
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await expect(page.getByRole('heading', { name: 'Backup opened' })).toBeVisible();
     await page.getByRole('button', { name: 'Show' }).click();
     const words = page.locator('.ward-secret li');
     await expect(words.first()).toBeVisible();
     const shown = await words.evaluateAll((items) => items.map((item) => item.lastChild?.textContent));
     expect(shown.join(' ')).toBe(owner.seed);
-    await expect(
-      page.getByText("This person has another backup, which these words do not open."),
-    ).toBeVisible();
+    await expect(page.getByText('This person has another backup, which these words do not open.')).toBeVisible();
     await reviewer.look(page, 'emergency-opened');
     await page.getByRole('button', { name: 'Try other words' }).click();
     await typed.fill('of another backup');
-    await page.getByRole('button', { name: "Open backup" }).click();
-    await expect(page.getByRole('heading', { name: "Backup opened" })).toBeVisible();
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await expect(page.getByRole('heading', { name: 'Backup opened' })).toBeVisible();
   });
 
   it("puts a split kit together there, and keeps what was typed for the backup's sake", async () => {
@@ -235,13 +233,13 @@ describe('when no server is left', () => {
     const sheets = await splitKit(encodePaperKit(kit), 2, 3, systemRng);
     await page.reload();
     await page.getByLabel('Surname').fill('Imhof');
-    await page.getByRole('link', { name: "I have a kit split into sheets" }).click();
+    await page.getByRole('link', { name: 'I have a kit split into sheets' }).click();
     for (const { lines } of sheets.slice(1)) {
-      await page.getByLabel('Lines of the sheet').fill(lines.join('\n'));
-      await page.getByRole('button', { name: 'Take this sheet in' }).click();
+      await page.getByLabel('Lines on the sheet').fill(lines.join('\n'));
+      await page.getByRole('button', { name: 'Add sheet' }).click();
     }
-    await expect(page.getByRole('heading', { name: 'Your kit is back' })).toBeVisible();
-    await page.getByText('Show it, where nobody looks').click();
+    await expect(page.getByRole('heading', { name: 'Your kit is restored' })).toBeVisible();
+    await page.getByText('Show the note').click();
     await expect(page.getByText(kit.note)).toBeVisible();
     await reviewer.look(page, 'emergency-kit');
     await page.getByRole('link', { name: 'Back to the share files' }).first().click();

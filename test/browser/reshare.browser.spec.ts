@@ -88,27 +88,27 @@ afterAll(async () => {
 describe('when an administrator prepares a renewal', () => {
   it('finds it on the page of the federation', async () => {
     page = await pageOf(federation.at(1), '/federation');
-    await page.getByRole('link', { name: "Prepare a reshare" }).click();
-    await expect(page.getByRole('heading', { level: 1, name: "Reshare or change guardians" })).toBeVisible();
+    await page.getByRole('link', { name: 'Prepare a reshare' }).click();
+    await expect(page.getByRole('heading', { level: 1, name: 'Reshare or change guardians' })).toBeVisible();
     await lookTwice('reshare-prepare');
   });
 
   it('shows who joins, leaves and stays, and what the federation then bears', async () => {
     const { card } = await newcomer.get('/admin/v1/card');
     const own = await federation.at(2).get('/admin/v1/card');
-    const field = page.getByLabel("Another guardian’s card");
+    const field = page.getByLabel('Another guardian’s card');
     await field.fill(own.card);
-    await page.getByRole('button', { name: "Add card" }).click();
+    await page.getByRole('button', { name: 'Add card' }).click();
     await says('This guardian is already in the federation');
     await field.fill(card);
-    await page.getByRole('button', { name: "Add card" }).click();
-    await page.getByRole('radio', { name: "A guardian is retiring" }).check();
+    await page.getByRole('button', { name: 'Add card' }).click();
+    await page.getByRole('radio', { name: 'A guardian is retiring' }).check();
     await page.getByRole('checkbox', { name: '4. Guardian 4' }).check();
-    const changes = section("Summary of changes");
+    const changes = section('Summary of changes');
     expect((await changes.innerText()).replaceAll('\n', ' ')).toMatch(
       /Joins Guardian 5 Leaves Guardian 4 Stays, with new keys Guardian 1, Guardian 2,? and Guardian 3/,
     );
-    await expect(changes.getByText("Fault tolerance")).toBeVisible();
+    await expect(changes.getByText('Fault tolerance')).toBeVisible();
     await lookTwice('reshare-changes');
     await page.getByRole('button', { name: 'Remove the card of Guardian 5' }).click();
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).check();
@@ -117,12 +117,12 @@ describe('when an administrator prepares a renewal', () => {
   });
 
   it('proposes it, with the words that all compare', async () => {
-    await page.getByRole('button', { name: "Propose reshare" }).click();
+    await page.getByRole('button', { name: 'Propose reshare' }).click();
     await stepUp(page);
     await says('Guardian 1 proposes a renewal');
     await says('Waiting for Guardian 2 and Guardian 3.');
     const { successor } = await newest(1);
-    const words = page.getByRole('list', { name: "Federation fingerprint" });
+    const words = page.getByRole('list', { name: 'Federation fingerprint' });
     expect(successor.fingerprint).toHaveLength(12);
     expect((await words.innerText()).replaceAll(/[\d\s]+/g, ' ').trim()).toBe(successor.fingerprint.join(' '));
     await lookTwice('reshare-proposed');
@@ -131,8 +131,8 @@ describe('when an administrator prepares a renewal', () => {
 
 describe('when enough guardians call a renewal off', () => {
   it('ends it, also where they had not agreed, and another can be proposed', async () => {
-    await page.getByRole('button', { name: "Abort reshare" }).click();
-    await page.getByRole('button', { name: "Vote to abort" }).click();
+    await page.getByRole('button', { name: 'Abort reshare' }).click();
+    await page.getByRole('button', { name: 'Vote to abort' }).click();
     await says('You have voted to abort.');
     await reviewer.look(page, 'reshare-called-off');
     const { reshareId } = await newest(1);
@@ -140,13 +140,13 @@ describe('when enough guardians call a renewal off', () => {
       await waitFor('the proposal', () => newest(index));
       await federation.at(index).post('/admin/v1/reshares/call-off', { reshareId });
     }
-    await says("The reshare was aborted");
+    await says('The reshare was aborted');
     await reviewer.look(page, 'reshare-aborted');
-    await page.getByRole('button', { name: "Prepare another reshare" }).click();
-    await page.getByLabel("Another guardian’s card").fill((await newcomer.get('/admin/v1/card')).card);
-    await page.getByRole('button', { name: "Add card" }).click();
+    await page.getByRole('button', { name: 'Prepare another reshare' }).click();
+    await page.getByLabel('Another guardian’s card').fill((await newcomer.get('/admin/v1/card')).card);
+    await page.getByRole('button', { name: 'Add card' }).click();
     await page.getByRole('checkbox', { name: '4. Guardian 4' }).check();
-    await page.getByRole('button', { name: "Propose reshare" }).click();
+    await page.getByRole('button', { name: 'Propose reshare' }).click();
     await says('Guardian 1 proposes a renewal');
   }, 120_000);
 });
@@ -169,7 +169,7 @@ describe('when a renewal goes on', () => {
     await says('Guardian 3 cannot be trusted');
     await says('Guardian 3 has voted for two different outcomes.');
     const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: "Download proof" }).click();
+    await page.getByRole('button', { name: 'Download proof' }).click();
     const { proofs } = JSON.parse(await readFile(await (await saving).path(), 'utf8')) as { proofs: object[] };
     expect(proofs).toMatchObject([
       { name: 'Guardian 3', what: 'voting', statements: ['{}', '{}'] },
@@ -194,15 +194,15 @@ describe('when a renewal goes on', () => {
         ],
       },
     });
-    const question = page.getByRole('alert', { name: "Continue anyway?" });
+    const question = page.getByRole('alert', { name: 'Continue anyway?' });
     await expect(question.getByText('Guardian 3 is not ready.')).toBeVisible();
     await expect(question.getByText('2 backups have too few intact shares')).toBeVisible();
     await expect(question.getByText('B'.repeat(43))).toBeVisible();
     await says('Share missing or damaged at Guardian 1. No response from Guardian 4.');
     await lookTwice('reshare-question');
-    await question.getByRole('button', { name: "Continue without them" }).click();
-    await question.getByRole('button', { name: "Continue without them" }).click();
-    await says("This decision is no longer needed");
+    await question.getByRole('button', { name: 'Continue without them' }).click();
+    await question.getByRole('button', { name: 'Continue without them' }).click();
+    await says('This decision is no longer needed');
     await page.unroute(RESHARES);
   });
 
@@ -219,32 +219,32 @@ describe('when a renewal goes on', () => {
       maySettle: true,
     } as const;
     await pretend(changes);
-    await expect(page.getByRole('alert', { name: "This reshare must be settled manually" })).toBeVisible();
+    await expect(page.getByRole('alert', { name: 'This reshare must be settled manually' })).toBeVisible();
     await says('Guardians ready for this outcome: Guardian 2 and Guardian 3.');
-    const settle = page.getByRole('button', { name: "Hold to confirm your choice" });
+    const settle = page.getByRole('button', { name: 'Hold to confirm your choice' });
     const compared = page.getByRole('checkbox', { name: /I have spoken to the other guardians/ });
     expect([await compared.isDisabled(), await settle.isDisabled()]).toEqual([true, true]);
-    expect(await page.getByRole('button', { name: "Abort reshare" }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Abort reshare' }).count()).toBe(0);
     await lookTwice('reshare-dispute');
     await page.getByRole('radio', { name: `Complete the reshare: “${WORDS.slice(0, 3).join(' ')}…”` }).check();
     await compared.check();
-    await page.getByRole('radio', { name: "Abort the reshare" }).check();
+    await page.getByRole('radio', { name: 'Abort the reshare' }).check();
     expect([await compared.isChecked(), await settle.isDisabled()]).toEqual([false, true]);
     await compared.check();
     await says('Guardian 2 has said something else');
     expect(await settle.isDisabled()).toBe(true);
-    await page.getByRole('checkbox', { name: "I understand, and still choose a different outcome." }).check();
+    await page.getByRole('checkbox', { name: 'I understand, and still choose a different outcome.' }).check();
     await lookTwice('reshare-differs');
     const sent = page.waitForRequest('**/admin/v1/reshares/settle');
-    await hold(page, "Hold to confirm your choice");
+    await hold(page, 'Hold to confirm your choice');
     expect((await sent).postDataJSON()).toEqual({ reshareId: (await newest(1)).reshareId, outcome: null });
-    await says("This decision is no longer needed");
+    await says('This decision is no longer needed');
     const settlements = [
       { index: 1, words: null },
       { index: 2, words: WORDS },
     ];
     await pretend({ ...changes, settlements, maySettle: false });
-    await expect(section("Choices so far").getByText('2. Guardian 2')).toBeVisible();
+    await expect(section('Choices so far').getByText('2. Guardian 2')).toBeVisible();
     await expect(settle).toBeDetached();
     await lookTwice('reshare-settled');
     await page.unroute(RESHARES);
@@ -253,7 +253,7 @@ describe('when a renewal goes on', () => {
   it('tells a viewer what is going on, and offers no button', async () => {
     const viewer = await pageOf(federation.at(1), '/renewal', 'vera');
     await says('Guardian 1 proposes a renewal', viewer);
-    const names = ["Abort reshare", 'Hold to agree'];
+    const names = ['Abort reshare', 'Hold to agree'];
     for (const name of names) expect(await viewer.getByRole('button', { name }).count()).toBe(0);
     await viewer.close();
   });
@@ -265,7 +265,7 @@ describe('when the others agree', () => {
     const asked = other.getByRole('alert', { name: 'Guardian 1 asks you to agree to a renewal' });
     await expect(asked).toBeVisible();
     await lookTwice('reshare-asked', other);
-    await asked.getByRole('link', { name: "View the reshare" }).click();
+    await asked.getByRole('link', { name: 'View the reshare' }).click();
     const agree = other.getByRole('button', { name: 'Hold to agree' });
     await expect(agree).toBeVisible();
     expect(await agree.isDisabled()).toBe(true);
@@ -282,7 +282,7 @@ describe('when the others agree', () => {
     invited = await pageOf(newcomer, '/');
     const invitation = section(`You are invited to join ${successor.name}`, invited);
     await expect(invitation.getByText('2. Guardian 2')).toBeVisible();
-    const words = invitation.getByRole('list', { name: "Federation fingerprint" });
+    const words = invitation.getByRole('list', { name: 'Federation fingerprint' });
     expect((await words.innerText()).replaceAll(/[\d\s]+/g, ' ').trim()).toBe(successor.fingerprint.join(' '));
     await lookTwice('invitation', invited);
     await invited.getByRole('checkbox', { name: /I have compared/ }).check();
@@ -300,15 +300,15 @@ describe('when the others agree', () => {
     await federation.at(3).post('/admin/v1/reshares/agree', { reshareId: (await newest(1)).reshareId });
     await waitFor('all to have agreed', async () => (await newest(1)).stage !== 'proposed');
     await waitFor('the newcomer to know', async () => (await newcomer.get('/admin/v1/federation')).sealed);
-    await expect(invited.getByRole('heading', { level: 1, name: "Reshare or change guardians" })).toBeVisible();
+    await expect(invited.getByRole('heading', { level: 1, name: 'Reshare or change guardians' })).toBeVisible();
     await expect(section('Progress', invited)).toBeVisible();
-    for (const name of ["Abort reshare", 'Hold to agree'])
+    for (const name of ['Abort reshare', 'Hold to agree'])
       expect(await invited.getByRole('button', { name }).count()).toBe(0);
     await lookTwice('invitation-joining', invited);
     await invited.getByRole('link', { name: 'Cases' }).click();
-    await expect(invited.getByRole('status').getByText("This node is becoming a guardian")).toBeVisible();
+    await expect(invited.getByRole('status').getByText('This node is becoming a guardian')).toBeVisible();
     await lookTwice('invitation-elsewhere', invited);
-    await invited.getByRole('link', { name: "View the reshare" }).click();
+    await invited.getByRole('link', { name: 'View the reshare' }).click();
     await federation.at(2).start();
   }, 120_000);
 
@@ -319,14 +319,14 @@ describe('when the others agree', () => {
       return [1, 2, 3, 4].every((index) => erased.includes(index));
     };
     await waitFor('old keys to be destroyed', areDestroyed, 150_000);
-    await expect(page.getByText("The reshare is complete")).toBeVisible();
+    await expect(page.getByText('The reshare is complete')).toBeVisible();
     await expect(section('Progress').getByText('Erase the old keys · done')).toBeVisible();
     await lookTwice('reshare-complete');
   }, 240_000);
 
   it('makes a guardian of the newcomer', async () => {
     await newcomer.untilReady();
-    await says("The reshare is complete", invited);
+    await says('The reshare is complete', invited);
     await lookTwice('invitation-complete', invited);
     await invited.close();
   });
@@ -338,7 +338,7 @@ describe('when the others agree', () => {
     await says('Destroy yours and all copies', former);
     await lookTwice('reshare-left', former);
     await former.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
-    await expect(former.getByText("This node is no longer a guardian")).toBeVisible();
+    await expect(former.getByText('This node is no longer a guardian')).toBeVisible();
     expect(await former.getByText('No share file yet').count()).toBe(0);
     await lookTwice('federation-left', former);
     await former.close();
@@ -350,11 +350,11 @@ describe('when the share file is one of before', () => {
     const alert = page.getByRole('alert', { name: 'The guardians have new keys' });
     await expect(alert.getByText('still open the backups of their time')).toBeVisible();
     await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
-    await alert.getByRole('link', { name: "Create a share file" }).click();
+    await alert.getByRole('link', { name: 'Create a share file' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
     await lookTwice('share-file-outdated');
-    await page.getByRole('button', { name: "Generate one" }).first().click();
-    await page.getByRole('button', { name: "Download share file" }).first().click();
+    await page.getByRole('button', { name: 'Generate one' }).first().click();
+    await page.getByRole('button', { name: 'Download share file' }).first().click();
     await stepUpIfAsked(page, page.getByText('The share file is ready.'));
     await expect(alert).toBeDetached();
     await expect(page.getByRole('link', { name: /^Share file from / })).toBeVisible();

@@ -37,7 +37,7 @@ async function lookTwice(of: Page, name: string): Promise<void> {
 
 async function give(of: Page, key: string): Promise<void> {
   await of.getByLabel('Your unseal key').fill(key);
-  await of.getByRole('button', { name: "Submit key" }).click();
+  await of.getByRole('button', { name: 'Submit key' }).click();
 }
 
 beforeAll(async () => {
@@ -56,31 +56,31 @@ afterAll(async () => {
 
 describe('when the key of a node is split among its operators', () => {
   it('says how it is kept, and what else there is', async () => {
-    await page.getByRole('navigation').getByRole('link', { name: "Node key" }).click();
-    await expect(page.getByText("Current: key file on the node’s machine")).toBeVisible();
+    await page.getByRole('navigation').getByRole('link', { name: 'Node key' }).click();
+    await expect(page.getByText('Current: key file on the node’s machine')).toBeVisible();
     await page.getByRole('button', { name: 'Change key protection' }).click();
-    await page.getByLabel("Keys needed to unseal").fill('3');
+    await page.getByLabel('Keys needed to unseal').fill('3');
     await expect(page.getByText('If any key is lost')).toBeVisible();
     await lookTwice(page, 'node-key-choose');
   });
 
   it('shows the new keys once, a sheet for each', async () => {
-    await page.getByRole('button', { name: "Generate keys" }).click();
+    await page.getByRole('button', { name: 'Generate keys' }).click();
     await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'New unseal keys' }));
     keys = await page.locator('.admin-key-sheet .ward-mono').allInnerTexts();
     expect(keys).toEqual([1, 2, 3].map(() => expect.stringMatching(/^wu1[a-z0-9]{59}$/)));
     await lookTwice(page, 'node-key-sheets');
-    await page.getByRole('button', { name: "I have handed out all keys" }).click();
+    await page.getByRole('button', { name: 'I have handed out all keys' }).click();
   });
 
   it('uses them once each was typed back', async () => {
     await expect(page.getByText('0 of 3 new keys confirmed')).toBeVisible();
     const check = async (key: string): Promise<void> => {
-      await page.getByLabel("New unseal key").fill(key);
-      await page.getByRole('button', { name: "Verify" }).click();
+      await page.getByLabel('New unseal key').fill(key);
+      await page.getByRole('button', { name: 'Verify' }).click();
     };
     await check(keys[0]!.slice(1));
-    await expect(page.getByRole('alert', { name: "This unseal key has a typing mistake" })).toBeVisible();
+    await expect(page.getByRole('alert', { name: 'This unseal key has a typing mistake' })).toBeVisible();
     await check(keys[0]!);
     await expect(page.getByText('1 of 3 new keys confirmed')).toBeVisible();
     await reviewer.look(page, 'node-key-verify');
@@ -121,14 +121,14 @@ describe('when the node is sealed from its page', () => {
 describe('when the keys are to be replaced by a passphrase', () => {
   it('asks for those in use, and changes nothing if it is given up', async () => {
     await page.getByRole('button', { name: 'Change key protection' }).click();
-    await page.getByRole('radio', { name: "Passphrase at startup" }).check();
+    await page.getByRole('radio', { name: 'Passphrase at startup' }).check();
     await page.getByLabel('New passphrase').fill('nine herons over the old mill');
     for (const [at, key] of keys.entries()) await page.getByLabel(`Current key ${String(at + 1)} of 3`).fill(key);
     await reviewer.look(page, 'node-key-passphrase');
-    await page.getByRole('button', { name: "Continue" }).click();
-    await stepUpIfAsked(page, page.getByLabel("Repeat new passphrase"));
-    await page.getByRole('button', { name: "Cancel this change" }).click();
-    await page.getByRole('button', { name: "Discard change" }).click();
+    await page.getByRole('button', { name: 'Continue' }).click();
+    await stepUpIfAsked(page, page.getByLabel('Repeat new passphrase'));
+    await page.getByRole('button', { name: 'Cancel this change' }).click();
+    await page.getByRole('button', { name: 'Discard change' }).click();
     await expect(page.getByRole('button', { name: 'Change key protection' })).toBeVisible();
     await expect(page.getByText('Current: 3 of 3 unseal keys')).toBeVisible();
   });

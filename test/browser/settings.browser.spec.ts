@@ -60,9 +60,9 @@ afterAll(async () => {
 
 describe('when an invite is made for somebody', () => {
   it('says in the list for whom, and nowhere on the sheet that is handed over', async () => {
-    await page.getByLabel("Label (optional)").fill('for Anna');
-    await page.getByRole('button', { name: "Create invite" }).click();
-    await expect(page.getByRole('img', { name: "QR code of the invite" })).toBeVisible();
+    await page.getByLabel('Label (optional)').fill('for Anna');
+    await page.getByRole('button', { name: 'Create invite' }).click();
+    await expect(page.getByRole('img', { name: 'QR code of the invite' })).toBeVisible();
     expect(await page.getByText('for Anna').count()).toBe(0);
     await page.getByRole('button', { name: 'Done' }).click();
     await expect(page.locator('.admin-row').filter({ hasText: 'for Anna' }).getByText('0 of 1 used')).toBeVisible();
@@ -74,18 +74,18 @@ describe('when operators change their own password', () => {
   const chosen = `${PASSWORD}, and so is another`;
   const change = async (current: string, next = chosen, again = next): Promise<void> => {
     const own = section(page, 'Password');
-    await own.getByLabel("Current password").fill(current);
+    await own.getByLabel('Current password').fill(current);
     await own.getByLabel(/^New password( \*)?$/).fill(next);
-    await own.getByLabel("Repeat new password").fill(again);
-    await own.getByRole('button', { name: "Change password" }).click();
+    await own.getByLabel('Repeat new password').fill(again);
+    await own.getByRole('button', { name: 'Change password' }).click();
   };
 
   it('finds slips before and after it asks the node', async () => {
     await page.goto(`${federation.at(1).adminUrl}/#/account`);
     await change(PASSWORD, chosen, `${chosen}!`);
-    await expect(page.getByText("The new passwords do not match.")).toBeVisible();
+    await expect(page.getByText('The new passwords do not match.')).toBeVisible();
     await change('not the password');
-    await expect(page.getByText("Your identity was not confirmed")).toBeVisible();
+    await expect(page.getByText('Your identity was not confirmed')).toBeVisible();
     await lookTwice(page, 'own-password');
   });
 
@@ -93,10 +93,10 @@ describe('when operators change their own password', () => {
     const elsewhere = await pageOf(1, '/cases');
     await change(PASSWORD);
     await expect(page.getByText('Password changed.')).toBeVisible();
-    await expect(elsewhere.getByRole('dialog', { name: "Your session has ended" })).toBeVisible();
+    await expect(elsewhere.getByRole('dialog', { name: 'Your session has ended' })).toBeVisible();
     await elsewhere.close();
     await change(PASSWORD);
-    await expect(page.getByText("Your identity was not confirmed")).toBeVisible();
+    await expect(page.getByText('Your identity was not confirmed')).toBeVisible();
     // Back to the one that proves who sits there below.
     const changed = page.waitForResponse((answer) => answer.url().endsWith('/me/password') && answer.ok());
     await change(chosen, PASSWORD);
@@ -106,29 +106,29 @@ describe('when operators change their own password', () => {
 
 describe('when guardians look at what holds', () => {
   it('says how many may be lost, be away or lie', async () => {
-    const bears = other.getByRole('region', { name: "Fault tolerance" });
+    const bears = other.getByRole('region', { name: 'Fault tolerance' });
     const numbers = await bears.locator('dd:nth-of-type(1)').allInnerTexts();
     // Two of three open a backup; its enrolment needs one more, and no liar is borne.
     expect(numbers).toEqual(['1 of 3', '1 of 3', '0 of 3', '0 of 3']);
   });
 
   it('changes the name once enough have compared and signed', async () => {
-    const changes = section(other, "Change the name or policies");
+    const changes = section(other, 'Change the name or policies');
     await changes.getByRole('button', { name: 'Propose a change' }).click();
-    await changes.getByLabel("Federation name").fill('Harbour mint');
-    await changes.getByLabel("Recovery waiting period").fill('48');
+    await changes.getByLabel('Federation name').fill('Harbour mint');
+    await changes.getByLabel('Recovery waiting period').fill('48');
     await lookTwice(other, 'terms-propose');
     await changes.getByRole('button', { name: 'Sign and propose' }).click();
     await stepUp(other);
     await expect(changes.getByText('Your guardian has signed.')).toBeVisible();
     await goTo(page, 'Federation');
-    const proposed = section(page, "Change the name or policies").locator('.admin-row');
+    const proposed = section(page, 'Change the name or policies').locator('.admin-row');
     await expect(proposed.getByText('Guardian 2 proposed this')).toBeVisible();
     const text = await proposed.innerText();
     for (const part of ['Harbour mint', 'Currently: ', '2 days', 'Currently: 0 seconds', '1 of 2 needed']) {
       expect(text).toContain(part);
     }
-    expect(text).not.toContain("Maximum backup size");
+    expect(text).not.toContain('Maximum backup size');
     await lookTwice(page, 'terms-sign');
     await hold(proposed, 'Hold to sign the change');
     await stepUp(page);
@@ -138,13 +138,13 @@ describe('when guardians look at what holds', () => {
   });
 
   it('gives owners the new name, and how to reach a guardian now', async () => {
-    await other.getByLabel("Contact details").fill('+41 44 000 00 00, ask for Nora');
-    await other.getByRole('button', { name: "Publish changes" }).click();
+    await other.getByLabel('Contact details').fill('+41 44 000 00 00, ask for Nora');
+    await other.getByRole('button', { name: 'Publish changes' }).click();
     await expect(section(page, 'Other guardians').getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
     const owner = await Person.with(browser);
     people.push(owner);
     const portal = await owner.open(`${federation.at(1).url}/#/`);
-    await portal.getByRole('link', { name: /Protect something/ }).click();
+    await portal.getByRole('link', { name: /^Protect a secret/ }).click();
     await portal.getByLabel(/^Invite code/).fill((await federation.createInvite()).code);
     await goOn(portal);
     await expect(portal.getByText('Harbour mint').first()).toBeVisible();

@@ -138,7 +138,7 @@ export async function sealFor(
 /** A claim: the same bytes for the same time and identity. */
 export function claimOf({ config }: TestFederation, identity: typeof IDENTITY, now: number): Promise<BuiltClaim> {
   const name = JSON.stringify([config.id, identity, now]);
-  const made = openedOnce.get(name) ?? buildClaim({ config, identity, contact: 'ada@example.org', now }, systemRng);
+  const made = openedOnce.get(name) ?? buildClaim({ config, identity, contact: '+41 44 555 01 01', now }, systemRng);
   openedOnce.set(name, made);
   return made;
 }

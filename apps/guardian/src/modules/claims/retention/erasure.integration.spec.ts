@@ -45,11 +45,11 @@ describeOnBothEngines('when what guardians know of people is no longer needed', 
         await carried('join'),
         await node.count('claims', 'identity_sealed IS NOT NULL'),
         await node.count('claim_names'),
-        // That it was let in, and that it has ended.
+        // The admission and the end, for the owner and for the claimant.
         await node.count('notices'),
       ];
       await later(90 * DAY);
-      expect(await known()).toEqual([1, 1, 1, 1, 2]);
+      expect(await known()).toEqual([1, 1, 1, 1, 4]);
       await later(1);
       expect(await known()).toEqual([0, 0, 0, 0, 0]);
       // A guardian who was away says something of it: nobody is told anew.

@@ -285,7 +285,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       const view = await node.cases.get(claimId);
       expect(view).toMatchObject({
         words: verificationWords(claimId),
-        identity: { ...IDENTITY, display: 'LOEWE / LOWE, ADA MARIA, 1984-02-29', contact: 'ada@example.org' },
+        identity: { ...IDENTITY, display: 'LOEWE / LOWE, ADA MARIA, 1984-02-29', contact: '+41 44 555 01 01' },
         identityStatus: 'matches',
         holdsBackup: true,
         approvals: 1,

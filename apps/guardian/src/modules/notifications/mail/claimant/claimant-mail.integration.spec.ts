@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto';
-import { buildClaim, type BuiltClaim, claimantMailTurns, type ClaimMailResponse } from '@wardkeep/protocol';
+import { buildClaim, type BuiltClaim, claimantMailTurns, type ClaimMailResponse, EMPTY_PLAN } from '@wardkeep/protocol';
 import { IDENTITY } from '../../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../../testing/databases.js';
-import { DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
+import { ASKS, DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
 import type { MailServer } from '../../../../testing/mail-server.js';
 import { OWN } from '../../../../testing/node-under-test.js';
 import { eventually } from '../../../../testing/test-federation.js';
@@ -95,7 +95,7 @@ describeOnBothEngines('mail to a claimant', (databases) => {
   it('reports a hold and a veto, and repeats nothing after a reshare', async () => {
     const { claim } = await certified();
     expect(await after(MINUTE)).toEqual([WAITING]);
-    await node.takeAs(node.others[0]!, 'hold', { claimId: claim.id });
+    await node.takeAs(node.others[0]!, 'hold', { claimId: claim.id, reason: 'a doubt' });
     expect(await after()).toEqual([expect.stringContaining('Your waiting period now ends on 15 January 2031')]);
     await node.moveOn(notified.sealed);
     expect(await after(MINUTE)).toEqual([]);
@@ -112,14 +112,14 @@ describeOnBothEngines('mail to a claimant', (databases) => {
   });
 
   it('does not count as reaching the owner', async () => {
-    await notified.stop();
-    notified = await startNotified(await databases.open(), undefined, { contact: '', mail: null, language: 'en' });
-    ({ node } = notified);
-    heirs = heirsOn(node);
-    server = await notified.start();
-    const { claim } = await certified();
+    const unreachable = { heirs: ASKS, plan: EMPTY_PLAN };
+    const sealed = await node.enrol('ada-again', undefined, unreachable);
+    const built = await admitted();
+    await heirs.certify(built, sealed);
+    await after();
     expect(await after(MINUTE)).toEqual([WAITING]);
-    expect((await node.standing.get(node.db, claim.id)).backups[0]?.state.heirs?.waiting?.isDoubled).toBe(true);
+    const { backups } = await node.standing.get(node.db, built.claim.id);
+    expect(backups.flatMap(({ state }) => state.heirs?.waiting?.doubledBy ?? [])).toEqual(['owner-not-told']);
   });
 
   it('is left to a guardian that has sent it, and remembered for others', async () => {
