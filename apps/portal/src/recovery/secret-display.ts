@@ -35,4 +35,4 @@ export function seedWordsOf(kind: string, text: string): readonly string[] | nul
 }
 
 /** Whether a passphrase has white space that a reader would not copy correctly. */
-export const hasHiddenSpace = (text: string): boolean => /^\s|\s$|\s\s|[^\S ]/u.test(text);
+export const hasHiddenSpace = (text: string): boolean => /^\s|\s$|\s\s|[^\S ]|\p{Cf}/u.test(text);
