@@ -106,7 +106,6 @@ export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summ
 export type { DocumentInput, DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
 export type { HeirsBackupStatus, JoinedHeir } from './claimant/claim/heirs-status.js';
 export { dropClaim } from './claimant/drop-claim.js';
-export { withoutMetadata } from './claimant/image-metadata.js';
 export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/open-claim.js';
 export { recover, type Recovered, type RecoverInput } from './claimant/recover.js';
 export { recallGuess, type RecalledGuess, type RecallGuessInput } from './claimant/recall-guess.js';

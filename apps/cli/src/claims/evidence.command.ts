@@ -1,4 +1,5 @@
-import { addEvidence, type DocumentInput, withoutMetadata } from '@wardkeep/client';
+import { addEvidence, type DocumentInput } from '@wardkeep/client';
+import { withoutMetadata } from '@wardkeep/client/node';
 import { EVIDENCE_KINDS, findEvidenceType, LIMITS } from '@wardkeep/protocol';
 import type { Command } from 'commander';
 import { basename } from 'node:path';

@@ -7,7 +7,7 @@ import { sendEvidence } from './send-evidence.js';
 
 /** Input to {@link addEvidence}. */
 export interface AddEvidenceInput {
-  /** PDF, PNG or JPEG. Images lose their metadata, unless they are damaged: `withoutMetadata` detects that. */
+  /** PDF, PNG or JPEG. Images lose their metadata, unless they are damaged. */
   readonly evidence: readonly DocumentInput[];
   /** Defaults to the newest claim of this device. */
   readonly claimId?: string;
@@ -27,6 +27,6 @@ export interface AddEvidenceInput {
 export async function addEvidence(context: ClientContext, input: AddEvidenceInput): Promise<EvidenceReport> {
   await cryptoReady();
   const { claimId } = await loadClaim(context, input.claimId);
-  await saveDocuments(context, claimId, sealDocuments(context, input.evidence));
+  await saveDocuments(context, claimId, await sealDocuments(context, input.evidence));
   return sendEvidence(context, claimId);
 }

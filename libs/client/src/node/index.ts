@@ -1,4 +1,5 @@
-/** Node.js entry point: a file-based device store. */
+/** Node.js entry point: a file-based device store, and the image stripper that the main entry point loads lazily. */
+export { withoutMetadata } from '../claimant/image-metadata.js';
 export { fileStore } from './file-store.js';
 export { makeFolder } from './make-folder.js';
 export type * from './deprecated.js';
