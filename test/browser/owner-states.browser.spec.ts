@@ -195,7 +195,7 @@ describe('when the browser may erase its storage', () => {
     expect(await textOfDownload(page, 'Save file')).toMatch(/^wardkeep/);
     await says('The key file is ready.');
     await page.reload();
-    await says('reports no open claim');
+    await says('has no claims to warn you about');
     expect(await warning().count()).toBe(0);
   });
 
@@ -206,7 +206,7 @@ describe('when the browser may erase its storage', () => {
       navigator.storage.persist = () => Promise.resolve(true);
     });
     await page.reload();
-    await says('reports no open claim');
+    await says('has no claims to warn you about');
     await expect(warning()).toBeHidden();
   });
 

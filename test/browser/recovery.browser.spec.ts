@@ -196,7 +196,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await hold(page.getByRole('alert', { name: 'Someone is claiming to be you' }), 'Stop this claim');
     await expect(page.getByText('Claim stopped')).toBeVisible();
     await goHome(page);
-    await expect(page.getByText('Valley mint reports no open claim by anyone else.')).toBeVisible();
+    await expect(page.getByText('Valley mint has no claims to warn you about.')).toBeVisible();
     await page.getByRole('link', { name: /^My backups/ }).click();
     await expect(page.getByText('3 of 3 guardians confirmed that they hold their part')).toBeVisible();
     expect(await page.getByRole('alert').count()).toBe(0);
