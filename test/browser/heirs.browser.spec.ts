@@ -272,7 +272,9 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     const owner = await Person.with(browser);
     const printing = await takeOver(owner, url(), device);
     await goToPath(printing, '/inheritance/letters');
-    await typeIdentity(printing, dead);
+    await printing.getByLabel('Your given names').fill(dead.givenNames);
+    await printing.getByLabel('Your surname').fill(dead.surname);
+    await printing.getByLabel('Your date of birth').fill(dead.dateOfBirth);
     await printing.getByRole('button', { name: 'Add to the sheet' }).click();
     await printing.getByText('Correct your name or date of birth').waitFor();
     const code = await scanCode(printing.getByRole('article').getByRole('img'));
