@@ -17,8 +17,11 @@ const isFilter = (text: string | null): text is FilterName => text !== null && O
 function CaseRow({ one, now }: { readonly one: CaseSummary; readonly now: number }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
+  const { stage, tasks } = progressOfCase(one);
+  // An owner can require more approvals than the quorum.
+  const isShort = one.approvals >= one.approvalsNeeded && (stage === 'voting' || one.needsVote);
   return (
-    <tr data-urgent={progressOfCase(one).tasks.length > 0}>
+    <tr data-urgent={tasks.length > 0}>
       <td>
         <Link to={`/cases/${one.claimId}`}>{one.name ?? t('case.nameUnreadable')}</Link>
         <Text component="span" display="block" size="sm" c="dimmed" mt={4} translate="no">
@@ -35,7 +38,9 @@ function CaseRow({ one, now }: { readonly one: CaseSummary; readonly now: number
       </td>
       <td data-label={t('inbox.columns.opened')}>{format.relative(Math.min(one.openedAt, now), now)}</td>
       <td data-label={t('inbox.columns.approvals')}>
-        {t('case.of', { count: one.approvals, needed: one.approvalsNeeded })}
+        {isShort
+          ? t('inbox.moreNeeded', { count: one.approvals })
+          : t('case.of', { count: one.approvals, needed: one.approvalsNeeded })}
         {one.ownDecision === null ? '' : ` · ${t(`inbox.own.${one.ownDecision}`)}`}
       </td>
       <td data-label={t('inbox.columns.assignee')}>{one.assignedTo ?? '–'}</td>
