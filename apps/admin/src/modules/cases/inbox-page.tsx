@@ -1,4 +1,4 @@
-import { Button, Chip, Group, Modal, Stack, Text, TextInput, UnstyledButton } from '@mantine/core';
+import { Box, Button, Chip, Group, Modal, Stack, Text, TextInput, UnstyledButton } from '@mantine/core';
 import { admissionCodeResponse, type CaseSummary, progressOfCase } from '@wardkeep/protocol';
 import { CopyText, EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
@@ -177,10 +177,16 @@ export default function InboxPage(): React.JSX.Element {
       <Chip.Group value={filter} onChange={(value) => setSearch({ show: value }, { replace: true })}>
         <Group gap="xs" role="radiogroup" aria-label={t('inbox.filter')}>
           {(Object.keys(FILTERS) as FilterName[]).map((name) => (
-            <Chip key={name} value={name} variant="outline">
-              {t(`inbox.filters.${name}`)}
-              {first === undefined ? '' : ` (${String(countOf(name, first))})`}
-            </Chip>
+            // On a phone, empty filters would push the cases off the screen.
+            <Box
+              key={name}
+              {...(name !== filter && first !== undefined && countOf(name, first) === 0 && { visibleFrom: 'sm' })}
+            >
+              <Chip value={name} variant="outline">
+                {t(`inbox.filters.${name}`)}
+                {first === undefined ? '' : ` (${String(countOf(name, first))})`}
+              </Chip>
+            </Box>
           ))}
         </Group>
       </Chip.Group>

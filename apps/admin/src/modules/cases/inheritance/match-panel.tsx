@@ -104,7 +104,6 @@ function MatchBackup({ one, backup, number, draft, onChange }: MatchBackupProps)
   return (
     <Fieldset legend={t('match.backup', { number, id: backup.backupId.slice(0, 8) })}>
       <Stack gap="sm">
-        <OwnerWords backup={backup} />
         {draft === undefined ? null : (
           <Checkbox
             label={t('match.tick')}
@@ -112,6 +111,7 @@ function MatchBackup({ one, backup, number, draft, onChange }: MatchBackupProps)
             onChange={(event) => onChange({ ...draft, isTicked: event.currentTarget.checked })}
           />
         )}
+        <OwnerWords backup={backup} />
         {draft?.isTicked === true && people.length > 0
           ? personsOf(one).map(({ id, identity }) => (
               <NativeSelect
