@@ -104,9 +104,9 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await page.getByLabel('Memorable information').fill('the red boat');
     await page.getByRole('button', { name: 'Open backup' }).click();
     await expect(page.getByText('That does not match')).toBeVisible();
-    await expect(page.getByText('9 attempts left')).toBeVisible();
+    await expect(page.getByText('9 attempts left', { exact: true })).toBeVisible();
     page = await claimant.reopen(page);
-    await expect(page.getByText('9 attempts left')).toBeVisible();
+    await expect(page.getByText('9 attempts left', { exact: true })).toBeVisible();
   });
 
   it('has the secret back, hidden until asked for, and renews it with all guardians back', async () => {
