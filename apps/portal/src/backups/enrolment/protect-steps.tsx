@@ -49,7 +49,8 @@ interface ProtectStepsProps {
 
 /** What the device knows about the owner from the replaced backup, the plan or earlier backups, in that order. */
 function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Heirs | null): OwnerDraft {
-  const inPlan = heirs === null || heirs.plan === null ? [] : backupIdsOf(heirs.plan);
+  const plan = heirs?.plan ?? null;
+  const inPlan = plan === null ? [] : backupIdsOf(plan);
   const all = own.overview.backups.filter(({ federationId }) => federationId === federation.federationId);
   const sources =
     replaces === undefined ? (inPlan.length > 0 ? inPlan : all.map(({ backupId }) => backupId)) : [replaces.backupId];
@@ -122,7 +123,10 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     enrolment.start({ secret: chosen, owner, memorable: isWill ? null : recovery.memorable, heirs, phrase, message });
   const keep = (next: DraftSecret): void => {
     // The held secret is in use while the phrase is being tested.
-    if (enrolment.isRunning) return wipeSecret(next);
+    if (enrolment.isRunning) {
+      wipeSecret(next);
+      return;
+    }
     if (held.current !== null) wipeSecret(held.current);
     held.current = next;
     setSecret(next);

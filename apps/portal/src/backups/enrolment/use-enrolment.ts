@@ -54,7 +54,10 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
       const plan = heirs?.plan ?? null;
       const wanted = heirs === null ? { ...draft.phrase, source: 'none' as const } : draft.phrase;
       const settled = await settlePhrase(client, wanted, { plan, backupId }, options);
-      if (settled.fault !== null) return onFault(settled.fault);
+      if (settled.fault !== null) {
+        onFault(settled.fault);
+        return;
+      }
       setAccepted(true);
       const { identity, contact, mail } = owner;
       const { language } = i18n;
