@@ -36,10 +36,11 @@ const ARGON2_SALT_BYTES = 16;
 const isSame = (a: Uint8Array, b: Uint8Array): boolean =>
   a.length === b.length && a.every((byte, at) => byte === b[at]);
 
+/** Derives the marker of a salt that contains a check of the secret phrase. */
 const markerOf = (planKey: SecretBytes, nonce: Uint8Array): Uint8Array =>
   hkdfSha512(planKey.reveal(), nonce, utf8('wardkeep/1/phrase-check-marker'), MARKER_BYTES);
 
-/** Costs one Argon2id call, so that the tag is no shortcut for a search of the phrase. */
+/** Derives the Argon2id salt of the secret phrase's check, which is slow so that it is no shortcut for a search. */
 async function tagOf(planKey: SecretBytes, nonce: Uint8Array, phrase: SecretBytes): Promise<Uint8Array> {
   const salt = hkdfSha512(planKey.reveal(), nonce, utf8('wardkeep/1/phrase-check-salt'), ARGON2_SALT_BYTES);
   const stretched = await stretchMemorable(phrase, salt);
