@@ -11,8 +11,6 @@ import type { ClaimantMessage } from './payloads.js';
 
 /** Longer than any mail outage. An obsolete message is dropped earlier, at delivery. */
 const LIFETIME_MS = 60 * 86_400_000;
-/** The end of a wait is known only once the nodes have tried to reach the owner, which halves it. */
-const OWNER_FIRST_MS = 10_000;
 
 /**
  * Queues the mail to claimants. A `claim-check` decides whether this guardian sends the current step, and a `claim-mail`
@@ -28,12 +26,11 @@ export class ClaimantQueueService {
 
   /** Queues one check for each step of a claim, however often the claim is evaluated. */
   async notifyDue(tx: Tx, snapshot: ClaimSnapshot): Promise<void> {
-    const { claim_id: claimId, kind } = snapshot.claim;
+    const { claim_id: claimId } = snapshot.claim;
     const now = this.clock.now();
     const step = findClaimantStep(claimantFactsOf(snapshot, now), now);
     if (step === null || !(await this.notifications.insertStep(tx, claimId, step.key, now))) return;
-    const at = kind === 'inheritance' && step.event === 'waiting' ? now + OWNER_FIRST_MS : now;
-    await this.queueCheck(tx, { claimId, since: at }, step.key, at);
+    await this.queueCheck(tx, { claimId, since: now }, step.key, now);
   }
 
   /** @param key - The step that the check is for. */

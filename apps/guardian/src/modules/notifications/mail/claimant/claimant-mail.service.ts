@@ -19,6 +19,8 @@ const TURN_MS = 10 * 60_000;
 const RECHECK_MS = 3_600_000;
 /** The pause between two checks while this node's view of the claim may be out of date. */
 const CATCH_UP_MS = 60_000;
+/** The end of a wait is known only once the nodes have tried to reach the owner, which halves it. */
+const OWNER_FIRST_MS = 10_000;
 /** Daily limit per address over all claims, because a claimant can give someone else's address. */
 const MAX_PER_DAY = 12;
 
@@ -55,6 +57,8 @@ export class ClaimantMailService {
       this.database.write((tx) => this.queue.queueCheck(tx, { claimId, since: from }, key, at));
     if (turn === 'behind') return checkAt(now + CATCH_UP_MS, since);
     if (!turn.isSent) {
+      const knownAt = turn.step.event === 'waiting' ? lastCertifiedAt(turn) + OWNER_FIRST_MS : 0;
+      if (now < knownAt) return checkAt(knownAt, knownAt);
       const ownTurnAt = since + turn.ahead * TURN_MS;
       if (turn.ahead > 0 && now < ownTurnAt) return checkAt(ownTurnAt, since);
       if (queuedKey !== key) return this.database.write((tx) => this.queue.queueMail(tx, { claimId, since }, key));
@@ -86,3 +90,6 @@ export class ClaimantMailService {
     return encodeBase64url(this.keystore.lookupHmac(utf8(`claim-mail/${text}`)));
   }
 }
+
+const lastCertifiedAt = ({ snapshot }: ClaimantTurn): number =>
+  Math.max(0, ...snapshot.backups.map(({ state }) => state.heirs?.certifiedAt ?? 0));
