@@ -93,8 +93,8 @@ describe('when operators sign in and vote', () => {
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: 'Your decision' })).toBeVisible();
-    await tabTo('Not yet');
+    await expect(page.getByRole('heading', { name: 'Your vote' })).toBeVisible();
+    await tabTo('Undecided');
     await page.keyboard.press('ArrowRight');
     await tabTo('Surname');
     await page.keyboard.type(identity.surname);
@@ -106,18 +106,18 @@ describe('when operators sign in and vote', () => {
     await page.keyboard.press('Space');
     await tabTo('Passport');
     await page.keyboard.press('Space');
-    for (const point of ['I spoke', 'The face', 'The person read', 'The person did not']) {
+    for (const point of ['I spoke', 'Their face', 'They read me', 'They did not seem']) {
       await tabTo(point);
       await page.keyboard.press('Space');
     }
-    await tabTo('Or type the six words');
+    await tabTo('Or type the verification words');
     await page.keyboard.type(words.join(' '));
     await page.keyboard.press('Enter');
     await expect(page.getByRole('dialog', { name: 'Confirm it’s you' })).toBeVisible();
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
-    await expect(page.getByText('You have approved this claim.')).toBeVisible();
+    await expect(page.getByText('You approved this claim.')).toBeVisible();
   });
 
   it('keeps what was typed when the login ends while a case is open', async () => {
