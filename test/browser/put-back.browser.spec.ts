@@ -134,9 +134,7 @@ describe('when another guardian was restored on its operator’s word', () => {
       const instances = [{ guardian: 2, generation: 2, isAttended: true }];
       await route.fulfill({ response, json: { ...((await response.json()) as object), instances } });
     });
-    await expect(
-      page.getByRole('status', { name: "Guardian 2 was restored without a quorum" }),
-    ).toBeVisible();
+    await expect(page.getByRole('status', { name: 'Guardian 2 was restored without a quorum' })).toBeVisible();
     const badge = page.getByText('restored without a quorum');
     expect(await badge.count()).toBe(1);
     expect(await page.getByRole('listitem').filter({ has: badge }).innerText()).toContain('2. Guardian 2');

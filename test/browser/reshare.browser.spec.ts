@@ -106,7 +106,7 @@ describe('when an administrator prepares a renewal', () => {
     await page.getByRole('checkbox', { name: '4. Guardian 4' }).check();
     const changes = section('Summary of changes');
     expect((await changes.innerText()).replaceAll('\n', ' ')).toMatch(
-      /Joins Guardian 5 Leaves Guardian 4 Stays, with new keys Guardian 1, Guardian 2,? and Guardian 3/,
+      /Joining Guardian 5 Leaving Guardian 4 Staying, with new keys Guardian 1, Guardian 2,? and Guardian 3/,
     );
     await expect(changes.getByText('Fault tolerance')).toBeVisible();
     await lookTwice('reshare-changes');
@@ -119,7 +119,7 @@ describe('when an administrator prepares a renewal', () => {
   it('proposes it, with the words that all compare', async () => {
     await page.getByRole('button', { name: 'Propose reshare' }).click();
     await stepUp(page);
-    await says('Guardian 1 proposes a renewal');
+    await says('Reshare proposed by Guardian 1');
     await says('Waiting for Guardian 2 and Guardian 3.');
     const { successor } = await newest(1);
     const words = page.getByRole('list', { name: 'Federation fingerprint' });
@@ -147,7 +147,7 @@ describe('when enough guardians call a renewal off', () => {
     await page.getByRole('button', { name: 'Add card' }).click();
     await page.getByRole('checkbox', { name: '4. Guardian 4' }).check();
     await page.getByRole('button', { name: 'Propose reshare' }).click();
-    await says('Guardian 1 proposes a renewal');
+    await says('Reshare proposed by Guardian 1');
   }, 120_000);
 });
 
@@ -167,7 +167,7 @@ describe('when a renewal goes on', () => {
     await says(/12,000 of 40,000 backups have new shares\. 1,\d{3} per minute, about 2[34] minutes left\./);
     await says(/^Waiting for Guardian 4 to deal new shares\. This wait ends on .* at the latest\.$/);
     await says('Guardian 3 cannot be trusted');
-    await says('Guardian 3 has voted for two different outcomes.');
+    await says('Guardian 3 voted for two different outcomes.');
     const saving = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Download proof' }).click();
     const { proofs } = JSON.parse(await readFile(await (await saving).path(), 'utf8')) as { proofs: object[] };
@@ -231,7 +231,7 @@ describe('when a renewal goes on', () => {
     await page.getByRole('radio', { name: 'Abort the reshare' }).check();
     expect([await compared.isChecked(), await settle.isDisabled()]).toEqual([false, true]);
     await compared.check();
-    await says('Guardian 2 has said something else');
+    await says('Guardian 2 chose a different outcome');
     expect(await settle.isDisabled()).toBe(true);
     await page.getByRole('checkbox', { name: 'I understand, and still choose a different outcome.' }).check();
     await lookTwice('reshare-differs');
@@ -252,7 +252,7 @@ describe('when a renewal goes on', () => {
 
   it('tells a viewer what is going on, and offers no button', async () => {
     const viewer = await pageOf(federation.at(1), '/renewal', 'vera');
-    await says('Guardian 1 proposes a renewal', viewer);
+    await says('Reshare proposed by Guardian 1', viewer);
     const names = ['Abort reshare', 'Hold to agree'];
     for (const name of names) expect(await viewer.getByRole('button', { name }).count()).toBe(0);
     await viewer.close();
@@ -262,7 +262,7 @@ describe('when a renewal goes on', () => {
 describe('when the others agree', () => {
   it('asks them on every screen, and has them compare the words first', async () => {
     const other = await pageOf(federation.at(2), '/cases');
-    const asked = other.getByRole('alert', { name: 'Guardian 1 asks you to agree to a renewal' });
+    const asked = other.getByRole('alert', { name: 'Guardian 1 asks you to agree to a reshare' });
     await expect(asked).toBeVisible();
     await lookTwice('reshare-asked', other);
     await asked.getByRole('link', { name: 'View the reshare' }).click();

@@ -26,7 +26,7 @@ const HEIR_OPTIONS = {
   '--heir-file <file>': 'your own identity as an heir (prompts if omitted)',
 } as const;
 const OPTIONS = {
-  '--contact <text>': 'how guardians can reach you; visible only to them. An email address in it gets updates',
+  '--contact <text>': 'how guardians can reach you to check your documents; visible only to them',
   '--evidence <file...>': 'documents for the guardians (PDF, PNG or JPEG); uploaded once a guardian requests them',
   '--admission-code <file>': "file with a guardian's one-time code, needed while too many claims are open",
   ...TARGET_OPTIONS,
