@@ -93,7 +93,7 @@ export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from 
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';
-export { toLabel } from './owner/secret-label.js';
+export { toLabel, withExtension } from './owner/secret-label.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';

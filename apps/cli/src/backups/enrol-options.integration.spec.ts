@@ -21,7 +21,7 @@ describe('when a secret is read from a file', () => {
   it.each([
     ['Rainy-abab-part1of2.vult', { label: ['phone'] }, { label: 'phone', fileName: 'Rainy-abab-part1of2.vult' }],
     ['will.pdf', { label: ['Will'], kind: ['will'] }, { label: 'Will', fileName: 'will.pdf' }],
-    ['seed.txt', { label: ['wallet'], kind: ['bip39'] }, { label: 'wallet', fileName: undefined }],
+    ['seed.txt', { label: ['wallet'], kind: ['bip39'] }, { label: 'wallet', fileName: 'seed.txt' }],
     ['Tre\u0301sor.kdbx', {}, { label: 'Tr\u00e9sor.kdbx' }],
     [`${'x'.repeat(100)}.kdbx`, {}, { label: `${'x'.repeat(75)}.kdbx` }],
   ])('names %s', async (name, given, expected) => {

@@ -49,7 +49,8 @@ export const BACKUP_OPTIONS = {
     'who can open the backup: recovery (you), inheritance (your heirs) or both (default: unchanged, or recovery)',
   '--policy-file <file>': 'release conditions and notes for guardians, in the format below (- for stdin)',
   '--phrase-file <file>': 'phrase that your executors must know (- for stdin; prompts if omitted)',
-  '--label <label...>': 'label of each secret (default: its file name); a file keeps its extension',
+  '--label <label...>':
+    'label of each secret, and its file name when recovered, so include any extension (default: its file name)',
   '--kind <kind...>': 'type of each secret, such as bip39, vault-share, nsec or will (default: file)',
   '--vault-password-file <file...>':
     'password of a Vultisig vault share, used only to identify it; the share stays encrypted and the password is not stored',
@@ -155,10 +156,9 @@ export async function readBackup(
   };
 }
 
-/** A seed or key from a `.txt` file is text rather than a file, so its label gets no extension. */
 function namesOf(file: string, label: string | undefined, kind = 'file'): Omit<SecretToEnrol, 'bytes'> {
-  const fileName = file === '-' || (kind !== 'file' && /\.txt$/i.test(file)) ? undefined : basename(file);
-  return { label: toLabel(label ?? (file === '-' ? '' : basename(file))) || 'secret', kind, fileName };
+  const fileName = file === '-' ? undefined : basename(file);
+  return { label: toLabel(label ?? fileName ?? '') || 'secret', kind, fileName };
 }
 
 /** Rejects options for a path that the backup will not have. Ignoring them would hide the mistake until recovery. */

@@ -103,11 +103,11 @@ describe('when a vault share was enrolled', () => {
     await expect(keep(laptop)).rejects.toThrowCode('VAULT_SHARES_TOGETHER');
   });
 
-  it('stores files and archives unchanged, under their label and extension', async () => {
+  it('stores files and archives unchanged, under their label', async () => {
     const secrets = [{ ...named('My passwords', 'x'), fileName: 'passwords.kdbx' }, zipOf(shareOf())];
     const { federationId } = (await readState({ store })).backups[0]!;
     expect((await nameVaultShares(device(), secrets, { federationId, backupId: null })).secrets).toEqual([
-      { label: 'My passwords.kdbx', kind: 'file', bytes: secrets[0]?.bytes },
+      { label: 'My passwords', kind: 'file', bytes: secrets[0]?.bytes },
       { label: 'shares.zip', kind: 'file', bytes: secrets[1]?.bytes },
     ]);
   });

@@ -13,7 +13,6 @@ import {
   type StoredBackup,
   type StoredVaultShare,
 } from '../internal/index.js';
-import { withExtension } from './secret-label.js';
 import type {
   ComparedShare,
   SecretToEnrol,
@@ -88,10 +87,10 @@ export async function nameVaultShares(
   }
   return {
     secrets: secrets.map((secret) => {
-      const { label, kind, bytes, fileName = '' } = secret;
+      const { label, kind, bytes } = secret;
       const share = shares.find((each) => each.secret === secret && each.inspection.isArchived !== true);
       return share === undefined
-        ? { label: withExtension(label, fileName), kind, bytes }
+        ? { label, kind, bytes }
         : { label: share.stored.fileName, kind: 'vault-share', bytes };
     }),
     vaultShares: shares.map(({ stored }) => stored),

@@ -1,4 +1,4 @@
-import type { SecretToEnrol, VaultShareConflict } from '@wardkeep/client';
+import { withExtension, type SecretToEnrol, type VaultShareConflict } from '@wardkeep/client';
 import type { SecretBytes } from '@wardkeep/crypto';
 import { normalizeMemorableText, type IdentityInput } from '@wardkeep/protocol';
 
@@ -17,7 +17,13 @@ export interface DraftSecret {
 
 /** The passphrase is a secret of its own, so that every release shows it unchanged and apart from the words. */
 export function secretsOf({ kind, label, bytes, passphrase, fileName, password }: DraftSecret): SecretToEnrol[] {
-  const secret = { kind, label, bytes, fileName, password };
+  const secret = {
+    kind,
+    label: fileName === undefined ? label : withExtension(label, fileName),
+    bytes,
+    fileName,
+    password,
+  };
   return passphrase === undefined ? [secret] : [secret, { kind: 'bip39-passphrase', ...passphrase }];
 }
 
@@ -29,8 +35,6 @@ export function wipeSecret(secret: DraftSecret | null): void {
   secret?.bytes.wipe();
   secret?.passphrase?.bytes.wipe();
 }
-
-export { MAX_LABEL_LENGTH as LABEL_LENGTH } from '@wardkeep/client/browser';
 
 export interface Person {
   readonly identity: IdentityInput;

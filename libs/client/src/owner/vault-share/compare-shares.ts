@@ -7,10 +7,7 @@ import { mayShareVault } from './vault-file-name.js';
 
 /** A secret to include in a backup. */
 export interface SecretToEnrol extends BackupSecret {
-  /**
-   * Name of the file that the secret was read from. Its extension is appended to the label, and it identifies an
-   * encrypted vault share.
-   */
+  /** Name of the file that the secret was read from, which identifies an encrypted vault share. */
   readonly fileName?: string | undefined;
   /** Password of an encrypted vault share, used only to identify it. It is not stored; the file stays encrypted. */
   readonly password?: string | undefined;
