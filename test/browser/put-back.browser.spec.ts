@@ -185,7 +185,7 @@ describe('when an administrator makes a share file', () => {
 
 describe('when no server is left', () => {
   it('opens a backup from the disk, with the network off, and says what is wrong with which file', async () => {
-    const owner = await enrolPerson(federation);
+    const owner = await enrolPerson(federation, { seed: `${'abandon '.repeat(11)}about` });
     await enrolPerson(federation, { identity: owner.identity, memorable: 'of another backup' });
     const shares: string[] = [];
     for (const index of [1, 2]) {
