@@ -198,7 +198,8 @@ describe('when the owner has further backups', () => {
     await says('Waiting period: 60 days.');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     await heading('Plan de herencia');
-    expect(await englishOn(page)).toEqual([]);
+    // A backup keeps the name that it was given in English.
+    expect(await englishOn(page)).toEqual(['Wallet seed']);
     await page.getByLabel('Idioma', { exact: true }).selectOption('en');
   });
 
