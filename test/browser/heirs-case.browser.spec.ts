@@ -171,7 +171,7 @@ describe('when a quorum has approved', () => {
     await other('match', { seen: [...seen, { kind: 'appointment', digest: null }], backups });
     await says('More guardians must see all required documents.');
     expect(await page.getByLabel('On paper: proof of identity').isChecked()).toBe(true);
-    await page.getByLabel('On paper: appointment of an heir or executor').check();
+    await page.getByLabel('On paper: proof of appointment').check();
     await signed('match', () => hold(page, 'Hold to sign again'));
     await says('All conditions are met. The waiting period is running.');
     await says(/^Until /);
