@@ -81,7 +81,7 @@ describe('when somebody keeps the portal on their device', () => {
   it('keeps what the guardian says that it serves', async () => {
     await page.getByText('About this page').click();
     await page.getByRole('button', { name: 'Keep an offline copy' }).click();
-    await says('Your offline copy has this checksum');
+    await says('Your offline copy has this digest');
     await says((await served()).digest);
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready;

@@ -285,7 +285,7 @@ describe('when somebody shows a code', () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
-    await says('Portal checksum');
+    await says('Portal digest');
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
     await takePicture(code);
