@@ -77,8 +77,8 @@ describe('when heirs open a claim', () => {
 
   it('asks for a vote once they were let in, and shows their documents by kind', async () => {
     await page.getByRole('button', { name: 'Admit claim' }).click();
-    await expectAtTop(page.locator('label').filter({ hasText: /^Approve$/ }));
     await says('needs your vote');
+    await expectAtTop(page.locator('label').filter({ hasText: /^Approve$/ }));
     await sendPapers(claim);
     await expect(page.getByRole('button', { name: 'View' }).nth(1)).toBeVisible();
     const kinds = section('Documents')
