@@ -191,7 +191,7 @@ describe('when a claim is scanned', () => {
     const code = page.getByLabel('Claim code or link');
     await code.fill('a wrong one');
     await page.getByRole('button', { name: 'Open case' }).click();
-    await expect(page.getByText('There is no whole code of a claim in this')).toBeVisible();
+    await expect(page.getByText('This is not a complete claim code')).toBeVisible();
     await reviewer.look(page, 'find-case');
     await code.fill(claim);
     await page.getByRole('button', { name: 'Open case' }).click();
