@@ -41,7 +41,7 @@ async function pagesOn(tab: Page): Promise<number[]> {
 async function scanPrint(): Promise<string> {
   await page.emulateMedia({ media: 'print' });
   const text = await scanCode(sheets().first().getByRole('img'));
-  await page.emulateMedia({ media: 'screen' });
+  await page.emulateMedia({ media: null });
   return text;
 }
 

@@ -33,7 +33,7 @@ let words: readonly string[];
 
 const heading = (page: Page, name: string): Promise<void> =>
   expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
-const field = (page: Page) => page.getByLabel(/^Invite code/);
+const field = (page: Page) => page.getByLabel(/^(Invite code|Code or guardian)/);
 const wordsOn = (page: Page, name: string): Promise<string[]> =>
   page.getByRole('list', { name }).getByRole('listitem').allInnerTexts();
 const codeOf = (link: string): string => new URL(link).hash.slice(1);

@@ -43,7 +43,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when somebody looks for their guardians', () => {
-  const field = () => page.getByLabel(/^Invite code/);
+  const field = () => page.getByLabel(/^(Invite code|Code or guardian)/);
 
   it.each([
     ['http://guardian.example', 'This address is not secure'],
