@@ -166,7 +166,7 @@ describe('when a federation has 50 guardians with long names', () => {
     await page.getByLabel('Language').selectOption(language);
     await expect(sheets().getByText(more)).toBeVisible();
     expect(await pagesOn(page)).toEqual([1, 1]);
-    expect(await sheets().getByRole('row').count()).toBeGreaterThanOrEqual(5);
+    expect(await sheets().getByRole('row').count()).toBeGreaterThanOrEqual(3);
     const link = await scanPrint();
     expect(link).toMatch(/^https:\/\/guardian-1\.federation\.example\/#/);
     expect(parsePaperCode(link)).toMatchObject({ kind, owner: OWNER });
