@@ -23,10 +23,13 @@ const uploadByStream: Upload = (url, init, body, onSent) => {
   let sent = 0;
   const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
     onSent(sent);
-    if (sent === body.size) return controller.close();
+    if (sent === body.size) {
+      controller.close();
+      return;
+    }
     const chunk = new Uint8Array(await body.slice(sent, sent + CHUNK_BYTES).arrayBuffer());
     sent += chunk.length;
-    return controller.enqueue(chunk);
+    controller.enqueue(chunk);
   };
   const headers = { ...init.headers, 'content-length': String(body.size) };
   const streamed = { ...init, headers, body: new ReadableStream({ pull }, { highWaterMark: 0 }), duplex: 'half' };
