@@ -89,7 +89,7 @@ export {
 } from './owner/inspect-vault-shares.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
-export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/phrase-check.js';
+export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';

@@ -18,7 +18,7 @@ import type { ExecutorInput, NamedExecutors } from '../owner/name-executors.js';
 import type { ClaimOpened, OpenClaimInput } from '../claimant/open-claim.js';
 import type { PolicyChange } from '../owner/change-policy.js';
 import type { FetchedPolicy } from '../owner/fetch-policy.js';
-import type { SecretPhraseMatch, SecretPhraseTest } from '../owner/phrase-check.js';
+import type { SecretPhraseMatch, SecretPhraseTest } from '../owner/test-secret-phrase.js';
 import type { OwnPolicy } from '../owner/read-policy.js';
 import type { EvidenceReport } from '../claimant/claim/documents.js';
 import type { AddEvidenceInput } from '../claimant/add-evidence.js';

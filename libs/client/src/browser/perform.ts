@@ -26,7 +26,7 @@ import { fetchPolicy } from '../owner/fetch-policy.js';
 import { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { nameExecutors } from '../owner/name-executors.js';
-import { testSecretPhrase } from '../owner/phrase-check.js';
+import { testSecretPhrase } from '../owner/test-secret-phrase.js';
 import { readPolicy } from '../owner/read-policy.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { rotate } from '../owner/rotate.js';

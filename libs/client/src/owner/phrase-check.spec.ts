@@ -28,7 +28,8 @@ import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
 import { memoryStore, type ClientContext } from '../internal/index.js';
 import { join } from '../join.js';
 import { enrol } from './enrol.js';
-import { buildCheckedSalt, testSecretPhrase } from './phrase-check.js';
+import { buildCheckedSalt } from './phrase-check.js';
+import { testSecretPhrase } from './test-secret-phrase.js';
 import { rotate } from './rotate.js';
 
 const PHRASE = 'under the old oak';

@@ -1,30 +1,10 @@
 /**
- * Lets the owner test a secret phrase against a backup without storing the phrase (ADR 40).
+ * A check of the secret phrase, hidden in the inheritance path's salt (ADR 40).
  *
- * The inheritance path's salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from random bytes.
+ * The salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from random bytes.
  */
-import {
-  concatBytes,
-  cryptoReady,
-  decodeBase64url,
-  hkdfSha512,
-  utf8,
-  type Rng,
-  type SecretBytes,
-} from '@wardkeep/crypto';
-import {
-  normalizeMemorable,
-  parseEnvelopeOf,
-  planKeyOf,
-  stretchMemorable,
-  wipeStretched,
-  type BackupId,
-  type FederationId,
-} from '@wardkeep/protocol';
-import type { ClientContext } from '../internal/index.js';
-import { findBundlePlanKey } from './bundle-plan-key.js';
-import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
-import { openOwnBackup } from './owner-statement.js';
+import { concatBytes, hkdfSha512, utf8, type Rng, type SecretBytes } from '@wardkeep/crypto';
+import { stretchMemorable, wipeStretched } from '@wardkeep/protocol';
 
 const NONCE_BYTES = 8;
 /** Tells a salt with a check from a random one. */
@@ -55,47 +35,17 @@ export async function buildCheckedSalt(planKey: SecretBytes, phrase: SecretBytes
   return concatBytes(nonce, markerOf(planKey, nonce), await tagOf(planKey, nonce, phrase));
 }
 
-/** Input to {@link testSecretPhrase}. */
-export interface SecretPhraseTest {
-  readonly backupId: BackupId;
-  /** The phrase as typed. */
-  readonly phrase: string;
-  /** Optional if the device has joined only one federation. */
-  readonly federationId?: FederationId | undefined;
-}
-
-/** `unknown` means that the backup has no phrase, or that an earlier release made its newest version. */
-export type SecretPhraseMatch = 'match' | 'mismatch' | 'unknown';
-
 /**
- * Tests whether a phrase is the one that opens an own backup for heirs. Use it before giving another backup the same
- * phrase. The phrase stays on the device, and no guess is spent.
- *
- * @example
- * ```ts
- * if ((await testSecretPhrase(context, { backupId, phrase })) === 'mismatch') throw new Error('not the same phrase');
- * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeMemorable`
+ * @param phrase - normalised
+ * @returns null if the salt holds no check under any of the keys
  */
-export async function testSecretPhrase(context: ClientContext, test: SecretPhraseTest): Promise<SecretPhraseMatch> {
-  await cryptoReady();
-  const { backupId } = test;
-  const { federation, stored, owner } = await openOwnBackup(context, backupId, test.federationId);
-  // Another device of the owner may have changed the phrase.
-  const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
-  const path = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance;
-  if (path?.unlock !== 'phrase') return 'unknown';
-  const salt = decodeBase64url(path.salt);
+export async function matchesCheckedSalt(
+  salt: Uint8Array,
+  planKeys: readonly SecretBytes[],
+  phrase: SecretBytes,
+): Promise<boolean | null> {
   const nonce = salt.subarray(0, NONCE_BYTES);
   const marker = salt.subarray(NONCE_BYTES, -TAG_BYTES);
-  const phrase = normalizeMemorable(test.phrase);
-  // Between a recovery and the renewal, the version still has the former owner's plan key.
-  const keys = [planKeyOf(owner.key, backupId), await findBundlePlanKey(stored, owner)].filter((key) => key !== null);
-  try {
-    const planKey = keys.find((key) => isSame(markerOf(key, nonce), marker));
-    if (planKey === undefined) return 'unknown';
-    return isSame(await tagOf(planKey, nonce, phrase), salt.subarray(-TAG_BYTES)) ? 'match' : 'mismatch';
-  } finally {
-    for (const secret of [phrase, ...keys]) secret.wipe();
-  }
+  const planKey = planKeys.find((key) => isSame(markerOf(key, nonce), marker));
+  return planKey === undefined ? null : isSame(await tagOf(planKey, nonce, phrase), salt.subarray(-TAG_BYTES));
 }

@@ -1,0 +1,50 @@
+/** Lets the owner test a secret phrase against a backup without storing the phrase. */
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
+import { normalizeMemorable, parseEnvelopeOf, planKeyOf, type BackupId, type FederationId } from '@wardkeep/protocol';
+import type { ClientContext } from '../internal/index.js';
+import { findBundlePlanKey } from './bundle-plan-key.js';
+import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
+import { openOwnBackup } from './owner-statement.js';
+import { matchesCheckedSalt } from './phrase-check.js';
+
+/** Input to {@link testSecretPhrase}. */
+export interface SecretPhraseTest {
+  readonly backupId: BackupId;
+  /** The phrase as typed. */
+  readonly phrase: string;
+  /** Optional if the device has joined only one federation. */
+  readonly federationId?: FederationId | undefined;
+}
+
+/** `unknown` means that the backup has no phrase, or that an earlier release made its newest version. */
+export type SecretPhraseMatch = 'match' | 'mismatch' | 'unknown';
+
+/**
+ * Tests whether a phrase is the one that opens an own backup for heirs. Use it before giving another backup the same
+ * phrase. The phrase stays on the device, and no guess is spent.
+ *
+ * @example
+ * ```ts
+ * if ((await testSecretPhrase(context, { backupId, phrase })) === 'mismatch') throw new Error('not the same phrase');
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeMemorable`
+ */
+export async function testSecretPhrase(context: ClientContext, test: SecretPhraseTest): Promise<SecretPhraseMatch> {
+  await cryptoReady();
+  const { backupId } = test;
+  const { federation, stored, owner } = await openOwnBackup(context, backupId, test.federationId);
+  // Another device of the owner may have changed the phrase.
+  const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
+  const path = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance;
+  if (path?.unlock !== 'phrase') return 'unknown';
+  const phrase = normalizeMemorable(test.phrase);
+  // Between a recovery and the renewal, the version still has the former owner's plan key.
+  const keys = [planKeyOf(owner.key, backupId), await findBundlePlanKey(stored, owner)].filter((key) => key !== null);
+  try {
+    const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase);
+    if (matches === null) return 'unknown';
+    return matches ? 'match' : 'mismatch';
+  } finally {
+    for (const secret of [phrase, ...keys]) secret.wipe();
+  }
+}
