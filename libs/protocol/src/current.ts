@@ -9,6 +9,7 @@ export { isMailAddress, mailAddressField, parseMailAddress } from './input/mail-
 export { findPassphraseFault, normalizePassphrase, parseNewPassphrase, passphraseForms } from './input/passphrase.js';
 export { isStrayFile } from './input/stray-files.js';
 export { findDocumentFormat, findText, parseTextFile, visibleLines } from './input/text-file.js';
+export { findUrl } from './input/url.js';
 
 // Statements
 export {

@@ -54,10 +54,15 @@ function writeCount(count: number, name: string): string {
 }
 
 /** Section 3.3.13 allows only ASCII in a URI and has no escapes; `href` encodes the rest. */
-const linkLines = (link: string): string[] => [
-  `LOCATION:${escapeText(link)}`,
-  ...(URL.canParse(link) ? [`URL:${new URL(link).href}`] : []),
-];
+function linkLines(link: string): string[] {
+  const location = `LOCATION:${escapeText(link)}`;
+  try {
+    return [location, `URL:${new URL(link).href}`];
+  } catch {
+    // Not a URL. `URL.canParse` cannot tell: once optimised, Node.js 20's rejects hosts with letters such as ó.
+    return [location];
+  }
+}
 
 /** `randomUUID` needs a secure context, and the admin app may be opened without one. */
 const randomId = (): string =>

@@ -1,4 +1,5 @@
 /** Parses guardian addresses as users type or paste them. */
+import { findUrl } from '../../input/url.js';
 import { ProtocolError } from '../../errors.js';
 import { isNodeUrl } from '../../statements/fields.js';
 
@@ -49,8 +50,9 @@ export function looksLikeAddress(text: string): boolean {
 export function parseNodeAddress(text: string): string {
   const address = tidy(text);
   const full = SCHEME.test(address) ? address : `${ON_THIS_MACHINE.test(address) ? 'http' : 'https'}://${address}`;
-  if (!isShaped(address) || !URL.canParse(full)) throw invalid();
-  const { protocol, username, password, host, pathname } = new URL(full);
+  const parsed = isShaped(address) ? findUrl(full) : null;
+  if (parsed === null) throw invalid();
+  const { protocol, username, password, host, pathname } = parsed;
   const url = `${protocol}//${host}${pathname.replace(/\/+$/, '')}`;
   if (username !== '' || password !== '' || url.length > 200) throw invalid();
   if (isNodeUrl(url)) return url;
