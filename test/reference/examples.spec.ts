@@ -21,6 +21,8 @@ declare const identity: IdentityInput, misspelled: IdentityInput, sister: Identi
 declare const backupId: BackupId, secrets: SecretToEnrol[], consensusMeta: FedimintMeta;
 declare const invite: string, address: string, memorable: string, mnemonic: string, passphrase: string, phrase: string;
 declare const text: string, codeFromClaimant: string, codeOnTheKit: string, wordsFromGuardian: string, wordsOnPaper: string;
+declare const claimId: string, typed: string;
+declare function warn(message: string): void;
 declare const paths: string[], photo: Uint8Array, file: { name: string; bytes: Uint8Array }, signal: AbortSignal;
 declare const registration: ServiceWorkerRegistration, applicationServerKey: string;
 declare const keychain: { set(key: string, value: string): Promise<void> };

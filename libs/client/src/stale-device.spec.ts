@@ -7,6 +7,7 @@ import {
   PUBLIC_ROUTES,
   verificationWords,
   type BackupId,
+  type StatementId,
   type SubmitStatementsRequest,
 } from '@wardkeep/protocol';
 import {
@@ -56,6 +57,23 @@ const undecided: Fault = async (sent, next) => {
   return { ...answer, body: { ...(answer.body as object), status: 'open', votes: [], backups: [] } };
 };
 
+/** Without a stored guess, `recallGuess` asks nobody. The guess is planted, because making one would update the device. */
+async function recallStoredGuess(device: client.ClientContext): Promise<unknown> {
+  const guess = {
+    manifestId: OTHER_CLAIM as StatementId,
+    path: 'recovery',
+    attempt: 1,
+    alpha: 'A'.repeat(43),
+    blind: SecretBytes.from(new Uint8Array(32)),
+    status: 'wrong',
+  } as const;
+  const { claims } = await client.changeState(device, (state) => ({
+    ...state,
+    claims: state.claims.map((claim) => ({ ...claim, attempts: [guess] })),
+  }));
+  return client.recallGuess(device, { claimId: claims[0]!.claimId, memorable: MEMORABLE });
+}
+
 type Row = readonly [
   name: OperationName,
   /** Where the newcomer must be asked. */
@@ -76,6 +94,12 @@ const OWNER: readonly Row[] = [
     'takePushes',
     'checkUp',
     (device) => client.subscribeToPush(device, { endpoint: 'https://push.example/a', page: NEWCOMER }),
+    [],
+  ],
+  [
+    'testSecretPhrase',
+    'checkUp',
+    (device, backupId) => client.testSecretPhrase(device, { backupId, phrase: MEMORABLE }),
     [],
   ],
   ['fetchPolicy', 'checkUp', (device, backupId) => client.fetchPolicy(device, backupId), []],
@@ -109,6 +133,7 @@ const CLAIMANT: readonly Row[] = [
   ['joinStatus', 'queryClaim', (device) => client.joinStatus(device), [undecided]],
   ['addEvidence', 'nameEvidence', (device) => client.addEvidence(device, { evidence }), [undecided]],
   ['sendEvidence', 'queryClaim', (device) => client.sendEvidence(device), [undecided]],
+  ['recallGuess', 'queryClaim', recallStoredGuess, []],
   ['withdrawClaim', 'carry', (device) => client.withdrawClaim(device), []],
   ['recover', 'carry', (device) => client.recover(device, { memorable: MEMORABLE, afterwards: 'install' }), []],
 ];

@@ -40,7 +40,10 @@ export interface OpenedItems {
  * const { opened, untried } = await openItems({
  *   items: backups.filter(({ status }) => status === 'releasable'),
  *   known: await recallGuess(context, { claimId, memorable }),
- *   open: async ({ manifestId }) => save(await recover(context, { claimId, backup: manifestId, memorable })),
+ *   open: async ({ manifestId }) => {
+ *     const { secrets } = await recover(context, { claimId, backup: manifestId, memorable });
+ *     await saveToWallet(secrets);
+ *   },
  * });
  * ```
  */

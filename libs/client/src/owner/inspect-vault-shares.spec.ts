@@ -108,7 +108,7 @@ describe('when a vault share was enrolled', () => {
     const { federationId } = (await readState({ store })).backups[0]!;
     expect((await nameVaultShares(device(), secrets, { federationId, backupId: null })).secrets).toEqual([
       { label: 'My passwords', kind: 'file', bytes: secrets[0]?.bytes },
-      { label: 'shares.zip', kind: 'file', bytes: secrets[1]?.bytes },
+      { label: 'shares', kind: 'file', bytes: secrets[1]?.bytes },
     ]);
   });
 

@@ -165,7 +165,7 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
   it('goes on without a second question, and notifies the owner of that backup', async () => {
     await second.admin('POST', '/reshares/consent', { reshareId });
     await eventually(async () => (await shownBy(first))!.erased.includes(1) && mails.length > 0);
-    expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup is lost/)]);
+    expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup was lost/)]);
   });
 
   it('stops contacting the lost guardian', async () => {
