@@ -252,14 +252,14 @@ describe('when mail is set up', () => {
     await page.getByLabel('Host').fill('mail.example.org');
     await page.getByLabel('Encryption').selectOption('none');
     await page.getByLabel('Sender').fill('node@example.org');
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await says('A remote mail server requires encryption');
   });
 
   it('takes a sender with a name, and says what a sender looks like', async () => {
     const sender = page.getByLabel('Sender');
     await sender.fill('Ada <ada@example>');
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await says('Enter an email address, optionally with a name: Ada <ada@example.org>.');
     await sender.fill('Ada <ada@example.org>');
   });
@@ -268,7 +268,7 @@ describe('when mail is set up', () => {
     const { port } = server.server.address() as AddressInfo;
     await page.getByLabel('Host').fill('127.0.0.1');
     await page.getByLabel('Port').fill(String(port));
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
     await page.getByRole('button', { name: 'Send test email' }).click();
     await says('The mail server accepted the email.');
@@ -277,7 +277,7 @@ describe('when mail is set up', () => {
     await reviewer.look(page, 'mail-sent');
     await page.getByLabel('Port').fill('1');
     const saved = page.waitForResponse((answer) => answer.url().endsWith('/mail') && answer.ok());
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await saved;
     await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
     await page.getByRole('button', { name: 'Send test email' }).click();

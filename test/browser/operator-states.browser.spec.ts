@@ -288,7 +288,7 @@ describe('when cases are many', () => {
     await page.getByRole('link', { name: 'All cases' }).click();
     const expected = {
       Released: 1,
-      Closed: 1,
+      Closed: 2,
       Vetoed: 1,
       'Ready to collect': 1,
       'Waiting for others': 0,
@@ -301,8 +301,8 @@ describe('when cases are many', () => {
       expect(await page.locator('.admin-cases tbody tr').count()).toBe(count);
     }
     await reviewer.look(page, 'inbox');
-    await page.getByText(/^Closed \(1\)$/).click();
-    await says(/^1 case$/);
+    await page.getByText(/^Closed \(2\)$/).click();
+    await says(/^2 cases$/);
     await reviewer.look(page, 'inbox-closed');
   });
 

@@ -135,7 +135,7 @@ describe('when another guardian was restored on its operator’s word', () => {
       await route.fulfill({ response, json: { ...((await response.json()) as object), instances } });
     });
     await expect(page.getByRole('status', { name: 'Guardian 2 was restored without a quorum' })).toBeVisible();
-    const badge = page.getByText('restored without a quorum');
+    const badge = page.getByText('restored without a quorum', { exact: true });
     expect(await badge.count()).toBe(1);
     expect(await page.getByRole('listitem').filter({ has: badge }).innerText()).toContain('2. Guardian 2');
     await lookTwice('attended');

@@ -123,7 +123,7 @@ describe('when guardians look at what holds', () => {
     await expect(changes.getByText('Your guardian has signed.')).toBeVisible();
     await goTo(page, 'Federation');
     const proposed = section(page, 'Change the name or policies').locator('.admin-row');
-    await expect(proposed.getByText('Guardian 2 proposed this')).toBeVisible();
+    await expect(proposed.getByText('Proposed by Guardian 2')).toBeVisible();
     const text = await proposed.innerText();
     for (const part of ['Harbour mint', 'Currently: ', '2 days', 'Currently: 0 seconds', '1 of 2 needed']) {
       expect(text).toContain(part);

@@ -49,11 +49,11 @@ describe('the early format in a browser', () => {
     await page.getByLabel('Surname').fill(OWNERS.testator.surname);
     await page.getByLabel('Given names').fill(OWNERS.testator.givenNames);
     await page.getByLabel('Date of birth').fill(OWNERS.testator.dateOfBirth);
-    await page.getByLabel('What the owner typed so that only they can open it').fill('words of the owner');
-    await page.getByRole('button', { name: 'Open the backup' }).click();
+    await page.getByLabel("Owner's memorable information").fill('words of the owner');
+    await page.getByRole('button', { name: 'Open backup' }).click();
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: 100_000 }),
-      page.getByRole('button', { name: 'Save as a file' }).click({ timeout: 100_000 }),
+      page.getByRole('button', { name: 'Save as file' }).click({ timeout: 100_000 }),
     ]);
     expect(readFileSync(await download.path(), 'utf8')).toBe('the will');
   }, 120_000);

@@ -33,9 +33,9 @@ export class PortalUser {
   ): Promise<{ kit: string; sheets: string }> {
     await enrolNote(this.page, invite, owner);
     const kit = await this.#savePage();
-    await this.page.getByRole('link', { name: 'Split it over several sheets' }).click();
-    await this.page.getByLabel('What else is to come back?').fill(kitNote);
-    await this.page.getByRole('button', { name: 'Make the sheets' }).click();
+    await this.page.getByRole('link', { name: 'Split the kit into several sheets' }).click();
+    await this.page.getByLabel('Private note (optional)').fill(kitNote);
+    await this.page.getByRole('button', { name: 'Create sheets' }).click();
     await this.page.getByRole('heading', { name: 'Your sheets', exact: true }).waitFor();
     return { kit, sheets: await this.#savePage() };
   }
@@ -48,9 +48,9 @@ export class PortalUser {
   /** Imports the `state.json` of a CLI, and saves the letters of one of its backups. */
   async saveLetters(state: Buffer, backupId: string): Promise<string> {
     await this.page.goto(`${this.url}/#/move`);
-    await this.page.getByLabel('Or paste what is in it').fill(`wardkeep-state-plain:1:${state.toString('base64url')}`);
-    await this.page.getByRole('button', { name: 'Take it over' }).click();
-    await this.page.getByText('This device has taken over').waitFor();
+    await this.page.getByLabel('Or paste its contents').fill(`wardkeep-state-plain:1:${state.toString('base64url')}`);
+    await this.page.getByRole('button', { name: 'Import keys' }).click();
+    await this.page.getByText('Keys imported').waitFor();
     await this.page.goto(`${this.url}/#/backups/${backupId}/letters`);
     return this.#savePage();
   }
@@ -64,7 +64,7 @@ export class PortalUser {
 
   async #savePage(): Promise<string> {
     const saving = this.page.waitForEvent('download');
-    await this.page.getByRole('button', { name: 'Save as a page' }).click();
+    await this.page.getByRole('button', { name: 'Download' }).click();
     return text(await (await saving).createReadStream());
   }
 }

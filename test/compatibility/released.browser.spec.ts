@@ -54,9 +54,9 @@ describe.each(listReleases())('the browser state of release $name', (release) =>
 
   it('shows the owner the backup and the open claim', async () => {
     const page = await openWith('owner.json', '/backups');
-    await expect(page.getByRole('heading', { name: 'My backup' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'My backups' })).toBeVisible();
     await expect(page.getByText(/3 of 4 guardians/).first()).toBeVisible();
-    await expect(page.getByRole('alert', { name: 'Somebody is claiming to be you' })).toBeVisible();
+    await expect(page.getByRole('alert', { name: 'Someone is claiming to be you' })).toBeVisible();
     await page.close();
   });
 
@@ -69,9 +69,9 @@ describe.each(listReleases())('the browser state of release $name', (release) =>
       identity,
     );
     const page = await openWith('claimant.json', `/claims/${claimId}`);
-    await page.getByLabel('Memorable information').fill(memorable);
-    await page.getByRole('button', { name: 'Try it' }).click();
-    await page.getByRole('button', { name: 'Show' }).click();
+    await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await page.getByRole('button', { name: 'Show', exact: true }).click();
     expect([btoa(await page.locator('pre').innerText())]).toEqual(Object.values(secrets));
   });
 });
