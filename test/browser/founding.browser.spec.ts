@@ -84,7 +84,7 @@ describe('when five operators found a federation in their browsers', () => {
     await paste('<script>alert(1)</script>');
     await expect(first.getByText('This is not a complete guardian card')).toBeVisible();
     await paste(cards[0] ?? '');
-    await expect(first.getByText('This is your own card')).toBeVisible();
+    await expect(first.getByText('Your own card is already included')).toBeVisible();
     for (const [at, card] of cards.slice(1).entries()) {
       await paste(card);
       await expect(first.getByText(new RegExp(`^${String(at + 1)} cards? added$`))).toBeVisible();
@@ -145,7 +145,7 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(tabAt(4).getByText('4 of 5 have signed')).toBeVisible();
     await compare(tabAt(4));
     await hold(tabAt(4), 'Hold to sign');
-    await all((tab) => expect(tab.getByText('Valley mint is sealed')).toBeVisible());
+    await all((tab) => expect(tab.getByText('Valley mint is founded')).toBeVisible());
   });
 
   it('has complained about nothing and asked nobody else', () => {
