@@ -1,23 +1,34 @@
 import { describe, expect, it } from '@jest/globals';
-import { canReuse } from './build-commit.js';
+import { canReuse, type LockedPackages } from './build-commit.js';
 
-describe('the installed packages', () => {
-  const wanted = {
-    'apps/cli': { version: '0.1.0' },
-    'node_modules/zod': { version: '4.0.0' },
-    'apps/cli/node_modules/commander': { version: '14.0.0' },
-    'node_modules/prisma': { version: '7.0.0', dev: true },
-    'node_modules/jest': { version: '30.0.0', dev: true },
-  };
+const wanted: LockedPackages = {
+  'apps/guardian': { dependencies: { '@wardkeep/crypto': '*', express: '*' } },
+  'apps/portal': { dependencies: { react: '*' } },
+  'libs/crypto': { dependencies: { hashes: '*' } },
+  'libs/crypto/node_modules/hashes': { version: '2.0.0' },
+  'node_modules/@wardkeep/crypto': { link: true, resolved: 'libs/crypto' },
+  'node_modules/express': { version: '5.0.0', dependencies: { router: '*' } },
+  'node_modules/router': { version: '2.0.0' },
+  'node_modules/prisma': { version: '7.0.0' },
+  'node_modules/jest': { version: '30.0.0' },
+  'node_modules/react': { version: '19.0.0' },
+};
 
+describe('whether a commit can be built with the installed packages', () => {
   it.each([
-    ['apps/cli', true],
-    ['node_modules/jest', true],
-    ['node_modules/zod', false],
-    ['apps/cli/node_modules/commander', false],
+    ['node_modules/express', false],
+    ['node_modules/router', false],
+    ['libs/crypto/node_modules/hashes', false],
     ['node_modules/prisma', false],
-  ])('serve an old commit when %s has changed or gone: %s', (path, expected) => {
+    ['node_modules/jest', true],
+    ['node_modules/react', true],
+  ])('when %s differs or is missing: %s', (path, expected) => {
     expect(canReuse(wanted, { ...wanted, [path]: { version: '99.0.0' } })).toBe(expected);
     expect(canReuse(wanted, { ...wanted, [path]: undefined })).toBe(expected);
+  });
+
+  it('accepts the same version at another path', () => {
+    const hoisted = { 'libs/crypto/node_modules/hashes': undefined, 'node_modules/hashes': { version: '2.0.0' } };
+    expect(canReuse(wanted, { ...wanted, ...hoisted })).toBe(true);
   });
 });

@@ -8,14 +8,25 @@ import { fingerprintContent, STAMPS } from '#scripts/stamp.mjs';
 
 /** Below this checkout's `node_modules`, so that a build without packages of its own resolves this checkout's. */
 const CACHE = join(STAMPS, 'commits');
+/** Ignored by git, and on the cache's file system. */
+const SCRATCH = join(ROOT, 'dist/commits');
 const COMPILER = join(ROOT, 'node_modules/@typescript/native/bin/tsc');
-/** The development packages that decide what a build emits. */
-const BUILD_TOOLS = ['node_modules/prisma', 'node_modules/esbuild'];
+/** The programs that are built, and the development packages that decide what a build emits. */
+const ROOTS = ['apps/guardian', 'apps/cli', 'node_modules/prisma', 'node_modules/esbuild'];
+
+type Ranges = Readonly<Record<string, string>>;
+
+interface LockedPackage {
+  readonly version?: string;
+  readonly link?: boolean;
+  readonly resolved?: string;
+  readonly dependencies?: Ranges;
+  readonly optionalDependencies?: Ranges;
+  readonly peerDependencies?: Ranges;
+}
 
 /** The `packages` of a lock file, by path. */
-export type LockedPackages = Readonly<
-  Record<string, { version?: string; dev?: boolean; link?: boolean; resolved?: string } | undefined>
->;
+export type LockedPackages = Readonly<Record<string, LockedPackage | undefined>>;
 
 const lockOf = (checkout: string): LockedPackages =>
   JSON.parse(readFileSync(join(checkout, 'package-lock.json'), 'utf8')).packages as LockedPackages;
@@ -24,12 +35,33 @@ const lockOf = (checkout: string): LockedPackages =>
 export const hasCommit = (commit: string): boolean =>
   spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT }).status === 0;
 
-/** @returns Whether every package that a commit runs or builds with is installed at the same path and version. */
-export const canReuse = (wanted: LockedPackages, installed: LockedPackages): boolean =>
-  Object.entries(wanted)
-    .filter(([path, entry]) => path.includes('node_modules/') && entry?.link !== true)
-    .filter(([path, entry]) => entry?.dev !== true || BUILD_TOOLS.includes(path))
-    .every(([path, entry]) => installed[path]?.version === entry?.version);
+/** @returns The path that Node.js loads for `name` when the package at `from` imports it. */
+function resolveIn(packages: LockedPackages, from: string, name: string): string | undefined {
+  for (let folder = from; ; folder = dirname(folder)) {
+    const path = join(folder, 'node_modules', name);
+    const entry = packages[path];
+    if (entry !== undefined) return entry.link === true ? entry.resolved : path;
+    if (folder === '.') return undefined;
+  }
+}
+
+/** @returns Whether everything that a commit's guardian and CLI import or are built with resolves to the same version. */
+export function canReuse(wanted: LockedPackages, installed: LockedPackages): boolean {
+  const seen = new Set<string>();
+  const isSame = (path: string, here: string | undefined): boolean => {
+    if (here === undefined) return false;
+    if (seen.has(`${path} ${here}`)) return true;
+    seen.add(`${path} ${here}`);
+    const { version, dependencies, optionalDependencies, peerDependencies } = wanted[path] ?? {};
+    // A workspace is built from the commit's own sources, whatever its version.
+    if (path.includes('node_modules/') && installed[here]?.version !== version) return false;
+    return Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }).every((name) => {
+      const dependency = resolveIn(wanted, path, name);
+      return dependency === undefined || isSame(dependency, resolveIn(installed, here, name));
+    });
+  };
+  return ROOTS.every((path) => isSame(path, path));
+}
 
 /**
  * Builds a commit, or finds its earlier build. The cache is keyed by the commit and by this checkout's lock file.
@@ -40,7 +72,9 @@ export async function buildCommit(commit: string): Promise<string> {
   const target = join(CACHE, `${commit.slice(0, 12)}-${fingerprintContent(ROOT, ['package-lock.json']).slice(0, 12)}`);
   if (existsSync(target)) return target;
   mkdirSync(CACHE, { recursive: true });
-  const folder = mkdtempSync(`${target}.partial-`);
+  // The compiler cannot write declarations for a project that has its own packages and lies within `node_modules`.
+  mkdirSync(SCRATCH, { recursive: true });
+  const folder = mkdtempSync(join(SCRATCH, 'partial-'));
   try {
     await run(ROOT, 'git', 'archive', `--output=${join(folder, 'source.tar')}`, commit);
     await run(folder, 'tar', '-xf', 'source.tar');
