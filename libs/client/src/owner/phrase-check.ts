@@ -3,7 +3,7 @@
  *
  * The salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from random bytes.
  */
-import { concatBytes, hkdfSha512, utf8, type Rng, type SecretBytes } from '@wardkeep/crypto';
+import { concatBytes, equalBytes, hkdfSha512, utf8, type Rng, type SecretBytes } from '@wardkeep/crypto';
 import { stretchMemorable, wipeStretched } from '@wardkeep/protocol';
 
 const NONCE_BYTES = 8;
@@ -12,9 +12,6 @@ const MARKER_BYTES = 6;
 /** Short on purpose: it misses one mistake in 65,536, but leaves a thief of the device many false candidates. */
 const TAG_BYTES = 2;
 const ARGON2_SALT_BYTES = 16;
-
-const isSame = (a: Uint8Array, b: Uint8Array): boolean =>
-  a.length === b.length && a.every((byte, at) => byte === b[at]);
 
 /** Derives the marker of a salt that contains a check of the secret phrase. */
 const markerOf = (planKey: SecretBytes, nonce: Uint8Array): Uint8Array =>
@@ -46,6 +43,6 @@ export async function matchesCheckedSalt(
 ): Promise<boolean | null> {
   const nonce = salt.subarray(0, NONCE_BYTES);
   const marker = salt.subarray(NONCE_BYTES, -TAG_BYTES);
-  const planKey = planKeys.find((key) => isSame(markerOf(key, nonce), marker));
-  return planKey === undefined ? null : isSame(await tagOf(planKey, nonce, phrase), salt.subarray(-TAG_BYTES));
+  const planKey = planKeys.find((key) => equalBytes(markerOf(key, nonce), marker));
+  return planKey === undefined ? null : equalBytes(await tagOf(planKey, nonce, phrase), salt.subarray(-TAG_BYTES));
 }
