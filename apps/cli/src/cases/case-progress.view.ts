@@ -26,7 +26,7 @@ const TASKS: Readonly<Record<CaseTaskKind, string>> = {
 /** An owner can veto heirs before their claim's status shows it. */
 export const statusOf = (one: CaseSummary): string => (progressOfCase(one).stage === 'vetoed' ? 'vetoed' : one.status);
 
-/** What the claim is waiting for, and what waits for this guardian. */
+/** Describes the claim's stage and this guardian's tasks. */
 export function stageLines(one: CaseSummary): string[] {
   const { stage, tasks, waitEndsAt, hasVeto } = progressOfCase(one);
   // A node of an earlier release does not say what an approved claim is waiting for.

@@ -1,4 +1,4 @@
-/** What the case page may offer and state, given a case's status. */
+/** Derives the case page's actions and messages from a case's status. */
 import { type CaseBackup, type CaseView, isFinalClaimStatus, LIMITS, progressOfCase } from '@wardkeep/protocol';
 
 /** Includes vetoed claims, because only an approver can override a stolen key. */

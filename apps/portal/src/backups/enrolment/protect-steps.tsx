@@ -38,7 +38,7 @@ interface ProtectStepsProps {
   readonly own: Plans;
   /** The backup that gets a new version. Omit for a new backup. */
   readonly replaces?: BackupOverview;
-  /** Who inherits, unless the owner changes it in the review. */
+  /** The beneficiaries, unless the owner changes them in the review. */
   readonly choice: HeirsChoice;
   /** Enrols a will. It takes one screen if the device knows the owner's name. */
   readonly isWill?: boolean;
@@ -47,7 +47,7 @@ interface ProtectStepsProps {
   readonly onStored?: () => void;
 }
 
-/** What the device knows about the owner from the replaced backup, the plan or earlier backups, in that order. */
+/** The owner's details, taken from the replaced backup, the plan or earlier backups, in that order. */
 function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Heirs | null): OwnerDraft {
   const plan = heirs?.plan ?? null;
   const inPlan = plan === null ? [] : backupIdsOf(plan);

@@ -25,7 +25,7 @@ const MAX_LENGTH = 2000;
 const WORD = /\p{Script=Han}|\p{L}[\p{L}\p{M}\p{Cf}]*/gu;
 const SEPARATOR = /[,;:.·•*#/|()[\]"'“”„‘’«»、。\p{Pd}]/gu;
 const MAX_SEPARATORS = 5;
-/** What may close a list of words: a quote, a bracket or a full stop directly after the last one. */
+/** Punctuation that may close a list of words: a quote, a bracket or a full stop directly after the last one. */
 const CLOSING = /^["'”’»]?[\].,;。]?["'”’»]?(?=[\s\p{Cf}]|$)/u;
 
 interface TypedWord {

@@ -1,4 +1,4 @@
-/** What the pages may truthfully say about an inheritance claim. */
+/** Derives the status that the pages show for an inheritance claim. */
 import type { ClaimedBackupStatus, ClaimStatusReport, ClaimSummary, HeirsBackupStatus } from '@wardkeep/client';
 import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
 
@@ -108,7 +108,7 @@ export function heirsStatus(report: HeirsReport | undefined, now: number): Statu
 /** Whether the claim still needs approvals. */
 export const isMeeting = (stage: Stage): boolean => stage === 'talk' || stage === 'votes';
 
-/** What to say beside a guardian's name. Null if there is nothing to say, as for a guardian who has not voted. */
+/** The label beside a guardian's name. Null if there is none, as for a guardian who has not voted. */
 export function guardianMark(
   index: number,
   stage: Stage,

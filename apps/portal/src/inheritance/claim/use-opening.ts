@@ -16,7 +16,7 @@ const NOTHING_TYPED = Object.freeze({ phrase: '', memorable: '' });
 
 export interface Opening extends Pick<ReturnType<typeof useTask>, 'isRunning' | 'progress' | 'error'> {
   readonly opened: readonly OpenedItem[];
-  /** What is typed for each way to unlock. It is cleared once it has nothing more to open. */
+  /** The typed text for each unlock method. It is cleared once it has nothing more to open. */
   readonly typed: Readonly<Record<Unlock, string>>;
   readonly type: (unlock: Unlock, text: string) => void;
   /** The outcome of the last attempt. */
