@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { encodeCardBundle, type SealedConfig } from '@wardkeep/protocol';
 import { collectCards, propose, untilSealed, type GuardianNode, type World } from '../../e2e/harness/index.js';
 import { CosigningPeers } from './cosigning-peers.js';
+import { useInstalledPostgres } from './installed-postgres.js';
 import type { SimulatedGuardian } from './simulated-guardian.js';
 
 /** Index of the real node. */
@@ -26,6 +27,7 @@ export interface SoloFederation {
  * @param database - engine of the node
  */
 export async function foundSolo(world: World, database: 'sqlite' | 'postgresql' = 'sqlite'): Promise<SoloFederation> {
+  if (database === 'postgresql') useInstalledPostgres();
   const node = await world.makeNode({ database });
   await liftRateLimits(node);
   await node.start();
