@@ -671,6 +671,20 @@ export {
   type ReplicationView,
 } from './api/admin/health.js';
 export {
+  conditionFinding,
+  conditionsResponse,
+  type ConditionFinding,
+  type ConditionsResponse,
+  type ConditionView,
+} from './api/admin/conditions.js';
+export {
+  CONDITION_IDS,
+  CONDITIONS,
+  isCertificateExpiring,
+  type ConditionId,
+  type ConditionSeverity,
+} from './monitoring/conditions.js';
+export {
   claimInstanceRequest,
   claimInstanceResponse,
   type ClaimInstanceRequest,

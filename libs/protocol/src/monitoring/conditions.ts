@@ -1,0 +1,195 @@
+/** The health conditions of a node (docs/reference/conditions.md). Alerts, metrics, the admin app and the CLI share this list. */
+
+/** Most severe first. An id never changes, because alert rules and webhook receivers depend on it. */
+export const CONDITION_IDS = [
+  'node-sealed',
+  'quorum-lost',
+  'quorum-at-risk',
+  'damaged-backups',
+  'disk-space',
+  'certificate-expiry',
+  'peer-down',
+  'under-replicated-backups',
+  'incomplete-records',
+  'stalled-reshare',
+  'stale-share-file',
+  'undelivered-notifications',
+  'clock-skew',
+  'version-skew',
+] as const;
+export type ConditionId = (typeof CONDITION_IDS)[number];
+
+/** `critical`: recoveries fail, or one more fault makes them fail. `warning`: act within days. */
+export const CONDITION_SEVERITIES = ['critical', 'warning'] as const;
+export type ConditionSeverity = (typeof CONDITION_SEVERITIES)[number];
+
+export interface ConditionDefinition {
+  readonly severity: ConditionSeverity;
+  /** Whether the cause lies with this node alone, or can involve other guardians. */
+  readonly scope: 'node' | 'federation';
+  readonly summary: string;
+  readonly remedy: string;
+  /** The admin app's screen for the remedy; null if the remedy is on the machine. */
+  readonly screen: string | null;
+  /** How long the cause must last before the condition is raised. */
+  readonly raiseAfterMinutes: number;
+  /** How long the cause must be gone before the condition clears. */
+  readonly clearAfterMinutes: number;
+}
+
+export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
+  /** The node started without its root key, or an operator sealed it. */
+  'node-sealed': {
+    severity: 'critical',
+    scope: 'node',
+    summary: 'This node is sealed',
+    remedy: 'Unseal it in the admin app, or with "wardkeep guardian unseal". Until then it serves no one.',
+    screen: '/',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 0,
+  },
+  /** Fewer guardians are available than the approval threshold. This node counts while it is ready. */
+  'quorum-lost': {
+    severity: 'critical',
+    scope: 'federation',
+    summary: 'Too few guardians are available for a recovery',
+    remedy:
+      "Check this node's network, then contact the operators of the unavailable guardians. Restore a lost node from its share file.",
+    screen: '/federation',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 5,
+  },
+  /** A guardian is unavailable, and no more than the approval threshold remain. It stays raised while the quorum is lost. */
+  'quorum-at-risk': {
+    severity: 'critical',
+    scope: 'federation',
+    summary: 'The federation has no guardian to spare',
+    remedy: 'Bring the unavailable guardians back, or replace them in a reshare while a quorum remains.',
+    screen: '/federation',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 5,
+  },
+  /** A backup version or evidence file failed verification, and automatic repair has not restored it. */
+  'damaged-backups': {
+    severity: 'critical',
+    scope: 'node',
+    summary: 'Stored data is damaged',
+    remedy:
+      'Check the disk. The node repairs what it can from other guardians; a damaged share needs a repair refresh.',
+    screen: '/backup-health',
+    raiseAfterMinutes: 30,
+    clearAfterMinutes: 5,
+  },
+  /** The SQLite database's disk has less than 1 GiB free above `freeBytesFloor`. A PostgreSQL server's disk is not visible to the node. */
+  'disk-space': {
+    severity: 'critical',
+    scope: 'node',
+    summary: 'The disk is nearly full',
+    remedy: 'Free some space or enlarge the disk. When it is full, the node rejects new backups and claims.',
+    screen: null,
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 10,
+  },
+  /** The certificate served by the node's own listener, or at its public URL, has less than 14 days or a sixth of its lifetime left, whichever is shorter. */
+  'certificate-expiry': {
+    severity: 'critical',
+    scope: 'node',
+    summary: 'The TLS certificate expires soon or has expired',
+    remedy:
+      'Renew the certificate, then reload the proxy or the node that serves it. Check why automatic renewal failed.',
+    screen: null,
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 0,
+  },
+  /** A current guardian does not respond, is sealed, or responds with the wrong keys or protocol version. */
+  'peer-down': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'Another guardian is unavailable',
+    remedy: 'Contact its operator. If the guardian is gone for good, replace it in a reshare.',
+    screen: '/federation',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 5,
+  },
+  /** The last comparison with the other guardians found backups that some of them lack. */
+  'under-replicated-backups': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'Some backups are under-replicated',
+    remedy: 'Agree to the repair refresh, and ask the other operators to do the same.',
+    screen: '/backup-health',
+    raiseAfterMinutes: 60,
+    clearAfterMinutes: 5,
+  },
+  /** The node lacks part of the history of a backup or claim, and releases nothing for it. */
+  'incomplete-records': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'Some records are incomplete',
+    remedy:
+      'The node fetches them from the other guardians. Check that those are available and run the current release.',
+    screen: '/backup-health',
+    raiseAfterMinutes: 60,
+    clearAfterMinutes: 5,
+  },
+  /** A reshare is undecided a day after it was proposed or agreed, or an hour after the guardians paused for it; or this node still lacks its new shares. */
+  'stalled-reshare': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'A reshare has stalled',
+    remedy:
+      'See what the reshare is waiting for. Answer its question, contact the guardians that it names, or abort it.',
+    screen: '/renewal',
+    raiseAfterMinutes: 30,
+    clearAfterMinutes: 0,
+  },
+  /** The node holds backups and has no share file; the last one predates a reshare, or is over 30 days old and lacks backups; or the scheduled one failed. A longer schedule extends the 30 days. */
+  'stale-share-file': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'This node has no current share file',
+    remedy:
+      'Make a share file and keep it away from this machine. Schedule share files, or fix the folder of the schedule.',
+    screen: '/share-files',
+    raiseAfterMinutes: 60,
+    clearAfterMinutes: 0,
+  },
+  /** An email, push message or webhook has failed and is still queued after an hour. Alerts about this condition do not count. */
+  'undelivered-notifications': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'Notifications are not being delivered',
+    remedy:
+      'Read the last error, correct the mail or webhook settings, and send a test email. Owners may be missing warnings.',
+    screen: '/mail',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 10,
+  },
+  /** Another guardian's clock differs from this node's by more than 30 seconds. Guardians reject each other's requests at 60. */
+  'clock-skew': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: "The guardians' clocks differ",
+    remedy: 'Turn on time synchronisation (NTP) on the machine whose clock is wrong.',
+    screen: '/federation',
+    raiseAfterMinutes: 30,
+    clearAfterMinutes: 10,
+  },
+  /** Another guardian runs a different release. The delay leaves time for a rolling upgrade. */
+  'version-skew': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'The guardians run different releases',
+    remedy: 'Upgrade the nodes that run the older release, one at a time.',
+    screen: '/federation',
+    raiseAfterMinutes: 7 * 24 * 60,
+    clearAfterMinutes: 10,
+  },
+};
+
+const CERTIFICATE_NOTICE_MS = 14 * 86_400_000;
+
+/** ACME clients renew with a third of the lifetime left, so even a short-lived certificate is overdue at a sixth. */
+export function isCertificateExpiring(validity: { readonly from: number; readonly to: number }, now: number): boolean {
+  return validity.to - now < Math.min(CERTIFICATE_NOTICE_MS, (validity.to - validity.from) / 6);
+}
