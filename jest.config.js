@@ -9,7 +9,7 @@ const support = (name) => `<rootDir>/test/support/${name}.mjs`;
 const project = (displayName, testMatch, { setupFiles = [], ...rest } = {}) => ({
   displayName,
   testMatch: testMatch.map((glob) => `<rootDir>/${glob}`),
-  runner: 'jest-light-runner/child-process',
+  runner: support('runner'),
   cacheDirectory: '<rootDir>/node_modules/.cache/jest',
   transform: {},
   modulePathIgnorePatterns: ['/dist/'],
