@@ -10,8 +10,8 @@ const READY_MS = 180_000;
 /** In the ceremony every node tries every way between all of them: more than this is too much for one machine. */
 const MOST_IN_CEREMONY = 5;
 
-/** Nobody shifts the clocks of these nodes: reading a file at every look at the time is not what is measured. */
-const UNSHIFTED = { WARDKEEP_TEST_CLOCK_FILE: '' };
+/** Turns off the harness's fault injection, which reads a file at every clock read, commit and write to a socket. */
+const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '', WARDKEEP_TEST_CUT_FILE: '' };
 
 const POLICIES = { openEnrolment: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, trial: true } as const;
 
@@ -29,7 +29,7 @@ export class BenchFederation {
     const world = new World();
     try {
       const names = Array.from({ length: guardians }, (_, at) => `Guardian ${String(at + 1)}`);
-      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: UNSHIFTED }));
+      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: WITHOUT_FAULTS }));
       const plan = { name: 'Bench', policies: POLICIES };
       const isCeremony = guardians <= MOST_IN_CEREMONY;
       const sealed = isCeremony ? null : await sealOffline(nodes, plan);
