@@ -76,7 +76,8 @@ describe('when the client is bundled for browsers', () => {
     for (const name of ['curve25519', 'ed25519', 'argon2id']) {
       expect(inputs.some((path) => path.endsWith(`${name}/browser.js`))).toBe(true);
     }
-    const foreign = /(curve25519|ed25519|argon2id)\/node|client\/src\/node|node_modules\/argon2\/|libsodium/;
+    const foreign =
+      /(curve25519|ed25519|argon2id|xchacha|sodium)\/node|client\/src\/node|node_modules\/argon2\/|libsodium/;
     expect(inputs.filter((path) => foreign.test(path))).toEqual([]);
   });
 

@@ -12,13 +12,14 @@ interface Manifest {
 }
 
 const read = (folder: string) => JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8')) as Manifest;
-const [root, guardian] = [read('.'), read('apps/guardian')];
+const [root, guardian, crypto] = [read('.'), read('apps/guardian'), read('libs/crypto')];
 
 describe('when the root package is installed from git or packed', () => {
-  it("depends on exactly what the bundles leave out, in the guardian's versions", async () => {
+  it("depends on exactly what the bundles leave out, in the workspaces' versions", async () => {
     const url = pathToFileURL(join(ROOT, 'apps/guardian/scripts/left-out.mjs')).href;
     const { LEFT_OUT } = (await import(url)) as { LEFT_OUT: string[] };
-    expect(root.dependencies).toEqual(Object.fromEntries(LEFT_OUT.map((name) => [name, guardian.dependencies[name]])));
+    const versions = { ...crypto.dependencies, ...guardian.dependencies };
+    expect(root.dependencies).toEqual(Object.fromEntries(LEFT_OUT.map((name) => [name, versions[name]])));
     expect(root.bundleDependencies).toEqual(Object.keys(root.dependencies));
   });
 

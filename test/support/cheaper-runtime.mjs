@@ -1,5 +1,5 @@
-import crypto from 'node:crypto';
-import { syncBuiltinESMExports } from 'node:module';
+import { hash } from 'node:crypto';
+import { createRequire } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
 
 /* Loaded by `--import` into the workers, nodes and commands of all but the unit tests. It saves processor time and changes no result. */
@@ -9,28 +9,14 @@ const FLAGS = ['--interrupt-budget=8000000', '--no-parallel-scavenge', '--semi-s
 const isProgram = /(wardkeep(-guardian)?|apps\/\w+\/dist\/main)\.m?js$/.test(process.argv[1] ?? '');
 if (isProgram && process.versions.node.startsWith('20.')) for (const flag of FLAGS) setFlagsFromString(flag);
 
-// In-process nodes all verify the same signatures, and import the same keys at every start.
-const { verify, createPrivateKey } = crypto;
-const digestOf = (bytes) => crypto.hash('sha256', bytes, 'latin1');
+// In-process nodes all verify the same signatures.
+const sodium = createRequire(import.meta.url)('sodium-native');
+const verify = sodium.crypto_sign_verify_detached;
+const verdicts = new Map();
+const digestOf = (bytes) => hash('sha256', bytes, 'latin1');
 
-/** By public key object, then by the digests of message and signature. */
-const verdicts = new WeakMap();
-crypto.verify = (...args) => {
-  const [algorithm, message, key, signature] = args;
-  if (args.length !== 4 || algorithm !== null || !(key instanceof crypto.KeyObject)) return verify(...args);
-  if (!verdicts.has(key)) verdicts.set(key, new Map());
-  return memoized(verdicts.get(key), digestOf(message) + digestOf(signature), () => verify(...args));
+sodium.crypto_sign_verify_detached = (signature, message, publicKey) => {
+  const id = digestOf(signature) + digestOf(message) + digestOf(publicKey);
+  if (!verdicts.has(id)) verdicts.set(id, verify(signature, message, publicKey));
+  return verdicts.get(id);
 };
-
-const privateKeys = new Map();
-crypto.createPrivateKey = (input) =>
-  input?.format === 'der' && input.type === 'pkcs8' && input.passphrase === undefined
-    ? memoized(privateKeys, digestOf(input.key), () => createPrivateKey(input))
-    : createPrivateKey(input);
-
-function memoized(results, id, compute) {
-  if (!results.has(id)) results.set(id, compute());
-  return results.get(id);
-}
-
-syncBuiltinESMExports();

@@ -1,12 +1,12 @@
 /** Symmetric encryption with XChaCha20-Poly1305, with the nonce prepended. */
-import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { concatBytes, requireLength, type Bytes } from './bytes.js';
+import { xchacha } from '#xchacha';
+import { requireLength, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 import { drawBytes, type Rng } from './rng.js';
+import { TAG_BYTES } from './xchacha/types.js';
 
 const KEY_BYTES = 32;
 const NONCE_BYTES = 24;
-const TAG_BYTES = 16;
 
 /** Bytes that {@link sealAead} adds to a plaintext: nonce and tag. */
 export const aeadOverhead = NONCE_BYTES + TAG_BYTES;
@@ -22,7 +22,10 @@ export const aeadOverhead = NONCE_BYTES + TAG_BYTES;
 export function sealAead(key: Uint8Array, plaintext: Uint8Array, aad: Uint8Array, rng: Rng): Bytes {
   requireLength(key, KEY_BYTES, 'aead key');
   const nonce = drawBytes(rng, NONCE_BYTES);
-  return concatBytes(nonce, xchacha20poly1305(key, nonce, aad).encrypt(plaintext));
+  const sealed = new Uint8Array(plaintext.length + aeadOverhead);
+  sealed.set(nonce);
+  xchacha.encrypt(key, nonce, aad, plaintext, sealed.subarray(NONCE_BYTES));
+  return sealed;
 }
 
 /**
@@ -34,7 +37,7 @@ export function openAead(key: Uint8Array, sealed: Uint8Array, aad: Uint8Array): 
   requireLength(key, KEY_BYTES, 'aead key');
   if (sealed.length < aeadOverhead) throw new CryptoError('AEAD_FAILED', 'sealed bytes are too short');
   try {
-    return xchacha20poly1305(key, sealed.subarray(0, NONCE_BYTES), aad).decrypt(sealed.subarray(NONCE_BYTES));
+    return xchacha.decrypt(key, sealed.subarray(0, NONCE_BYTES), aad, sealed.subarray(NONCE_BYTES));
   } catch {
     throw new CryptoError('AEAD_FAILED', 'sealed bytes do not open under this key and associated data');
   }

@@ -56,7 +56,7 @@ async function measureSize(size: string, bytes: number, options: BenchOptions): 
   });
   const sealing = {
     task: `XChaCha20-Poly1305 seal ${size}`,
-    ours: { name: '@wardkeep/crypto (@noble/ciphers)', run: () => sealAead(key, plaintext, aad, systemRng) },
+    ours: { name: '@wardkeep/crypto', run: () => sealAead(key, plaintext, aad, systemRng) },
     others: [
       { name: '@noble/ciphers', run: noble },
       { name: 'libsodium-wrappers-sumo', run: wasm },
@@ -65,7 +65,7 @@ async function measureSize(size: string, bytes: number, options: BenchOptions): 
   };
   const opening = {
     task: `XChaCha20-Poly1305 open ${size}`,
-    ours: { name: '@wardkeep/crypto (@noble/ciphers)', run: () => openAead(key, sealed, aad) },
+    ours: { name: '@wardkeep/crypto', run: () => openAead(key, sealed, aad) },
     others: [
       { name: 'libsodium-wrappers-sumo', run: openWasm },
       { name: 'sodium-native', run: openNatively },

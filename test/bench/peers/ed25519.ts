@@ -24,7 +24,7 @@ export async function measureEd25519(options: BenchOptions): Promise<Row[]> {
   const publicKey = Buffer.from(own.publicKey);
   const pair = nacl.sign.keyPair.fromSeed(seed);
   const signing: Record<string, () => Uint8Array> = {
-    '@wardkeep/crypto (node:crypto)': () => own.sign(message),
+    '@wardkeep/crypto': () => own.sign(message),
     'node:crypto': () => sign(null, message, privateKey),
     'sodium-native': () => signNatively(message, Buffer.from(pair.secretKey)),
     'libsodium-wrappers-sumo': () => sodiumWasm.crypto_sign_detached(message, pair.secretKey),
@@ -37,7 +37,7 @@ export async function measureEd25519(options: BenchOptions): Promise<Row[]> {
   );
   const signature = Buffer.from(own.sign(message));
   const verifying: Record<string, () => boolean> = {
-    '@wardkeep/crypto (node:crypto)': () => verifyEd25519(publicKey, message, signature),
+    '@wardkeep/crypto': () => verifyEd25519(publicKey, message, signature),
     'node:crypto': () => verify(null, message, publicObject, signature),
     'sodium-native': () => sodiumNative.crypto_sign_verify_detached(signature, message, publicKey),
     'libsodium-wrappers-sumo': () => sodiumWasm.crypto_sign_verify_detached(signature, message, publicKey),

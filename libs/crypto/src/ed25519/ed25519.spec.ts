@@ -7,6 +7,8 @@ import { systemRng } from '../rng.js';
 import { coded } from '../testing/coded.js';
 import * as browser from './browser.js';
 import * as node from './node.js';
+import { opensslSigner, opensslVerify } from './openssl.js';
+import { isStrictlyEncoded } from './strict.js';
 
 const { Point } = ed25519;
 type CurvePoint = InstanceType<typeof Point>;
@@ -33,6 +35,8 @@ const nonCanonical = [
 function both(publicKey: Uint8Array, signed: Uint8Array, signature: Uint8Array): boolean {
   const verdict = node.verifyEd25519(publicKey, signed, signature);
   expect(browser.verifyEd25519(publicKey, signed, signature)).toBe(verdict);
+  // The verdict on a platform without native libsodium.
+  expect(isStrictlyEncoded(publicKey, signature) && opensslVerify(publicKey, signed, signature)).toBe(verdict);
   return verdict;
 }
 
@@ -55,6 +59,8 @@ describe.each([
     const seed = key.seed();
     expect(node.signingKeyPairFromSeed(seed.reveal()).sign(message)).toEqual(signature);
     expect(browser.signingKeyPairFromSeed(seed.reveal()).publicKey).toEqual(key.publicKey);
+    const fallback = opensslSigner(seed.reveal());
+    expect([fallback.publicKey, fallback.sign(message)]).toEqual([key.publicKey, signature]);
     seed.wipe();
     expect(key.sign(message)).toEqual(signature);
   });
@@ -115,14 +121,26 @@ describe('strict verification', () => {
     expect(accepted).toBeLessThan(64);
   });
 
+  it('accepts an R of small order that satisfies the equation, which libsodium alone would reject', () => {
+    expect(both(honest, message, forge(honest, a, 0n, torsion[0]!))).toBe(true);
+    expect(both(honest, utf8('other'), forge(honest, a, 0n, torsion[0]!))).toBe(false);
+  });
+
+  it('signs and verifies an empty message, and views into larger buffers', () => {
+    const inside = (bytes: Uint8Array) => concatBytes(Uint8Array.of(1), bytes, Uint8Array.of(2)).subarray(1, -1);
+    const key = node.signingKeyPairFromSeed(inside(systemRng.bytes(32)));
+    for (const signed of [new Uint8Array(), inside(message)])
+      expect(both(inside(key.publicKey), signed, inside(key.sign(signed)))).toBe(true);
+  });
+
   it('keeps verifying when more keys are seen than are cached', () => {
     const first = node.generateSigningKeyPair(systemRng);
     const signature = first.sign(message);
     for (let i = 0; i < 1100; i++) {
       const publicKey = new Uint8Array(32).fill(1);
       publicKey.set([i & 255, i >> 8, 9], 3);
-      node.verifyEd25519(publicKey, message, signature);
+      opensslVerify(publicKey, message, signature);
     }
-    expect(node.verifyEd25519(first.publicKey, message, signature)).toBe(true);
+    expect(opensslVerify(first.publicKey, message, signature)).toBe(true);
   });
 });

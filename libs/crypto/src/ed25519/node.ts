@@ -1,41 +1,39 @@
-/** Ed25519 (RFC 8032) for Node.js. */
-import { Buffer } from 'node:buffer';
-import { createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
+/** Ed25519 (RFC 8032) for Node.js: native libsodium where it is available, and otherwise OpenSSL. */
 import { requireLength, type Bytes } from '../bytes.js';
-import { memoize } from '../memoize.js';
 import { drawBytes, type Rng } from '../rng.js';
 import { SecretBytes } from '../secret-bytes.js';
-import { isStrictlyEncoded } from './strict.js';
+import { findSodium, type NativeSodium } from '../sodium/node.js';
+import { opensslSigner, opensslVerify } from './openssl.js';
+import { hasSmallOrder, isStrictlyEncoded } from './strict.js';
 import { KEY_BYTES, type SigningKey } from './types.js';
 
-/** DER of RFC 8410 before the 32 bytes: PKCS #8 private key, SubjectPublicKeyInfo public key. */
-const privatePrefix = Buffer.from('302e020100300506032b657004220420', 'hex');
-const publicPrefix = Buffer.from('302a300506032b6570032100', 'hex');
-
-/** A node sees the same few keys again and again. */
-const MAX_CACHED_KEYS = 1024;
-/** Keyed by the key's latin1 string, the fastest conversion. Node imports JWK (RFC 8037) ten times as fast as DER. */
-const keyObject = memoize((bytes) => {
-  const x = Buffer.from(bytes, 'latin1').toString('base64url');
-  return createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' });
-}, MAX_CACHED_KEYS);
+function sodiumSigner(sodium: NativeSodium, seed: Uint8Array): Omit<SigningKey, 'seed'> {
+  const [publicKey, secretKey] = [new Uint8Array(KEY_BYTES), new Uint8Array(2 * KEY_BYTES)];
+  sodium.crypto_sign_seed_keypair(publicKey, secretKey, seed);
+  return {
+    publicKey,
+    sign(message) {
+      const signature = new Uint8Array(2 * KEY_BYTES);
+      sodium.crypto_sign_detached(signature, message, secretKey);
+      return signature;
+    },
+  };
+}
 
 class NodeSigningKey implements SigningKey {
   readonly publicKey: Bytes;
-  readonly #key: KeyObject;
+  readonly #signer: Omit<SigningKey, 'seed'>;
   readonly #seed: SecretBytes;
 
   constructor(seed: Uint8Array) {
-    const der = Buffer.concat([privatePrefix, seed]);
-    this.#key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
-    der.fill(0);
+    const sodium = findSodium();
+    this.#signer = sodium === null ? opensslSigner(seed) : sodiumSigner(sodium, seed);
+    this.publicKey = this.#signer.publicKey;
     this.#seed = SecretBytes.from(seed);
-    const exported = createPublicKey(this.#key).export({ format: 'der', type: 'spki' });
-    this.publicKey = new Uint8Array(exported.subarray(publicPrefix.length));
   }
 
   sign(message: Uint8Array): Bytes {
-    return new Uint8Array(sign(null, message, this.#key));
+    return this.#signer.sign(message);
   }
 
   seed(): SecretBytes {
@@ -71,10 +69,9 @@ export function generateSigningKeyPair(rng: Rng): SigningKey {
  */
 export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (!isStrictlyEncoded(publicKey, signature)) return false;
-  try {
-    const bytes = Buffer.from(publicKey.buffer, publicKey.byteOffset, publicKey.byteLength);
-    return verify(null, message, keyObject(bytes.toString('latin1')), signature);
-  } catch {
-    return false;
-  }
+  const sodium = findSodium();
+  // libsodium rejects every R of small order, but the rules of ADR 5 accept one that satisfies the equation.
+  if (sodium === null || hasSmallOrder(signature.subarray(0, KEY_BYTES)))
+    return opensslVerify(publicKey, message, signature);
+  return sodium.crypto_sign_verify_detached(signature, message, publicKey);
 }

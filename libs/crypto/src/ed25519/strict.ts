@@ -35,7 +35,12 @@ export function isStrictlyEncoded(publicKey: Uint8Array, signature: Uint8Array):
   if (!isBelow(signature.subarray(ENCODED_BYTES), order, 0xff)) return false;
   if (!isBelow(signature.subarray(0, ENCODED_BYTES), fieldPrime, 0x7f)) return false;
   if (!isBelow(publicKey, fieldPrime, 0x7f)) return false;
-  return !smallOrder.some((y) => hasY(publicKey, y));
+  return !hasSmallOrder(publicKey);
+}
+
+/** Whether the order of a point divides 8. Its y must be encoded canonically. */
+export function hasSmallOrder(point: Uint8Array): boolean {
+  return smallOrder.some((y) => hasY(point, y));
 }
 
 /** Compares little-endian numbers, the top byte of `value` masked. Public data: time may vary. */
