@@ -2,8 +2,7 @@
 import type { SecretBytes } from '@wardkeep/crypto';
 import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
 import type { NodeConfig } from '../platform/config/node-config.js';
-import { isEmptyDatabase } from '../platform/database/open-database.js';
-import { readDatabase } from '../platform/database/read-older.js';
+import { readUnmigrated } from '../platform/database/read-older.js';
 import { hasNodeKeys } from '../platform/keystore/node-key.repository.js';
 import { holdsRootKey, RootKey } from '../platform/keystore/root-key.js';
 import { StartError } from '../platform/start-error.js';
@@ -17,9 +16,9 @@ import { StartError } from '../platform/start-error.js';
  */
 export async function protectEarlyFolder(config: NodeConfig, incoming: SecretBytes): Promise<void> {
   if (config.file.database !== undefined) return;
-  const isEmpty = await isEmptyDatabase(config.database);
+  const hasKeys = await readUnmigrated(config.database, hasNodeKeys);
   if ((await holdsRootKey(config.keyFile, new RootKey(incoming))) !== false) return;
-  if (!isEmpty && (await readDatabase(config.database, hasNodeKeys))) return;
+  if (hasKeys === true) return;
   throw new StartError(
     'DATABASE_EARLY_FORMAT',
     `${config.folder} seems to hold the root key of an early-format node whose database is elsewhere: ` +

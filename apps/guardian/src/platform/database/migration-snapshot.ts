@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { withTemporary } from '../files/temporary-files.js';
 import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';
-import { SqliteConnection } from './sqlite-connection.js';
+import { BUSY_TIMEOUT, SqliteConnection } from './sqlite-connection.js';
 
 /** How long a snapshot is kept, in milliseconds. */
 export const SNAPSHOT_LIFETIME = 7 * 24 * 3_600_000;
@@ -44,7 +44,7 @@ async function copyDatabase(database: string, target: string, time: Date): Promi
   // SQLite fills an existing empty file and keeps its mode.
   const file = await open(target, 'wx', 0o600);
   try {
-    const source = new SqliteConnection(database);
+    const source = new SqliteConnection(database, BUSY_TIMEOUT, 'read');
     try {
       source.execute('VACUUM INTO ?', [target]);
     } finally {

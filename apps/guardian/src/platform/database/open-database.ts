@@ -38,11 +38,15 @@ async function coded<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Opens a database whose schema is up to date; the caller closes it. Only the driver of the engine in use is loaded. */
-export async function openDatabase(location: DatabaseLocation): Promise<Database> {
+/**
+ * Opens a database whose schema is up to date; the caller closes it. Only the driver of the engine in use is loaded.
+ *
+ * @param intent - On SQLite, `write` requires the folder's lock, and `read` is safe next to a running node.
+ */
+export async function openDatabase(location: DatabaseLocation, intent: 'read' | 'write' = 'write'): Promise<Database> {
   if (location.provider === 'sqlite') {
     const { SqliteDatabase } = await import('./sqlite-database.js');
-    return new SqliteDatabase(location.path);
+    return new SqliteDatabase(location.path, intent);
   }
   const { PostgresDatabase } = await import('./postgres-database.js');
   return new PostgresDatabase(location.url);

@@ -1,9 +1,9 @@
 // Lets commands read a database of an earlier release with today's repositories, without migrating it.
-import type { SqlValue } from './reader.js';
+import type { Reads, SqlValue } from './reader.js';
 import { Database, type DatabaseLocation, type DatabaseProvider } from './database.js';
 import { connectForMigration } from './migration-connection.js';
 import { applyMigrations, findPending, readMigrations } from './migrations.js';
-import { hasPendingMigrations, openDatabase } from './open-database.js';
+import { hasPendingMigrations, isEmptyDatabase, openDatabase } from './open-database.js';
 import { requireUnused } from './rebuild.js';
 import { type SqlExecutor, Transaction } from './transaction.js';
 
@@ -27,6 +27,25 @@ export class UncommittedDatabase extends Database {
   override freeBytes = unsupported;
   override scrub = unsupported;
   override close = unsupported;
+}
+
+/**
+ * Reads tables that every release has, such as `node_keys`, from one snapshot. Needs no lock.
+ *
+ * @returns Null if no node has used the database.
+ */
+export async function readUnmigrated<T>(
+  location: DatabaseLocation,
+  read: (reader: Reads) => Promise<T>,
+): Promise<T | null> {
+  const connection = (await isEmptyDatabase(location)) ? null : await connectForMigration(location, 'read');
+  if (connection === null) return null;
+  try {
+    await connection.beginReading();
+    return await read(new Transaction(connection.statements));
+  } finally {
+    await connection.close();
+  }
 }
 
 /**
@@ -55,6 +74,7 @@ export async function readAsMigrated<T>(
 /**
  * Reads a database of this release or an earlier one, and leaves its schema as it is.
  *
+ * @param location - The caller holds the folder's lock.
  * @throws StartError as {@link readAsMigrated}.
  */
 export async function readDatabase<T>(
@@ -62,7 +82,7 @@ export async function readDatabase<T>(
   read: (database: Database) => Promise<T>,
 ): Promise<T> {
   if (await hasPendingMigrations(location)) return readAsMigrated(location, read);
-  const database = await openDatabase(location);
+  const database = await openDatabase(location, 'read');
   try {
     return await read(database);
   } finally {

@@ -1,5 +1,7 @@
 // Wraps the libsql driver and contains all workarounds for its deviations from SQLite (ADR 17).
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { types } from 'node:util';
 import Sqlite from 'libsql';
 import type { SqlValue } from './reader.js';
@@ -28,6 +30,9 @@ type Prepared = {
   readonly isOfOneRow: boolean;
 };
 
+/** The name under which SQLite opens a file so that the connection can neither write nor checkpoint, not even when it closes. */
+export const readOnlyUri = (path: string): string => `${pathToFileURL(resolve(path)).href}?mode=ro`;
+
 /** One connection with its prepared statements. */
 export class SqliteConnection {
   readonly #raw: Sqlite.Database;
@@ -37,12 +42,15 @@ export class SqliteConnection {
   /**
    * @param path - Created if it is missing and its folder exists.
    * @param busyTimeout - How long to wait for another connection's lock, in milliseconds.
+   * @param intent - `write` requires the folder's lock: this SQLite can corrupt a file that two connections write or checkpoint.
    * @throws Error with SQLite's `code`.
    */
-  constructor(path: string, busyTimeout = BUSY_TIMEOUT) {
+  constructor(path: string, busyTimeout = BUSY_TIMEOUT, intent: 'read' | 'write' = 'write') {
+    // Only a writable connection can undo an interrupted transaction. A file with a rollback journal has no log to checkpoint.
+    const isReadOnly = intent === 'read' && !existsSync(`${path}-journal`);
     try {
       // Absolute, because the driver treats `http:…` and `file:…` as URLs.
-      this.#raw = new Sqlite(resolve(path), { timeout: busyTimeout });
+      this.#raw = new Sqlite(isReadOnly ? readOnlyUri(path) : resolve(path), { timeout: busyTimeout });
     } catch (cause) {
       throw openError(cause);
     }

@@ -1,96 +1,15 @@
 import { statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { PrismaClient } from '../../generated/sqlite/client.js';
 import type { SqlValue } from './reader.js';
 import { Database, type Tx } from './database.js';
 import { removeSnapshots } from './migration-snapshot.js';
-import { SqliteConnection } from './sqlite-connection.js';
-import { type WriteConnection, WriteQueue } from './write-queue.js';
+import { BUSY_TIMEOUT, SqliteConnection } from './sqlite-connection.js';
+import { SqliteWriter } from './sqlite-writer.js';
+import { WriteQueue } from './write-queue.js';
 
-const PRAGMAS = [
-  ['journal_mode', 'wal'],
-  ['synchronous', 2],
-  ['foreign_keys', 1],
-  ['journal_size_limit', 67_108_864],
-  ['cache_size', -8000],
-  // Overwrites deleted content with zeros, so that erased keys are really gone.
-  ['secure_delete', 1],
-] as const;
-
-class SqliteWriter implements WriteConnection {
-  readonly #connection: SqliteConnection;
-
-  constructor(path: string) {
-    this.#connection = new SqliteConnection(path);
-    for (const [name, wanted] of PRAGMAS) {
-      this.#connection.run(`PRAGMA ${name} = ${String(wanted)}`);
-      const found = this.#connection.pragma(name);
-      if (found !== wanted) throw new Error(`sqlite pragma ${name} must be ${String(wanted)}, got ${String(found)}`);
-    }
-  }
-
-  execute(sql: string, params: readonly SqlValue[]): Promise<number> {
-    return Promise.resolve(this.#connection.execute(sql, params));
-  }
-
-  query(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
-    return Promise.resolve(this.#connection.query(sql, params));
-  }
-
-  begin(): Promise<void> {
-    this.#connection.run('BEGIN IMMEDIATE');
-    return Promise.resolve();
-  }
-
-  nextSavepoint(isFirst: boolean): Promise<void> {
-    if (!isFirst) this.#connection.run('RELEASE unit');
-    this.#connection.run('SAVEPOINT unit');
-    return Promise.resolve();
-  }
-
-  rollbackToSavepoint(): Promise<void> {
-    this.#connection.run('ROLLBACK TO unit');
-    return Promise.resolve();
-  }
-
-  commit(): Promise<void> {
-    this.#connection.run('COMMIT');
-    return Promise.resolve();
-  }
-
-  rollback(): Promise<void> {
-    if (this.#connection.isInTransaction) this.#connection.run('ROLLBACK');
-    return Promise.resolve();
-  }
-
-  isInTransaction(): boolean {
-    return this.#connection.isInTransaction;
-  }
-
-  isAlive(): boolean {
-    return this.#connection.isOpen;
-  }
-
-  release(): void {
-    // The one writer stays open as long as the node runs.
-  }
-
-  /** Checkpoints and truncates the write-ahead log. Returns false if a reader prevented it. */
-  emptyLog(): boolean {
-    return this.#connection.query('PRAGMA wal_checkpoint(TRUNCATE)')[0]?.busy === 0;
-  }
-
-  close(): void {
-    try {
-      // Afterwards the database file can be copied on its own. The driver's `close` does not checkpoint reliably.
-      this.emptyLog();
-    } catch {
-      // For example a full disk. Nothing is lost: the next start replays the log.
-    } finally {
-      this.#connection.close();
-    }
-  }
-}
+const SCRUB_POLL_MS = 100;
 
 /**
  * The default engine: one file with one writing connection. Prisma's client has a separate read-only connection,
@@ -98,19 +17,25 @@ class SqliteWriter implements WriteConnection {
  */
 export class SqliteDatabase extends Database {
   override readonly provider = 'sqlite';
-  readonly #writer: SqliteWriter;
+  readonly #writer: SqliteWriter | null;
   readonly #reader: SqliteConnection;
   readonly #queue: WriteQueue;
   #prisma: Promise<PrismaClient> | undefined;
   #closing: Promise<void> | undefined;
 
-  /** @param path - An existing, migrated database file. */
-  constructor(private readonly path: string) {
+  /**
+   * @param path - An existing, migrated database file.
+   * @param intent - `write` requires the folder's lock. With `read`, every write fails.
+   */
+  constructor(
+    private readonly path: string,
+    intent: 'read' | 'write' = 'write',
+  ) {
     super();
-    this.#writer = new SqliteWriter(path);
-    this.#reader = new SqliteConnection(path);
+    this.#writer = intent === 'write' ? new SqliteWriter(path) : null;
+    this.#reader = new SqliteConnection(path, BUSY_TIMEOUT, 'read');
     this.#reader.run('PRAGMA query_only = ON');
-    this.#queue = new WriteQueue(() => Promise.resolve(this.#writer));
+    this.#queue = new WriteQueue(async () => Promise.resolve(this.#getWriter()));
   }
 
   override prisma(): Promise<PrismaClient> {
@@ -136,15 +61,13 @@ export class SqliteDatabase extends Database {
 
   override async scrub(): Promise<void> {
     await removeSnapshots(this.path);
-    const emptied: boolean[] = [];
-    await this.write((tx) => {
-      // Between two transactions.
-      tx.afterCommit(() => {
-        emptied.push(this.#writer.emptyLog());
-      });
-      return Promise.resolve();
-    });
-    if (!emptied.includes(true)) throw new Error('log of the database is being read and cannot be emptied now');
+    const deadline = performance.now() + BUSY_TIMEOUT;
+    for (;;) {
+      const obstacle = await this.#emptyLog();
+      if (obstacle === null) return;
+      if (performance.now() >= deadline) throw obstacle;
+      await sleep(SCRUB_POLL_MS);
+    }
   }
 
   override close(): Promise<void> {
@@ -155,7 +78,20 @@ export class SqliteDatabase extends Database {
     await this.#queue.idle();
     await (await this.#prisma)?.$disconnect();
     this.#reader.close();
-    this.#writer.close();
+    this.#writer?.close();
+  }
+
+  /** Truncates the log between two transactions. */
+  #emptyLog(): Promise<Error | null> {
+    return new Promise((resolve, reject) => {
+      const emptyLog = (): void => resolve(this.#getWriter().emptyLog());
+      this.write((tx) => Promise.resolve(tx.afterCommit(emptyLog))).catch(reject);
+    });
+  }
+
+  #getWriter(): SqliteWriter {
+    if (this.#writer === null) throw new Error('database was opened for reading');
+    return this.#writer;
   }
 
   async #openPrisma(): Promise<PrismaClient> {
