@@ -66,6 +66,9 @@ const FAULTS: Readonly<Record<string, Fault>> = Object.freeze({
   26000: lostStatement,
   '42P05': lostStatement,
   53300: unavailable('the server has no connection left: raise max_connections'),
+  DATABASE_UNAVAILABLE: unavailable(
+    'the database stopped responding or did not confirm a commit: check the server and its standbys, then try again',
+  ),
   '57P03': unavailable('the server is starting or stopping: try again'),
 });
 
@@ -87,7 +90,9 @@ function findFault(code: string): Fault | undefined {
  */
 export function toStartError<T>(error: T, doing: string): T | StartError {
   if (error instanceof StartError) return error;
-  const fault = findFault(codeOf(error));
+  // A lost connection may have a more specific cause, such as a rejected password.
+  const cause = codeOf(error) === 'DATABASE_UNAVAILABLE' && error instanceof Error ? error.cause : undefined;
+  const fault = findFault(codeOf(cause)) ?? findFault(codeOf(error));
   if (fault === undefined) return error;
   return new StartError(fault[0], `${doing}${pathOf(error)}: ${fault[1]}`, { cause: error });
 }

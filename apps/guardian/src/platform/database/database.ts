@@ -71,6 +71,7 @@ export abstract class Database extends Reader {
    * @param work - May run more than once. It blocks all other writes, so it must await only its `Tx` and must not call
    *   `write`.
    * @throws ProblemError `DISK_FULL`; nothing is changed then.
+   * @throws DatabaseUnavailableError; the changes may have been committed, and `afterCommit` actions do not run (ADR 43).
    */
   abstract write<T>(work: (tx: Tx) => Promise<T>): Promise<T>;
 
@@ -86,8 +87,8 @@ export abstract class Database extends Reader {
   abstract freeBytes(): Promise<number>;
 
   /**
-   * Overwrites deleted keys in all database files, and deletes migration snapshots. PostgreSQL's write-ahead log and
-   * backups are its operator's responsibility.
+   * Resolves once deleted keys are gone from all database files, and deletes migration snapshots. PostgreSQL's write-ahead
+   * log and backups are its operator's responsibility.
    */
   abstract scrub(): Promise<void>;
 

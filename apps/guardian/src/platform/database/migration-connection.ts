@@ -3,13 +3,23 @@ import type { DatabaseLocation } from './database.js';
 import { StartError } from '../start-error.js';
 import { codeOf } from '../system-fault.js';
 import { assertRows, type RowOf, type Shape } from './shape.js';
+import { truncateLog } from './sqlite-erasure.js';
 import type { SqlExecutor } from './transaction.js';
 
 /** Advisory lock that serialises migrations across processes. Writers use a different one. */
 const MIGRATION_LOCK = 0x77_6b_02;
 const BUSY_TIMEOUT = 30_000;
+/** Long work may pause between statements, so only keep-alive can tell the server that the client is gone and its locks are free. */
+const SESSION_SETTINGS = [
+  'SET LOCAL tcp_keepalives_idle = 10',
+  'SET LOCAL tcp_keepalives_interval = 5',
+  'SET LOCAL tcp_keepalives_count = 3',
+  'SET LOCAL client_min_messages = warning',
+].join('; ');
+/** More patient than a node's pool, because giving up loses all the work so far. */
+const SILENCE_MS = 15_000;
 
-/** A dedicated connection for migrations. Unlike the write queue, it runs scripts and has no time limit. */
+/** A dedicated connection for migrations. Unlike the write queue, it runs scripts and waits for as long as the server works. */
 export interface MigrationConnection {
   /** Whether a migration was ever applied. */
   hasRecord(): Promise<boolean>;
@@ -39,12 +49,12 @@ export async function connectForMigration(
 ): Promise<MigrationConnection | null> {
   if (location.provider === 'postgresql') return connectPostgres(location.url);
   if (intent === 'read' && !existsSync(location.path)) return null;
-  return connectSqlite(location.path);
+  return connectSqlite(location.path, intent);
 }
 
-async function connectSqlite(path: string): Promise<MigrationConnection> {
+async function connectSqlite(path: string, intent: 'read' | 'write'): Promise<MigrationConnection> {
   const { SqliteConnection } = await import('./sqlite-connection.js');
-  const sqlite = new SqliteConnection(path, BUSY_TIMEOUT);
+  const sqlite = new SqliteConnection(path, BUSY_TIMEOUT, intent);
   const execute = (sql: string): Promise<void> => {
     sqlite.run(sql);
     return Promise.resolve();
@@ -78,6 +88,8 @@ async function connectSqlite(path: string): Promise<MigrationConnection> {
       const broken = sqlite.query('PRAGMA foreign_key_check');
       if (broken.length > 0) throw new Error(`migration left ${String(broken.length)} rows that violate a foreign key`);
       await execute('COMMIT');
+      // A restore erases the former contents. If this fails, the node truncates the log when it starts.
+      truncateLog(sqlite);
     },
     close: () => {
       // Explicit, because the driver releases the file at an unspecified later time.
@@ -89,12 +101,9 @@ async function connectSqlite(path: string): Promise<MigrationConnection> {
 }
 
 async function connectPostgres(url: string): Promise<MigrationConnection> {
-  const { Client } = (await import('pg')).default;
-  const { postgresExecutor } = await import('./postgres-database.js');
-  const client = new Client({ connectionString: url, connectionTimeoutMillis: 10_000 });
-  // If an idle connection breaks, the next query reports it.
-  client.on('error', () => undefined);
-  await client.connect().catch((cause: unknown) => {
+  const { POSTGRES_LIMITS, PostgresSession } = await import('./postgres-session.js');
+  const limits = { ...POSTGRES_LIMITS, silenceMs: SILENCE_MS };
+  const session = await PostgresSession.connect(url, limits).catch((cause: unknown) => {
     // The driver has no error code for a timeout or a closed connection.
     const isSilent = codeOf(cause) === '' && cause instanceof Error && /terminated|timeout/i.test(cause.message);
     if (!isSilent) throw cause;
@@ -102,25 +111,25 @@ async function connectPostgres(url: string): Promise<MigrationConnection> {
     throw new StartError('DATABASE_UNAVAILABLE', what, { cause });
   });
   const query: MigrationConnection['query'] = async (sql, shape) => {
-    const rows: unknown[] = (await client.query<Record<string, unknown>>(sql)).rows;
+    const rows: unknown[] = (await session.run({ text: sql })).rows;
     assertRows(shape, rows);
     return rows;
   };
   const execute = async (sql: string): Promise<void> => {
-    await client.query(sql);
+    await session.run({ text: sql });
   };
   return {
     query,
     execute,
-    statements: postgresExecutor(client),
-    beginReading: () => execute('BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY'),
+    statements: session,
+    beginReading: () => execute(`BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY; ${SESSION_SETTINGS}`),
     hasRecord: async () => {
       const rows = await query("SELECT to_regclass('_prisma_migrations')::text AS found", { found: 'text?' });
       return rows[0]?.found !== null;
     },
     // The lock ends with the transaction, so it works behind a pooler that changes connections between them.
-    begin: () => execute(`BEGIN; SELECT pg_advisory_xact_lock(${String(MIGRATION_LOCK)})`),
-    commit: () => execute('COMMIT'),
-    close: () => client.end(),
+    begin: () => execute(`BEGIN; ${SESSION_SETTINGS}; SELECT pg_advisory_xact_lock(${String(MIGRATION_LOCK)})`),
+    commit: () => session.commit(),
+    close: () => session.end(),
   };
 }

@@ -95,7 +95,7 @@ describeOnPostgres('behind a pooler that refuses start parameters', () => {
           value: 'text',
         });
       });
-      expect(row).toEqual({ value: '30s' });
+      expect(row).toEqual({ value: '20s' });
       expect(await countWhere(database, 'settings', {})).toBe(1);
     } finally {
       await database.close();

@@ -1,116 +1,14 @@
-import pg from 'pg';
+import { randomUUID } from 'node:crypto';
 import type { PrismaClient } from '../../generated/postgresql/client.js';
-import type { SqlValue } from './reader.js';
+import { toDatabaseError } from './database-error.js';
 import { Database, type ReadClient, type Tx } from './database.js';
-import { hasClosed } from './database-error.js';
-import type { SqlExecutor } from './transaction.js';
-import { TRANSACTION_TIMEOUT, type WriteConnection, WriteQueue } from './write-queue.js';
-
-/** Advisory lock that a guardian's single writer holds during a transaction. Migrations use a different one. */
-const WRITER_LOCK = 0x77_6b_01;
-const CONNECTIONS = 8;
-/** The timeout is set per transaction, because poolers reject connections with start-up options (pgbouncer: `options`). */
-const BEGIN_WRITE = [
-  'BEGIN',
-  `SET LOCAL idle_in_transaction_session_timeout = ${String(2 * TRANSACTION_TIMEOUT)}`,
-  `SELECT pg_advisory_xact_lock(${String(WRITER_LOCK)})`,
-].join('; ');
-const NAMED_STATEMENTS = 500;
-const INT8 = 20;
-const NUMERIC = 1700;
-
-function toSafeInteger(text: string): number {
-  const value = Number(text);
-  if (!Number.isSafeInteger(value)) throw new Error('database integer is beyond 2^53 - 1');
-  return value;
-}
-
-type Parsers = { getTypeParser(oid: number, format?: string): unknown };
-const builtIn: Parsers = pg.types;
-const types: Parsers = {
-  getTypeParser: (oid, format) =>
-    (oid === INT8 || oid === NUMERIC) && format !== 'binary' ? toSafeInteger : builtIn.getTypeParser(oid, format),
-};
-
-const translated = new Map<string, { readonly text: string; readonly name?: string }>();
-
-function translate(sql: string): { readonly text: string; readonly name?: string } {
-  let statement = translated.get(sql);
-  if (statement === undefined) {
-    let count = 0;
-    const text = sql.replace(/'[^']*'|\?/g, (part) => (part === '?' ? `$${String(++count)}` : part));
-    if (translated.size >= NAMED_STATEMENTS) return { text };
-    statement = { text, name: `w${String(translated.size)}` };
-    translated.set(sql, statement);
-  }
-  return statement;
-}
-
-/** Runs statements on a dedicated connection. */
-export function postgresExecutor(client: pg.ClientBase): SqlExecutor {
-  const run = (sql: string, params: readonly SqlValue[]) =>
-    client.query<Record<string, unknown>>({ ...translate(sql), values: [...params], types });
-  return {
-    execute: async (sql, params) => (await run(sql, params)).rowCount ?? 0,
-    query: async (sql, params) => (await run(sql, params)).rows,
-  };
-}
-
-class PostgresWriter implements WriteConnection {
-  #failed: unknown;
-
-  constructor(private readonly client: pg.PoolClient) {
-    client.on('error', this.#onError);
-  }
-
-  readonly #onError = (error: unknown): void => {
-    this.#failed = error;
-  };
-
-  async execute(sql: string, params: readonly SqlValue[]): Promise<number> {
-    const { rowCount } = await this.client.query({ ...translate(sql), values: [...params] });
-    return rowCount ?? 0;
-  }
-
-  async query(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
-    const { rows } = await this.client.query<Record<string, unknown>>({ ...translate(sql), values: [...params] });
-    return rows;
-  }
-
-  async begin(): Promise<void> {
-    // READ COMMITTED on purpose: a statement after the lock sees everything that its previous holder committed.
-    await this.client.query(BEGIN_WRITE);
-  }
-
-  async nextSavepoint(isFirst: boolean): Promise<void> {
-    await this.client.query(isFirst ? 'SAVEPOINT unit' : 'RELEASE unit; SAVEPOINT unit');
-  }
-
-  async rollbackToSavepoint(): Promise<void> {
-    await this.client.query('ROLLBACK TO unit');
-  }
-
-  async commit(): Promise<void> {
-    await this.client.query('COMMIT');
-  }
-
-  async rollback(): Promise<void> {
-    await this.client.query('ROLLBACK').catch(this.#onError);
-  }
-
-  isInTransaction(): boolean {
-    return this.isAlive();
-  }
-
-  isAlive(): boolean {
-    return this.#failed === undefined;
-  }
-
-  release(broken: boolean): void {
-    this.client.off('error', this.#onError);
-    this.client.release(broken || this.#failed !== undefined);
-  }
-}
+import { type Lease, PostgresPool } from './postgres-pool.js';
+import { POSTGRES_LIMITS, type PostgresLimits, statementOf } from './postgres-session.js';
+import { PostgresWriter } from './postgres-writer.js';
+import { upsert } from './query.js';
+import type { SqlValue } from './reader.js';
+import { Transaction } from './transaction.js';
+import { WriteQueue } from './write-queue.js';
 
 /**
  * PostgreSQL, for guardians that run several processes on one database. An advisory lock serialises writers, so a write
@@ -118,23 +16,19 @@ class PostgresWriter implements WriteConnection {
  */
 export class PostgresDatabase extends Database {
   override readonly provider = 'postgresql';
-  readonly #pool: pg.Pool;
+  readonly #pool: PostgresPool;
   readonly #queue: WriteQueue;
   #prisma: Promise<PrismaClient> | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(url: string) {
+  constructor(
+    url: string,
+    private readonly limits: PostgresLimits = POSTGRES_LIMITS,
+  ) {
     super();
-    this.#pool = new pg.Pool({
-      connectionString: url,
-      max: CONNECTIONS,
-      types,
-      application_name: 'wardkeep-guardian',
-      connectionTimeoutMillis: 10_000,
-    });
-    // An idle connection that the server closes is replaced at the next use.
-    this.#pool.on('error', () => undefined);
-    this.#queue = new WriteQueue(async () => new PostgresWriter(await this.#pool.connect()));
+    this.#pool = new PostgresPool(url, limits);
+    const onUnknownCommit = (): void => this.#pool.suspendUntil((lease) => this.#settle(lease));
+    this.#queue = new WriteQueue(async () => new PostgresWriter(await this.#pool.acquire(), limits, onUnknownCommit));
   }
 
   override async prisma(): Promise<ReadClient> {
@@ -143,15 +37,7 @@ export class PostgresDatabase extends Database {
   }
 
   protected override async rows(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
-    for (let closed = 0; ; closed++) {
-      try {
-        const { rows } = await this.#pool.query<Record<string, unknown>>({ ...translate(sql), values: [...params] });
-        return rows;
-      } catch (error) {
-        // All idle connections of the pool may have been closed at once.
-        if (!hasClosed(error) || closed === CONNECTIONS) throw error;
-      }
-    }
+    return (await this.#pool.read(statementOf(sql, params))).rows;
   }
 
   override write<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
@@ -163,11 +49,30 @@ export class PostgresDatabase extends Database {
   }
 
   override async scrub(): Promise<void> {
-    await this.#pool.query('VACUUM FULL node_keys');
+    await this.#pool.read({ text: 'VACUUM FULL node_keys' });
   }
 
   override close(): Promise<void> {
     return (this.#closing ??= this.#close());
+  }
+
+  /**
+   * Makes the outcome of an unknown commit final, before anything is read that could acknowledge it. The lock proves that the old
+   * transaction has ended, and standbys that confirm this commit have all earlier ones.
+   */
+  async #settle(lease: Lease): Promise<void> {
+    const writer = new PostgresWriter(lease, this.limits, () => undefined);
+    try {
+      await writer.begin();
+      // Only a commit that changes a row waits for standbys.
+      await new Transaction(writer).run(upsert('settings', { key: 'last-write-check', value: randomUUID() }));
+      await writer.commit();
+    } catch (error) {
+      await writer.rollback();
+      throw toDatabaseError(error);
+    } finally {
+      writer.release();
+    }
   }
 
   async #close(): Promise<void> {
@@ -181,6 +86,6 @@ export class PostgresDatabase extends Database {
       import('@prisma/adapter-pg'),
       import('../../generated/postgresql/client.js'),
     ]);
-    return new PrismaClient({ adapter: new PrismaPg(this.#pool) });
+    return new PrismaClient({ adapter: new PrismaPg(this.#pool.forPrisma()) });
   }
 }

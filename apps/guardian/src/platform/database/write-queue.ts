@@ -1,5 +1,5 @@
 import type { Tx } from './database.js';
-import { isRetryable, toDatabaseError } from './database-error.js';
+import { DatabaseUnavailableError, isRetryable, toDatabaseError } from './database-error.js';
 import { type SqlExecutor, Transaction } from './transaction.js';
 
 /** A connection that can hold one transaction. */
@@ -87,6 +87,8 @@ export class WriteQueue {
       try {
         await this.#commit(group);
       } catch (error) {
+        // Otherwise each further group would wait for its own time-out.
+        if (error instanceof DatabaseUnavailableError) group.push(...this.#waiting.splice(0));
         for (const each of group) each.reject(toDatabaseError(error));
       }
     }
@@ -109,7 +111,7 @@ export class WriteQueue {
         await connection.rollback();
         const isAlive = connection.isAlive();
         connection.release(!isAlive);
-        // A restarting server closes idle connections. Nothing has run on this one, so a retry is safe.
+        // A restart or failover leaves dead connections in the pool. Nothing has run on this one, so a retry is safe.
         const wasClosed = !hasBegun && !isAlive;
         if (!(wasClosed || isRetryable(error)) || attempt === MAX_ATTEMPTS) throw error;
       }

@@ -5,6 +5,8 @@ import type { SettingsRepository } from '../settings/settings.repository.js';
 const SUCCESS_TTL_MS = 10_000;
 /** How long a failed write check is cached. */
 const RETRY_MS = 1000;
+/** A database that takes longer counts as failed, so that a monitor gets a response while connections hang. */
+const DEADLINE_MS = 3000;
 
 /**
  * Checks that the database is readable and writable. Reads alone would succeed on a replica, a full or read-only disk,
@@ -21,7 +23,16 @@ export class DatabaseReadiness {
   ) {}
 
   /** @returns Whether the database is readable now and was writable moments ago. */
-  async check(): Promise<boolean> {
+  check(): Promise<boolean> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, DEADLINE_MS, false);
+      void this.#canReadAndWrite()
+        .then(resolve, () => resolve(false))
+        .finally(() => clearTimeout(timer));
+    });
+  }
+
+  async #canReadAndWrite(): Promise<boolean> {
     const isReadable = await this.database.exists(kysely.selectNoFrom((eb) => eb.lit(1).as('one')));
     return isReadable && (await this.#canWrite());
   }

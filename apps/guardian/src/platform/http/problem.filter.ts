@@ -2,6 +2,7 @@ import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException, Inject 
 import type { Request, Response } from 'express';
 import { LOG, type Log } from '../logging/logger.js';
 import { problem, ProblemError } from '../problem/index.js';
+import { codeOf } from '../system-fault.js';
 import { contextOf } from './request-context.js';
 
 /** Maximum time spent draining a rejected body. */
@@ -15,6 +16,8 @@ const MAX_DETAIL = 500;
 /** Maps errors from Nest and Express to the node's codes. */
 function toProblem(error: unknown): ProblemError {
   if (error instanceof ProblemError) return error;
+  if (codeOf(error) === 'DATABASE_UNAVAILABLE')
+    return problem('DATABASE_UNAVAILABLE', 'the database of the guardian is unavailable', { retryAfter: 5 });
   const status = error instanceof HttpException ? error.getStatus() : 500;
   if (status === 404) return problem('NOT_FOUND', 'no such route');
   if (status >= 400 && status < 500) return problem('REQUEST_INVALID', 'request is malformed');

@@ -17,6 +17,8 @@ const PLATFORM_STATUSES = Object.freeze({
   DATABASE_PUT_BACK: 503,
   /** The database does not accept writes. */
   DATABASE_READ_ONLY: 503,
+  /** The database cannot be reached or did not confirm a write. The request may have taken effect. */
+  DATABASE_UNAVAILABLE: 503,
   /** The node has too little free disk space for new work. */
   DISK_FULL: 507,
   /** The operator's role is insufficient, or the action requires the console. */
