@@ -39,8 +39,25 @@ export function webhooksPage(): string {
       '```',
     ].join('\n'),
     '## Delivery',
-    'Any 2xx status acknowledges a message. After any other status, or a timeout, the node retries with exponential backoff. It ' +
-      'does not follow redirects. A message can arrive more than once, so deduplicate by `webhook-id`. `GET /admin/v1/webhook` ' +
-      'shows the number of queued messages and the last error.',
+    table(
+      ['Response', 'What the node does'],
+      [
+        ['2xx', 'Counts the message as delivered.'],
+        ['410', 'Disables the webhook. Messages stay queued, and none is sent until an admin resumes delivery.'],
+        [
+          '301, 308, or any other 4xx except 408, 409, 421, 425 and 429',
+          'Keeps that message without retrying it, until an admin resumes delivery. Other messages are still sent.',
+        ],
+        [
+          'Any other status with `Retry-After`',
+          'Sends nothing until then, for at most 6 hours. It can be seconds or a date.',
+        ],
+        ['429, 502 or 504 without it', 'Sends nothing for a minute.'],
+        ['Anything else, or no response in 15 seconds', 'Retries with exponential backoff, at least every 5 minutes.'],
+      ],
+    ),
+    'The node follows no redirects, and keeps a claim event for 60 days. A message can arrive more than once and out of order, so ' +
+      'deduplicate by `webhook-id`. `GET /admin/v1/webhook` shows the queue and the last error. `POST /admin/v1/webhook/resume` ' +
+      'resumes delivery and keeps the secret; saving a URL also resumes it.',
   );
 }

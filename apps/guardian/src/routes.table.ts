@@ -160,6 +160,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /admin/v1/unseal | admin | anyone', api.sealStatus, 'Unseal the node'],
   ['GET /admin/v1/webhook | admin | admin', api.webhookResponse, 'Get the webhook settings'],
   ['PUT /admin/v1/webhook | admin | admin', api.webhookSetResponse, 'Set or remove the webhook'],
+  ['POST /admin/v1/webhook/resume | admin | admin', api.webhookResponse, 'Resume delivery to the webhook'],
   ['POST /ceremony/v1/preflight | public | anyone', api.preflightResponse, 'Check connectivity to proposed guardians'],
   ['POST /ceremony/v1/proposal | public | anyone', api.ceremonyResponse, 'Deliver a founding proposal'],
   ['POST /ceremony/v1/reshare/invitation | public | anyone', api.peerInvitationResponse, 'Invite a new guardian'],

@@ -17,6 +17,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { writeNewFile } from '../input/out-file.js';
 import { windingDownLines } from '../membership/config.view.js';
 import { mailProblemLines, mailStatusLines } from '../notifications/mail-queue.view.js';
+import { defineWebhookCommand } from '../notifications/webhook.command.js';
 import { addKeySourceCommands } from '../seal/key-source.command.js';
 import { addSealCommands } from '../seal/seal.command.js';
 import { addShareFileCommands } from '../share-files/share-file.command.js';
@@ -163,6 +164,8 @@ export function addGuardianCommands(program: Command, session: Session): void {
       return { json: { ...mail }, text: mailStatusLines(mail) };
     },
   });
+
+  defineWebhookCommand(group, session);
 
   defineCommand(group, session, {
     usage: 'claim-instance',

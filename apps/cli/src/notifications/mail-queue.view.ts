@@ -13,14 +13,7 @@ export function mailStatusLines({ settings, queues, push }: MailResponse): strin
     settings === null
       ? 'No mail server is configured, so all mail stays queued. Set one in the admin app under Mail.'
       : `Mail server: ${settings.host}:${String(settings.port)}`,
-    ...queues.flatMap(({ name, rejected, lastRejection, ...queue }) => [
-      ...queueLines(QUEUE_NAMES[name], queue),
-      ...(lastRejection === null
-        ? []
-        : [
-            `  Permanently rejected: ${String(rejected)}, last on ${formatTime(lastRejection.at)}: ${lastRejection.error}`,
-          ]),
-    ]),
+    ...queues.flatMap((queue) => queueLines(QUEUE_NAMES[queue.name], queue)),
     ...queueLines('Push messages to browsers', push),
   ];
 }
@@ -31,7 +24,10 @@ export function mailProblemLines({ settings, waiting, lastError }: MailResponse)
   return problem === null ? [] : [`Mail is failing, ${String(waiting)} waiting (${problem}): wardkeep guardian mail`];
 }
 
-const queueLines = (name: string, { waiting, lastError }: MailResponse['push']): string[] => [
+const queueLines = (name: string, { waiting, lastError, rejected, lastRejection }: MailResponse['push']): string[] => [
   `${name}: ${String(waiting)} waiting`,
   ...(lastError === null ? [] : [`  Last error: ${lastError}`]),
+  ...(lastRejection === null
+    ? []
+    : [`  Permanently rejected: ${String(rejected)}, last on ${formatTime(lastRejection.at)}: ${lastRejection.error}`]),
 ];

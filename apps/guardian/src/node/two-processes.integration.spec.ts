@@ -29,7 +29,16 @@ const COVERED = {
   logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
   passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
   ceremony: ['setNode', 'propose', 'abandon', 'sign'],
-  settings: ['setUrls', 'signTerms', 'createInvite', 'revokeInvite', 'setMail', 'testMail', 'setWebhook'],
+  settings: [
+    'setUrls',
+    'signTerms',
+    'createInvite',
+    'revokeInvite',
+    'setMail',
+    'testMail',
+    'setWebhook',
+    'resumeWebhook',
+  ],
   shareFiles: ['makeShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
   decisions: ['vote', 'unlock', 'override', 'hold', 'match'],
@@ -197,6 +206,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       await ada.act('setMail', { settings: null });
       for (const url of [`${urls[0]}/hook`, null]) {
         await ada.act('setWebhook', { url });
+        if (url !== null) await ada.act('resumeWebhook');
         expect(await ada.read('/webhook')).toMatchObject({ url });
       }
     }),

@@ -71,7 +71,10 @@ function Queue({ name, waiting, lastError, rejected, lastRejection }: QueueProps
       {lastRejection === null ? null : (
         <Failure
           color="yellow"
-          title={t('mail.rejected', { count: rejected, when: format.time(lastRejection.at) })}
+          title={t(name === 'push' ? 'mail.pushRejected' : 'mail.rejected', {
+            count: rejected,
+            when: format.time(lastRejection.at),
+          })}
           error={lastRejection.error}
         />
       )}
@@ -92,7 +95,7 @@ function MailQueues({ mail }: { readonly mail: MailResponse }): React.JSX.Elemen
       {queues.map((queue) => (
         <Queue key={queue.name} {...queue} />
       ))}
-      <Queue name="push" {...push} rejected={0} lastRejection={null} />
+      <Queue name="push" {...push} />
     </SectionCard>
   );
 }

@@ -1,20 +1,47 @@
-import { Alert, Button, Code, Group, Stack, TextInput } from '@mantine/core';
-import { webhookRequest, webhookSetResponse } from '@wardkeep/protocol';
-import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
+import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
+import { webhookRequest, webhookResponse, type WebhookResponse, webhookSetResponse } from '@wardkeep/protocol';
+import { AS_TYPED, ErrorNotice, Form, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
 
+function WebhookFailure({ webhook }: { readonly webhook: WebhookResponse }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const resume = useAction('resumeWebhook', webhookResponse, { refetch: ['webhook'], done: t('webhook.resumed') });
+  const { url, lastError, stopped, disabledAt } = webhook;
+  if (url === null || (lastError === null && disabledAt === null)) return null;
+  const isStopped = disabledAt !== null || stopped > 0;
+  return (
+    <Alert color="red" title={t(disabledAt === null ? 'webhook.lastError' : 'webhook.disabled')}>
+      <Stack gap="xs" align="flex-start">
+        {disabledAt === null ? (
+          <span className="ward-mono" translate="no">
+            {lastError}
+          </span>
+        ) : (
+          <Text size="sm">{t('webhook.disabledText', { when: format.time(disabledAt) })}</Text>
+        )}
+        {stopped === 0 ? null : <Text size="sm">{t('webhook.stopped', { count: stopped })}</Text>}
+        <ErrorNotice error={resume.error} />
+        <Button size="sm" variant="default" loading={resume.isPending} onClick={() => resume.mutate({})}>
+          {t(isStopped ? 'webhook.resume' : 'webhook.retry')}
+        </Button>
+      </Stack>
+    </Alert>
+  );
+}
+
 /** Configures the webhook that receives claim events. */
 export function WebhookForm(): React.JSX.Element {
   const { t } = useTranslation();
-  const webhook = useAdminQuery('webhook', { everyMs: 30_000 });
+  const webhook = useAdminQuery('webhook', { everyMs: 5000 });
   const [typed, setTyped] = useState<string | null>(null);
   const [isWrong, setWrong] = useState(false);
   const save = useAction('setWebhook', webhookSetResponse, { refetch: ['webhook'], done: t('webhook.saved') });
-  const { url: kept = null, lastError = null } = webhook.data ?? {};
+  const kept = webhook.data?.url ?? null;
   const secret = save.data?.secret ?? null;
   const url = typed ?? kept ?? '';
   const submit = (): void => {
@@ -36,11 +63,7 @@ export function WebhookForm(): React.JSX.Element {
             onChange={(event) => setTyped(event.currentTarget.value)}
           />
           <ErrorNotice error={webhook.error ?? save.error} />
-          {lastError === null ? null : (
-            <Alert color="red" title={t('webhook.lastError')}>
-              <span className="ward-mono">{lastError}</span>
-            </Alert>
-          )}
+          {webhook.data === undefined ? null : <WebhookFailure webhook={webhook.data} />}
           {secret === null ? null : (
             <Alert color="green" title={t('webhook.secret')} role="status">
               <Code>{secret}</Code>

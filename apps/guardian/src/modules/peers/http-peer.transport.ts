@@ -35,7 +35,8 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
       const bytes = await readBody(response, request.maxResponseBytes);
       const elapsedMs = Math.round(performance.now() - started);
       const isJson = /^application\/([a-z]+\+)?json\b/.test(response.headers['content-type'] ?? '');
-      return { status: response.statusCode ?? 0, body: isJson ? parseJson(bytes) : undefined, bytes, elapsedMs };
+      const body = isJson ? parseJson(bytes) : undefined;
+      return { status: response.statusCode ?? 0, body, bytes, retryAfter: response.headers['retry-after'], elapsedMs };
     } catch (cause) {
       if (cause instanceof PeerUnreachableError) throw cause;
       const { host } = new URL(request.url);

@@ -16,6 +16,8 @@ export interface PeerResponse {
   /** Parsed JSON; undefined if the response is not JSON. */
   readonly body: unknown;
   readonly bytes?: Uint8Array;
+  /** The `Retry-After` header, unparsed. */
+  readonly retryAfter?: string | undefined;
   readonly elapsedMs: number;
 }
 

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { fromUtf8, utf8 } from '@wardkeep/crypto';
 import type { Compilable } from 'kysely';
-import { columnsOf, Database, insertIfAbsent, kysely, precompile, type RowOf, type Tx } from '../database/index.js';
+import { columnsOf, countRows, Database, insertIfAbsent, kysely, precompile, selectRows } from '../database/index.js';
+import type { RowOf, Tx } from '../database/index.js';
 
 /** A message to be delivered at least once. */
 export type OutboxMessage = {
@@ -18,6 +20,11 @@ export type OutboxMessage = {
 
 const MESSAGE = { id: 'integer', kind: 'text', destination: 'text', payload: 'blob', attempts: 'integer' } as const;
 const DUE = { due: 'integer?' } as const;
+
+const PAUSE = { due_at: 'integer', payload: 'blob' } as const;
+
+/** The due time of a message that waits for an operator: the latest time that a `Date` can hold. */
+export const STOPPED = 8.64e15;
 
 export type LeasedMessage = RowOf<typeof MESSAGE>;
 
@@ -53,6 +60,26 @@ export class OutboxRepository {
     const query = kysely.selectFrom('outbox').select('last_error').where('kind', '=', kind);
     const rows = await this.database.all(query.orderBy('id'));
     return { waiting: rows.length, lastError: rows.findLast((row) => row.last_error !== null)?.last_error ?? null };
+  }
+
+  countStopped(kinds: readonly string[]): Promise<number> {
+    return this.database.scalar(countRows('outbox').where('kind', 'in', kinds).where('due_at', '=', STOPPED));
+  }
+
+  /** A pause is a row of a kind that has no sender. It is removed when it expires, like any message. */
+  async insertPause(name: string, until: number, reason: string, now: number): Promise<void> {
+    const pause = { kind: 'pause', destination: name, payload: utf8(reason), notBefore: until, expiresAt: until };
+    await this.database.write((tx) => this.insert(tx, pause, now));
+  }
+
+  async findPause(name: string, now: number): Promise<{ readonly until: number; readonly reason: string } | null> {
+    const query = selectRows('outbox', PAUSE).where('destination', '=', name).where('kind', '=', 'pause');
+    const row = await this.database.first(query.where('due_at', '>', now).orderBy('due_at', 'desc'), PAUSE);
+    return row === null ? null : { until: row.due_at, reason: fromUtf8(row.payload) };
+  }
+
+  async removePause(tx: Tx, name: string): Promise<void> {
+    await tx.run(kysely.deleteFrom('outbox').where('destination', '=', name).where('kind', '=', 'pause'));
   }
 
   /** Leases up to `count` due messages to a process, longest due first. After `until`, any process may send them again. */
@@ -120,7 +147,8 @@ export class OutboxRepository {
   /** Makes all messages due now. Used after the clock was set back, which would otherwise prolong every wait. */
   async hurryAll(now: number): Promise<void> {
     const query = kysely.updateTable('outbox').set({ due_at: now, leased_until: 0 });
-    await this.#write(query.where((eb) => eb.or([eb('due_at', '>', now), eb('leased_until', '>', now)])));
+    const waiting = query.where((eb) => eb.or([eb('due_at', '>', now), eb('leased_until', '>', now)]));
+    await this.#write(waiting.where('due_at', '<', STOPPED));
   }
 
   /** @returns When the next message is due, or null if none is queued. */

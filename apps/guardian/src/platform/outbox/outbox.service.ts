@@ -6,7 +6,7 @@ import { RNG } from '../clock/rng.js';
 import type { Tx } from '../database/index.js';
 import { LOG, type Log } from '../logging/logger.js';
 import { backoff, RepeatingTask } from '../tasks/repeating-task.js';
-import { type LeasedMessage, type OutboxMessage, OutboxRepository } from './outbox.repository.js';
+import { type LeasedMessage, type OutboxMessage, OutboxRepository, STOPPED } from './outbox.repository.js';
 
 /** One delivery attempt of a message. */
 export type Delivery = {
@@ -20,6 +20,24 @@ export type Delivery = {
 
 /** Delivers one message. Resolves if it was delivered or is obsolete; throws to be retried. */
 export type Sender = (delivery: Delivery) => Promise<void>;
+
+/** Thrown by a sender to delay the retry beyond the usual backoff. */
+export class RetryLaterError extends Error {
+  /** @param notBefore - In Unix milliseconds. */
+  constructor(
+    message: string,
+    readonly notBefore: number,
+  ) {
+    super(message);
+  }
+}
+
+/** Thrown by a sender to keep a message, without retries, until {@link OutboxService.retryFailed} or its expiry. */
+export class DeliveryStoppedError extends RetryLaterError {
+  constructor(message: string) {
+    super(message, STOPPED);
+  }
+}
 
 const LEASE_MS = 60_000;
 const MAX_CONCURRENT = 16;
@@ -79,6 +97,26 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     return this.messages.describe(kind);
   }
 
+  /** @returns The number of messages that a {@link DeliveryStoppedError} has stopped. */
+  countStopped(kinds: readonly string[]): Promise<number> {
+    return this.messages.countStopped(kinds);
+  }
+
+  /** Records that an endpoint wants no request before a time. Senders check it with {@link requireUnpaused}. */
+  pause(endpoint: string, until: number, reason: string): Promise<void> {
+    return this.messages.insertPause(endpoint, until, reason, this.clock.now());
+  }
+
+  /** @throws RetryLaterError while the endpoint is paused. */
+  async requireUnpaused(endpoint: string): Promise<void> {
+    const pause = await this.messages.findPause(endpoint, this.clock.now());
+    if (pause !== null) throw new RetryLaterError(pause.reason, pause.until);
+  }
+
+  unpause(tx: Tx, endpoint: string): Promise<void> {
+    return this.messages.removePause(tx, endpoint);
+  }
+
   /** Checks for due messages now. */
   wake(): void {
     this.#task.poke();
@@ -105,7 +143,9 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     // At capacity. Each delivery wakes the worker when it ends.
     if (leased.length === capacity) return;
     const due = await this.messages.findNextDue(kinds);
-    if (due !== null) this.#task.poke(Math.max(MIN_PAUSE_MS, due - this.clock.now()));
+    const dueInMs = (due ?? Infinity) - this.clock.now();
+    // Polling finds later messages, whose delay could overflow a timer.
+    if (dueInMs < 2 * POLL_MS) this.#task.poke(Math.max(MIN_PAUSE_MS, dueInMs));
   }
 
   #start(message: LeasedMessage, stopping: AbortSignal): void {
@@ -130,9 +170,10 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       const [random = 0] = this.rng.bytes(1);
-      const pause = backoff(attempts + 1, random / 256);
+      const notBefore = error instanceof RetryLaterError ? error.notBefore : 0;
+      const dueAt = Math.max(notBefore, this.clock.now() + backoff(attempts + 1, random / 256));
       this.log.debug({ kind, destination, attempts: attempts + 1, reason }, 'outbox delivery failed');
-      await this.messages.postpone(this.#owner, { id, attempts }, this.clock.now() + pause, reason.slice(0, 400));
+      await this.messages.postpone(this.#owner, { id, attempts }, dueAt, reason.slice(0, 400));
       return;
     }
     await this.messages.remove(this.#owner, id);

@@ -67,7 +67,14 @@ export const mailResponse = z.object({
   /** Older nodes report no queues. */
   queues: z.array(mailQueue).default([]),
   /** Web push to owners' browsers, which needs no mail server. */
-  push: z.object(backlog).default({ waiting: 0, lastError: null }),
+  push: z
+    .object({
+      ...backlog,
+      /** Number of messages dropped because the subscription had expired or the push service rejected them. */
+      rejected: z.int().default(0),
+      lastRejection: mailQueue.shape.lastRejection.default(null),
+    })
+    .default({ waiting: 0, lastError: null, rejected: 0, lastRejection: null }),
 });
 export type MailResponse = ReadonlyView<z.infer<typeof mailResponse>>;
 

@@ -96,6 +96,7 @@ export const ADMIN_ROUTES = Object.freeze({
   testMail: route('POST', '/mail/test'),
   webhook: route('GET', '/webhook'),
   setWebhook: route('PUT', '/webhook'),
+  resumeWebhook: route('POST', '/webhook/resume'),
   shareFiles: route('GET', '/share-file'),
   makeShareFile: route('POST', '/share-file'),
   scheduleShareFiles: route('PUT', '/share-file/schedule'),

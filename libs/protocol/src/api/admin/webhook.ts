@@ -1,19 +1,23 @@
 /** Admin API schemas for the webhook that reports claim events. */
 import * as z from 'zod';
-import { urlField } from '../../statements/fields.js';
+import { timestampField, urlField } from '../../statements/fields.js';
 import type { ReadonlyView } from './view.js';
 
 /** PUT /admin/v1/webhook. Null turns it off. Each call generates a new secret. */
 export const webhookRequest = z.strictObject({ url: urlField.nullable() });
 export type WebhookRequest = z.infer<typeof webhookRequest>;
 
-/** GET /admin/v1/webhook. */
+/** GET /admin/v1/webhook and POST /admin/v1/webhook/resume. */
 export const webhookResponse = z.object({
   url: z.string().nullable(),
   /** Number of queued messages. */
   waiting: z.int(),
   /** The last delivery error. */
   lastError: z.string().nullable(),
+  /** Number of queued messages that failed permanently, and are not retried until an admin resumes delivery. */
+  stopped: z.int().default(0),
+  /** When the endpoint responded with 410. It then gets no requests until an admin resumes delivery. */
+  disabledAt: timestampField.nullable().default(null),
 });
 export type WebhookResponse = ReadonlyView<z.infer<typeof webhookResponse>>;
 

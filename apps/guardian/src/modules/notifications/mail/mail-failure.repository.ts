@@ -6,7 +6,7 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 
 const rejections = z.object({ rejected: z.int(), lastRejection: z.object({ at: z.int(), error: z.string() }) });
 
-/** The failures of each mail queue. They outlive the messages, which expire or become obsolete. */
+/** The failures of each mail queue, and rejected push messages. They outlive the messages, which expire or become obsolete. */
 @Injectable()
 export class MailFailureRepository {
   constructor(private readonly settings: SettingsRepository) {}
@@ -17,7 +17,7 @@ export class MailFailureRepository {
   }
 
   /** @returns The number of permanently rejected messages and the last rejection; null if there was none. */
-  async findRejections(queue: MailQueueName, tx?: Tx): Promise<z.infer<typeof rejections> | null> {
+  async findRejections(queue: MailQueueName | 'push', tx?: Tx): Promise<z.infer<typeof rejections> | null> {
     const stored = await this.settings.find(`mail-rejections/${queue}`, tx);
     return stored === null ? null : rejections.parse(JSON.parse(stored));
   }
@@ -30,7 +30,7 @@ export class MailFailureRepository {
     for (const queue of queues) await this.settings.remove(tx, `mail-error/${queue}`);
   }
 
-  async addRejection(tx: Tx, queue: MailQueueName, at: number, error: string): Promise<void> {
+  async addRejection(tx: Tx, queue: MailQueueName | 'push', at: number, error: string): Promise<void> {
     const rejected = ((await this.findRejections(queue, tx))?.rejected ?? 0) + 1;
     const text = JSON.stringify({ rejected, lastRejection: { at, error } });
     await this.settings.save(tx, `mail-rejections/${queue}`, text);

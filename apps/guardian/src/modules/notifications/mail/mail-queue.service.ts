@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MAIL_QUEUES, type MailQueue, type MailQueueName } from '@wardkeep/protocol';
+import { MAIL_QUEUES, type MailQueue, type MailQueueName, type MailResponse } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
@@ -13,6 +13,7 @@ const OUTBOX_KINDS: Readonly<Record<MailQueueName, readonly string[]>> = Object.
   operators: ['mail'],
   codes: [],
 });
+const PUSH_KINDS = ['push', 'change-push'];
 /** Keeps a message in the outbox. Not reported as an error, because the status already shows that mail is off. */
 const NO_SERVER = 'no mail server is set';
 
@@ -66,6 +67,16 @@ export class MailQueueService {
 
   describe(): Promise<MailQueue[]> {
     return Promise.all(MAIL_QUEUES.map((name) => this.#describe(name)));
+  }
+
+  /** Web push has no settings of its own, so it is reported beside the mail queues. */
+  async describePush(): Promise<MailResponse['push']> {
+    const queues = await Promise.all(PUSH_KINDS.map((kind) => this.outbox.describe(kind)));
+    return {
+      waiting: queues.reduce((sum, { waiting }) => sum + waiting, 0),
+      lastError: queues.find(({ lastError }) => lastError !== null)?.lastError ?? null,
+      ...((await this.failures.findRejections('push')) ?? { rejected: 0, lastRejection: null }),
+    };
   }
 
   async #describe(name: MailQueueName): Promise<MailQueue> {

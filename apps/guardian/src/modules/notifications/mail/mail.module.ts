@@ -42,6 +42,6 @@ import { SmtpClient } from './smtp.client.js';
     OperatorMailService,
     SmtpClient,
   ],
-  exports: [GuardianChangeMailService, MailQueueService, MailTurnService, OperatorMailService],
+  exports: [GuardianChangeMailService, MailFailureRepository, MailQueueService, MailTurnService, OperatorMailService],
 })
 export class MailModule {}

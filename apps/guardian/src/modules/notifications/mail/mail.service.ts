@@ -5,7 +5,6 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { isLoopback } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
-import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { defineProblems } from '../../../platform/problem/index.js';
 import { OperatorMailService } from './operator-mail.service.js';
 import { MailQueueService } from './mail-queue.service.js';
@@ -30,7 +29,6 @@ export class MailService {
     private readonly smtp: SmtpClient,
     private readonly operatorMail: OperatorMailService,
     private readonly queues: MailQueueService,
-    private readonly outbox: OutboxService,
     private readonly audit: AuditRepository,
     private readonly clock: Clock,
   ) {}
@@ -44,7 +42,7 @@ export class MailService {
       waiting: queues.reduce((sum, { waiting }) => sum + waiting, 0),
       lastError: queues.find(({ lastError }) => lastError !== null)?.lastError ?? null,
       queues,
-      push: await this.outbox.describe('push'),
+      push: await this.queues.describePush(),
     };
   }
 

@@ -8,7 +8,7 @@ import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { PushSubscriptionRepository } from './push-subscription.repository.js';
 import { GuardianChangeRepository } from '../queue/guardian-change.repository.js';
 import { GuardianChangeService } from '../queue/guardian-change.service.js';
-import { WebPushService } from './web-push.service.js';
+import { PushClient } from './push.client.js';
 
 const OWNERS_PER_BATCH = 100;
 /** Interval between two messages. */
@@ -31,7 +31,7 @@ export class GuardianChangePushService {
     private readonly outbox: OutboxService,
     private readonly backups: BackupRepository,
     private readonly subscriptions: PushSubscriptionRepository,
-    private readonly push: WebPushService,
+    private readonly push: PushClient,
     private readonly changes: GuardianChangeService,
     private readonly records: GuardianChangeRepository,
   ) {
@@ -75,7 +75,7 @@ export class GuardianChangePushService {
 
   async #send({ destination: digest, payload, signal }: Delivery): Promise<void> {
     const endpoint = this.keystore.decryptTextAtRest('none', contextOf(digest), payload);
-    await this.push.wake({ digest, endpoint }, signal);
+    await this.push.wake({ digest, endpoint }, { payload, signal });
   }
 }
 

@@ -6,7 +6,7 @@ import { Keystore } from '../../../platform/keystore/keystore.js';
 /** Allows for several devices that share an owner key. */
 const MAX_PER_OWNER = 8;
 
-interface PushSubscription {
+export interface PushSubscription {
   readonly digest: string;
   /** URL at the push service. Anybody who knows it can wake the browser. */
   readonly endpoint: string;

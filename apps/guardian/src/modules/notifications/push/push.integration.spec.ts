@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto';
 import { EMPTY_PLAN, pushEndpointField, type SealedBackup } from '@wardkeep/protocol';
 import { signAsOwner } from '@wardkeep/testing';
+import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN } from '../../../testing/node-under-test.js';
 import { eventually } from '../../../testing/test-federation.js';
@@ -12,6 +13,7 @@ import { IDENTITY, keyOf, OPERATOR } from '../../../testing/claimants.fixture.js
 import { ASKS, heirsOn } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
+import { MailService } from '../mail/mail.service.js';
 import { NotificationsModule } from '../notifications.module.js';
 import { VapidService } from './vapid.service.js';
 
@@ -33,10 +35,12 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
   let server: Server;
   let endpoint: string;
   let status: number;
+  let headers: Record<string, string>;
   const taken: { readonly headers: IncomingHttpHeaders; readonly bytes: number; readonly path: string }[] = [];
   beforeEach(async () => {
     taken.length = 0;
     status = 201;
+    headers = {};
     node = await buildRecoveryNode(await databases.open(), undefined, [NotificationsModule]);
     sealed = await node.enrol('ada', undefined, { heirs: ASKS, plan: EMPTY_PLAN });
     server = createServer((request, response) => {
@@ -44,7 +48,7 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
       request.on('data', (chunk: Buffer) => (bytes += chunk.length));
       request.on('end', () => {
         taken.push({ headers: request.headers, bytes, path: request.url ?? '' });
-        response.writeHead(status).end();
+        response.writeHead(status, headers).end();
       });
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -84,15 +88,54 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
     expect(taken[0]?.bytes).toBe(0);
   });
 
-  it('forgets a browser that the push service does not know any more', async () => {
-    status = 410;
+  /** Lets time pass, until the outbox has tried everything that is due. */
+  const after = (ms: number) => {
+    node.clock.time += ms;
+    return eventually(async () => {
+      node.get(OutboxService).wake();
+      return (await node.count('outbox', `due_at <= ${node.clock.now()}`)) === 0;
+    });
+  };
+  const approveOne = async () => {
+    // The fixture makes one claim per point in time.
+    node.clock.time += 1;
+    await node.voteAs(node.others[0]!, (await node.openClaim()).claim.id);
+    await after(0);
+  };
+
+  it.each([
+    [404, 0],
+    [410, 0],
+    [403, 1],
+  ])('gives up after a %i, keeps %i subscriptions, and does not count the owner as told', async (code, kept) => {
+    status = code;
+    const heirs = heirsOn(node);
     await name(endpoint);
-    expect(await node.count('push_subscriptions')).toBe(1);
-    const { claim } = await node.openClaim();
-    await node.voteAs(node.others[0]!, claim.id);
-    await eventually(async () => (await node.count('push_subscriptions')) === 0);
-    await eventually(async () => (await node.count('outbox')) === 0);
-    expect(taken).toHaveLength(1);
+    const built = await heirs.claim();
+    await heirs.certify(built, sealed);
+    await after(0);
+    expect([await node.count('push_subscriptions'), await node.count('owner_notices')]).toEqual([kept, 0]);
+    expect((await node.get(MailService).describe()).push).toMatchObject({
+      waiting: 0,
+      rejected: taken.length,
+      lastRejection: { error: expect.stringContaining(`status ${code}`) },
+    });
+  });
+
+  it('waits for Retry-After, and gives each warning its own topic, which a retry keeps', async () => {
+    [status, headers] = [429, { 'retry-after': '3600' }];
+    await name(endpoint);
+    await approveOne();
+    status = 201;
+    await approveOne();
+    await after(3_599_000);
+    expect([taken.length, await node.count('notices', "recipient LIKE 'push/%' AND sent_at IS NOT NULL")]).toEqual([
+      1, 0,
+    ]);
+    await after(1000);
+    const topics = taken.map((each) => each.headers.topic);
+    expect([topics.length, new Set(topics).size]).toEqual([3, 2]);
+    expect(topics[0]).toMatch(/^[\w-]{32}$/);
   });
 
   it('keeps the newest eight of an owner, encrypted, and none of somebody who has no backup', async () => {

@@ -1,17 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto';
 import { z } from 'zod';
-import type { Tx } from '../../../platform/database/index.js';
+import type { Reads, Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 
 const CONTEXT = 'settings/webhook/secret';
-const Stored = z.object({ url: z.string(), sealed: z.string() });
+const Stored = z.object({ url: z.string(), sealed: z.string(), disabledAt: z.number().optional() });
 
-interface WebhookSettings {
+export interface WebhookSettings {
   readonly url: string;
   /** `whsec_` and base64. */
   readonly secret: string;
+  /** When the endpoint responded with 410, in Unix milliseconds; absent while it is enabled. */
+  readonly disabledAt?: number | undefined;
 }
 
 /** Stores the webhook's settings, with the secret encrypted at rest. */
@@ -23,11 +25,11 @@ export class WebhookSettingsRepository {
   ) {}
 
   /** @returns Null if no webhook is set. */
-  async find(): Promise<WebhookSettings | null> {
-    const stored = await this.settings.find('webhook');
+  async find(reader?: Reads): Promise<WebhookSettings | null> {
+    const stored = await this.settings.find('webhook', reader);
     if (stored === null) return null;
-    const { url, sealed } = Stored.parse(JSON.parse(stored));
-    return { url, secret: this.keystore.decryptTextAtRest('none', CONTEXT, decodeBase64url(sealed)) };
+    const { sealed, ...rest } = Stored.parse(JSON.parse(stored));
+    return { ...rest, secret: this.keystore.decryptTextAtRest('none', CONTEXT, decodeBase64url(sealed)) };
   }
 
   /** Replaces the settings; null turns the webhook off. */
@@ -36,7 +38,8 @@ export class WebhookSettingsRepository {
       await this.settings.remove(tx, 'webhook');
       return;
     }
-    const sealed = encodeBase64url(this.keystore.encryptAtRest('none', CONTEXT, utf8(settings.secret)));
-    await this.settings.save(tx, 'webhook', JSON.stringify({ url: settings.url, sealed }));
+    const { secret, ...rest } = settings;
+    const sealed = encodeBase64url(this.keystore.encryptAtRest('none', CONTEXT, utf8(secret)));
+    await this.settings.save(tx, 'webhook', JSON.stringify({ ...rest, sealed }));
   }
 }

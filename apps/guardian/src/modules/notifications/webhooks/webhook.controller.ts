@@ -1,4 +1,4 @@
-import { Controller, Get, Put } from '@nestjs/common';
+import { Controller, Get, HttpCode, Post, Put } from '@nestjs/common';
 import { type WebhookResponse, type WebhookRequest, webhookRequest, type WebhookSetResponse } from '@wardkeep/protocol';
 import { Access, Operator, type OperatorCaller, ZodBody } from '../../../platform/http/index.js';
 import { WebhookService } from './webhook.service.js';
@@ -20,5 +20,11 @@ export class WebhookController {
     @ZodBody(webhookRequest) request: WebhookRequest,
   ): Promise<WebhookSetResponse> {
     return this.webhook.set(operator, request);
+  }
+
+  @Post('resume')
+  @HttpCode(200)
+  resume(@Operator() operator: OperatorCaller): Promise<WebhookResponse> {
+    return this.webhook.resume(operator);
   }
 }

@@ -22,7 +22,7 @@ describeOnBothEngines('when a program of operators is told of claims', (database
   let node: RecoveryNode;
   let server: Server;
   let url: string;
-  let answers: { readonly status: number; readonly location?: string }[];
+  let answers: { readonly status: number; readonly headers?: Record<string, string> }[];
   const taken: { readonly headers: IncomingHttpHeaders; readonly body: string; readonly path: string }[] = [];
   beforeEach(async () => {
     taken.length = 0;
@@ -33,8 +33,8 @@ describeOnBothEngines('when a program of operators is told of claims', (database
       request.on('data', (chunk: Buffer) => (body += chunk.toString()));
       request.on('end', () => {
         taken.push({ headers: request.headers, body, path: request.url ?? '' });
-        const { status, location } = answers.shift() ?? { status: 204 };
-        response.writeHead(status, location === undefined ? {} : { location }).end();
+        const { status, headers } = answers.shift() ?? { status: 204 };
+        response.writeHead(status, headers).end();
       });
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -46,10 +46,72 @@ describeOnBothEngines('when a program of operators is told of claims', (database
   });
 
   const approveOne = async () => {
+    // The fixture makes one claim per point in time.
+    node.clock.time += 1000;
     const { claim } = await node.openClaim();
     await node.voteAs(node.others[0]!, claim.id);
     return claim.id;
   };
+
+  const describeWebhook = () => node.get(WebhookService).describe();
+  const delivered = () => node.count('notices', "recipient = 'webhook' AND sent_at IS NOT NULL");
+  /** Lets time pass, until the outbox has tried everything that is due. */
+  const after = (ms: number) => {
+    node.clock.time += ms;
+    return eventually(async () => {
+      node.get(OutboxService).wake();
+      return (await node.count('outbox', `due_at <= ${node.clock.now()}`)) === 0;
+    });
+  };
+
+  it('sends nothing, not even a new event, before the time in Retry-After', async () => {
+    await node.get(WebhookService).set(OPERATOR, { url });
+    answers = [{ status: 503, headers: { 'retry-after': new Date(node.clock.now() + 3_600_000).toUTCString() } }];
+    await approveOne();
+    await after(0);
+    await approveOne();
+    await after(3_590_000);
+    expect([taken.length, await delivered()]).toEqual([1, 0]);
+    await after(300_000);
+    expect([taken.length, await delivered(), await node.count('outbox', "kind = 'pause'")]).toEqual([3, 2, 0]);
+  });
+
+  it('is disabled by a 410, and gets the missed events with the same secret once it is resumed', async () => {
+    const webhook = node.get(WebhookService);
+    await expect(webhook.resume(OPERATOR)).rejects.toMatchObject({ code: 'WEBHOOK_NOT_SET' });
+    const { secret } = await webhook.set(OPERATOR, { url });
+    answers = [{ status: 410 }];
+    await approveOne();
+    const disabledAt = node.clock.now();
+    await after(0);
+    await approveOne();
+    await after(0);
+    await after(86_400_000);
+    expect([taken.length, await delivered()]).toEqual([1, 0]);
+    expect(await describeWebhook()).toMatchObject({ waiting: 2, stopped: 2, disabledAt });
+    await webhook.resume(OPERATOR);
+    await after(0);
+    expect(await describeWebhook()).toEqual({ url, waiting: 0, lastError: null, stopped: 0, disabledAt: null });
+    expect([await delivered(), await node.count('audit_entries', "action = 'webhook.resume'")]).toEqual([2, 1]);
+    const { headers, body } = taken.at(-1)!;
+    const signature = new Webhook(secret!).sign(headers['webhook-id'] as string, new Date(node.clock.now()), body);
+    expect(headers['webhook-signature']).toBe(signature);
+  });
+
+  it('stops only the message that got a permanent error, until the URL is saved again', async () => {
+    await node.get(WebhookService).set(OPERATOR, { url });
+    answers = [{ status: 400 }];
+    await approveOne();
+    await after(0);
+    await approveOne();
+    await after(86_400_000);
+    expect([taken.length, await delivered()]).toEqual([2, 1]);
+    const lastError = 'webhook responded with status 400';
+    expect(await describeWebhook()).toEqual({ url, waiting: 1, lastError, stopped: 1, disabledAt: null });
+    await node.get(WebhookService).set(OPERATOR, { url: `${url}/new` });
+    await after(0);
+    expect([taken.at(-1)?.path, await delivered()]).toEqual(['/new', 2]);
+  });
 
   it('signs what happened, and says of nobody who it is', async () => {
     const { secret } = await node.get(WebhookService).set(OPERATOR, { url: `${url}/hook` });
@@ -70,7 +132,7 @@ describeOnBothEngines('when a program of operators is told of claims', (database
 
   it('follows nobody elsewhere, and tries again with the same id', async () => {
     await node.get(WebhookService).set(OPERATOR, { url });
-    answers = [{ status: 307, location: `${url}/elsewhere` }];
+    answers = [{ status: 307, headers: { location: `${url}/elsewhere` } }];
     await approveOne();
     await eventually(async () => (await node.get(WebhookService).describe()).lastError !== null);
     expect((await node.get(WebhookService).describe()).lastError).toBe('webhook responded with status 307');
@@ -86,7 +148,7 @@ describeOnBothEngines('when a program of operators is told of claims', (database
     const first = await webhook.set(OPERATOR, { url });
     const second = await webhook.set(OPERATOR, { url });
     expect(second.secret).not.toBe(first.secret);
-    expect(await webhook.describe()).toEqual({ url, waiting: 0, lastError: null });
+    expect(await webhook.describe()).toEqual({ url, waiting: 0, lastError: null, stopped: 0, disabledAt: null });
     const stored = (await findRow(node.db, 'settings', { key: 'webhook' }))?.value;
     expect(stored).toContain(url);
     expect(stored).not.toContain(second.secret!.slice('whsec_'.length));

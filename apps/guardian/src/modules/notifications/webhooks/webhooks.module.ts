@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { NotificationQueueModule } from '../queue/notification-queue.module.js';
 import { WebhookSettingsRepository } from './webhook-settings.repository.js';
+import { WebhookClient } from './webhook.client.js';
 import { WebhookController } from './webhook.controller.js';
 import { WebhookService } from './webhook.service.js';
 
@@ -8,7 +9,7 @@ import { WebhookService } from './webhook.service.js';
 @Module({
   imports: [NotificationQueueModule],
   controllers: [WebhookController],
-  providers: [WebhookService, WebhookSettingsRepository],
-  exports: [WebhookSettingsRepository],
+  providers: [WebhookClient, WebhookService, WebhookSettingsRepository],
+  exports: [WebhookClient, WebhookSettingsRepository],
 })
 export class WebhooksModule {}
