@@ -10,6 +10,17 @@ export const HTTP: Constants = {
     PEERS_RESERVE: 'Further connections for addresses that peers have signed from',
     MAX_PER_ADDRESS: 'Connections per client and listener, unless behind a proxy',
   },
+  'request-queue.ts': {
+    MAX_RUNNING: 'Client requests in progress; vetoes have as many again',
+    SLOT_MS: 'Time for which a request counts as in progress',
+    'MAX_WAITING.first': 'Waiting requests at which the first step of an operation is shed',
+    'MAX_WAITING.later': 'Waiting requests at which a later step is shed',
+    'MAX_WAITING.veto': 'Waiting vetoes that have priority',
+    MAX_VETOES_PER_CLIENT: 'The same, of one client',
+    MAX_VETOES_IN_A_ROW: 'Vetoes that start before another request gets a turn',
+    RETRY_AFTER_SECONDS: '`Retry-After` of a shed request',
+  },
+  'load-shedding.ts': { MAX_VETO_BYTES: 'Size of a request that can count as a veto' },
   'listeners.ts': {
     'SERVER_OPTIONS.maxHeaderSize': 'Size of a request head',
     'SERVER_OPTIONS.headersTimeout': 'Time to send a request head, or for a TLS handshake',

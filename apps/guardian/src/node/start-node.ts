@@ -10,6 +10,8 @@ import { removePartialFiles } from '../platform/files/atomic-file.js';
 import { withPrivateFiles } from '../platform/files/private-files.js';
 import { ConnectionLimits } from '../platform/http/connection-limits.js';
 import { Listeners, type Ports } from '../platform/http/listeners.js';
+import { warnOfShedding } from '../platform/http/load-shedding.js';
+import { RequestQueue } from '../platform/http/request-queue.js';
 import { KeySource } from '../platform/keystore/index.js';
 import { settleRootKey } from '../platform/keystore/next-root-key.js';
 import { createLog, type Log } from '../platform/logging/logger.js';
@@ -28,6 +30,8 @@ export type RunningNode = {
   /** The current application. It is replaced when the node is sealed or unsealed. */
   readonly app: INestApplication;
   readonly ports: Ports;
+  /** The queue of the public listener. */
+  readonly requests: RequestQueue;
   /** Reloads the TLS files and the reloadable settings of `node.json`. Bad files are logged and ignored. */
   reload(): Promise<void>;
   /** Stops accepting connections, finishes requests in progress and closes everything. */
@@ -54,9 +58,10 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
     await cryptoReady();
     if (lock !== null) await settleRootKey(lock, config, database);
     const connections = new ConnectionLimits(config);
+    const requests = new RequestQueue(warnOfShedding(log));
     const node = new SealableNode({ config, database, connections, clock, rng, log }, new KeySource(config, rng));
     await node.start();
-    const listeners = new Listeners(config, node.handler, connections);
+    const listeners = new Listeners(config, node.handler, connections, requests);
     const ports = await listeners.open(lock !== null);
     const { name, publicUrl } = config.file;
     log.info({ name, publicUrl, ports, sealed: node.isSealed, pid: process.pid }, 'listening');
@@ -76,6 +81,7 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
         return node.app;
       },
       ports,
+      requests,
       reload: () => reload(config, listeners, log),
       stop: () => (stopping ??= stop()),
     };

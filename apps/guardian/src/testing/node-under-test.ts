@@ -23,6 +23,7 @@ import { DiskCapacityService } from '../platform/health/disk-capacity.service.js
 import { ConnectionLimits } from '../platform/http/connection-limits.js';
 import { HttpModule } from '../platform/http/http.module.js';
 import { Listeners, type Ports } from '../platform/http/listeners.js';
+import { RequestQueue } from '../platform/http/request-queue.js';
 import { Keystore } from '../platform/keystore/keystore.js';
 import { RootKey } from '../platform/keystore/root-key.js';
 import { PlatformModule } from '../platform/platform.module.js';
@@ -132,7 +133,7 @@ export async function startNodeUnderTest(db: Database, clock: FakeClock, { impor
   // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- Nest takes options as a plain object
   const app = module.createNestApplication(new ExpressAdapter(server), { bodyParser: false, logger: false });
   await app.init();
-  const listeners = new Listeners(config, server, connections);
+  const listeners = new Listeners(config, server, connections, new RequestQueue());
   return {
     keystore,
     disk,

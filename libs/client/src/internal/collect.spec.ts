@@ -104,6 +104,34 @@ describe('when guardians cannot be reached', () => {
     expect(ok[0]?.value).toBeGreaterThanOrEqual(3000);
   });
 
+  it('spreads the retries of clients that got the same Retry-After', async () => {
+    const { clock, run } = setUp();
+    const start = clock.now();
+    const { ok } = await run(5, async (api) => {
+      if (clock.now() === start) throw new UnreachableError(api.index, 'GUARDIAN_BUSY', { retryAfterMs: 1000 });
+      return clock.now() - start;
+    });
+    expect(Math.min(...ok.map(({ value }) => value))).toBeGreaterThanOrEqual(1000);
+    expect(new Set(ok.map(({ value }) => value)).size).toBeGreaterThan(1);
+  });
+
+  it.each([
+    { busyMs: 20_000, retries: 2, kind: 'ok', withinMs: 30_000 },
+    { busyMs: Infinity, retries: 2, kind: 'unreachable', withinMs: 45_000 },
+    { busyMs: 500, retries: 0, kind: 'unreachable', withinMs: 0 },
+  ])('retries an overloaded guardian for a limited time: %j', async ({ busyMs, retries, kind, withinMs }) => {
+    const { clock, run } = setUp();
+    const start = clock.now();
+    const busy = { retryAfterMs: 1000, problemCode: 'OVERLOADED' };
+    const call = async (api: { index: number }) => {
+      if (clock.now() - start < busyMs) throw new UnreachableError(api.index, 'GUARDIAN_BUSY', busy);
+      return 1;
+    };
+    const { outcomes } = await run(1, call, { retries, timeoutMs: 15_000, backoffMs: 250 });
+    expect(outcomes).toMatchObject([{ kind }]);
+    expect(clock.now() - start).toBeLessThanOrEqual(withinMs);
+  });
+
   it.each([
     [60_000, 'ok'],
     [20 * 60_000, 'unreachable'],

@@ -137,15 +137,23 @@ class FanOut<T> {
     for (let tried = 0; ; tried++) {
       const outcome = await this.#askFollowingAddress(guardian);
       if (outcome.kind !== 'unreachable' || this.#signal.aborted) return outcome;
-      // A frozen guardian resumes in the next epoch, so it is retried for a period instead of a number of times.
-      const isFrozen = outcome.error.problemCode === 'FEDERATION_FROZEN';
-      const isOver = isFrozen ? this.#context.clock.now() - begun >= MAX_FREEZE_MS : tried >= this.#retryPolicy.retries;
-      if (isOver) return outcome;
-      if (isFrozen)
+      const { problemCode } = outcome.error;
+      if (!this.#mayRetry(problemCode, tried, this.#context.clock.now() - begun)) return outcome;
+      if (problemCode === 'FEDERATION_FROZEN')
         reportProgress(this.#context, { step: this.#options.step, state: 'renewing', index: outcome.index });
       this.#askNext();
       await this.#sleep(this.#backoffMs(tried, outcome.error.retryAfterMs));
     }
+  }
+
+  /**
+   * A frozen guardian resumes in the next epoch, and an overloaded one serves some requests, so both are retried for a
+   * period. The overloaded one gets no more time than the retries of a silent one would take.
+   */
+  #mayRetry(problemCode: string | undefined, tried: number, elapsedMs: number): boolean {
+    const { retries, timeoutMs } = this.#retryPolicy;
+    if (problemCode === 'FEDERATION_FROZEN') return elapsedMs < MAX_FREEZE_MS;
+    return tried < retries || (problemCode === 'OVERLOADED' && elapsedMs < retries * timeoutMs);
   }
 
   /** If the guardian fails at its known address, asks its peers for a newer signed announcement and retries there. */
@@ -200,14 +208,12 @@ class FanOut<T> {
     return this.#context.clock.sleep(ms, AbortSignal.any([this.#signal]));
   }
 
-  /** Half fixed and half random, so that clients do not retry in step. */
+  /** At least `Retry-After`, up to the timeout. The random part comes on top, so that clients do not retry in step. */
   #backoffMs(tried: number, retryAfterMs: number | undefined): number {
     const longest = this.#retryPolicy.backoffMs * 2 ** Math.min(tried, MAX_BACKOFF_DOUBLINGS);
     const jitter = (this.#context.rng.bytes(1)[0] ?? 0) / 255;
-    return Math.max(
-      Math.round(longest / 2 + (longest / 2) * jitter),
-      Math.min(retryAfterMs ?? 0, this.#retryPolicy.timeoutMs),
-    );
+    const least = Math.max(longest / 2, Math.min(retryAfterMs ?? 0, this.#retryPolicy.timeoutMs));
+    return Math.round(least + (longest / 2) * jitter);
   }
 
   #settle(outcome: Outcome<T>): void {

@@ -25,7 +25,13 @@ const setUp = (behindProxy = false) => {
   };
   const refused = (address: string, times: number): number =>
     Array.from({ length: times }, () => connect(address)).filter(({ isRefused }) => isRefused).length;
-  return { limits, connect, refused };
+  /** Starts a request, and returns a function that finishes its response. */
+  const request = (socket: FakeSocket): (() => void) => {
+    const response = new EventEmitter();
+    server.emit('request', { socket }, response);
+    return () => void response.emit('finish');
+  };
+  return { limits, connect, refused, request };
 };
 
 describe('when connections are too many', () => {
@@ -34,6 +40,20 @@ describe('when connections are too many', () => {
     expect(refused('2001:db8::1', 60)).toBe(0);
     expect(refused('2001:db8::2', 60)).toBe(20);
     expect(refused('::ffff:192.0.2.1', 100) + refused('::ffff:192.0.2.2', 100)).toBe(0);
+  });
+
+  it("closes the longest-idle connection for a new one, but never a busy one or a peer's", () => {
+    const { limits, connect, refused, request } = setUp();
+    limits.rememberPeer('198.51.100.1');
+    const [peer, busy, gone, older, newer] = [1, 2, 3, 4, 5].map((at) => connect(`198.51.100.${String(at)}`));
+    for (const socket of [peer, busy, gone, older, newer]) request(socket!)();
+    request(busy!);
+    gone!.emit('close');
+    for (let at = 0; at < 12; at++) expect(refused(`192.0.2.${String(at)}`, 83)).toBe(0);
+    expect(refused('192.0.2.200', 1)).toBe(0);
+    expect([older!.isRefused, newer!.isRefused]).toEqual([true, false]);
+    expect(refused('192.0.2.200', 2)).toBe(1);
+    expect([peer, busy, gone, newer].map((socket) => socket!.isRefused)).toEqual([false, false, false, true]);
   });
 
   it('keeps room for addresses from which peers have signed', () => {

@@ -1,4 +1,4 @@
-import type { Server } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { isLoopback, NodeConfig } from '../config/node-config.js';
 import { peerOf } from './client-address.js';
@@ -12,7 +12,10 @@ const MAX_PER_ADDRESS = 100;
 /** Maximum peer addresses to track; more than a federation uses. */
 const MAX_PEERS = 256;
 
-/** Limits open connections per listener and per address, closing excess ones before reading from them. */
+/**
+ * Limits open connections per listener and per address. A full listener closes its longest-idle connection to make room,
+ * so that clients that have finished do not shut out a veto. Other excess connections are closed unread.
+ */
 export class ConnectionLimits {
   readonly #peers = new Set<string>();
 
@@ -29,11 +32,12 @@ export class ConnectionLimits {
   /** Applies the limits to a network listener. */
   guard(server: Server): void {
     const open = new Map<string, number>();
+    const idle = this.#trackIdle(server);
     let total = 0;
     server.on('connection', (socket: Socket) => {
       const address = peerOf({ socket });
       const ofAddress = open.get(address) ?? 0;
-      if (total >= this.#maxTotal(address) || ofAddress >= this.#maxFor(address)) {
+      if (ofAddress >= this.#maxFor(address) || (total >= this.#maxTotal(address) && !closeOldest(idle))) {
         socket.destroy();
         return;
       }
@@ -48,6 +52,21 @@ export class ConnectionLimits {
     });
   }
 
+  /** Returns the live set of clients' connections that are between two requests, longest idle first. */
+  #trackIdle(server: Server): Set<Socket> {
+    const idle = new Set<Socket>();
+    const seen = new WeakSet<Socket>();
+    server.on('request', ({ socket }: IncomingMessage, response: ServerResponse) => {
+      idle.delete(socket);
+      if (!seen.has(socket)) socket.once('close', () => idle.delete(socket));
+      seen.add(socket);
+      response.once('finish', () => {
+        if (!socket.destroyed && !this.#peers.has(peerOf({ socket }))) idle.add(socket);
+      });
+    });
+    return idle;
+  }
+
   #maxTotal(address: string): number {
     return this.#peers.has(address) ? MAX_CONNECTIONS + PEERS_RESERVE : MAX_CONNECTIONS;
   }
@@ -57,4 +76,12 @@ export class ConnectionLimits {
     if (behindProxy) return MAX_CONNECTIONS;
     return isLoopback(address) ? MAX_PER_ADDRESS * loopbackRateFactor : MAX_PER_ADDRESS;
   }
+}
+
+function closeOldest(idle: Set<Socket>): boolean {
+  const [oldest] = idle;
+  if (oldest === undefined) return false;
+  idle.delete(oldest);
+  oldest.destroy();
+  return true;
 }

@@ -4,6 +4,7 @@ import { AccessGuard } from './access.guard.js';
 import { AuthenticationService } from './authentication.service.js';
 import { BodyBudgetService } from './body-budget.service.js';
 import { BodyReaderService } from './body-reader.service.js';
+import { QueueInterceptor } from './load-shedding.js';
 import { LoginCookieService } from './login-cookie.service.js';
 import { ProblemFilter } from './problem.filter.js';
 import { RateLimitService } from './rate-limit.service.js';
@@ -22,6 +23,7 @@ import { TimeoutInterceptor } from './timeout.interceptor.js';
     { provide: APP_GUARD, useClass: AccessGuard },
     { provide: APP_FILTER, useClass: ProblemFilter },
     { provide: APP_INTERCEPTOR, useClass: TimeoutInterceptor },
+    { provide: APP_INTERCEPTOR, useClass: QueueInterceptor },
   ],
   exports: [AuthenticationService, LoginCookieService, RateLimitService],
 })

@@ -9,7 +9,9 @@ import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';
 import { MAX_BODY_MS } from './body-stream.js';
 import type { ConnectionLimits } from './connection-limits.js';
+import { shedEarly } from './load-shedding.js';
 import { type ListenerName, tagRequest } from './request-context.js';
+import type { RequestQueue } from './request-queue.js';
 
 const SERVER_OPTIONS: ServerOptions = {
   // Above the limits of `BodyStream`, so that a slow client gets an error response instead of a closed connection.
@@ -32,6 +34,7 @@ export class Listeners {
     private readonly config: NodeConfig,
     private readonly handler: RequestListener,
     private readonly limits: ConnectionLimits,
+    private readonly queue: RequestQueue,
   ) {}
 
   /**
@@ -91,8 +94,10 @@ export class Listeners {
     withTls: boolean,
     where: { readonly host: string; readonly port: number } | { readonly path: string },
   ): Promise<number> {
+    const queue = name === 'public' ? this.queue : undefined;
     const listener: RequestListener = (request, response) => {
-      tagRequest(request, { id: randomUUID(), listener: name });
+      tagRequest(request, { id: randomUUID(), listener: name, queue });
+      if (queue !== undefined && shedEarly(queue, request, response)) return;
       this.handler(request, response);
     };
     const server = withTls ? this.#createTls(listener) : createServer(SERVER_OPTIONS, listener);

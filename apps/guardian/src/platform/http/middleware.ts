@@ -12,6 +12,9 @@ import { contextOf } from './request-context.js';
 /** Prefix of the routes between guardians, which do not allow CORS. */
 export const PEER_PREFIX = '/peer/';
 
+/** Response headers that pages of other origins may read. */
+export const EXPOSED_HEADERS = 'Retry-After, X-Request-Id';
+
 /** Allows any origin to call the public client routes. They use no cookies, so the origin carries no authority. */
 export function cors(request: Request, response: Response, next: NextFunction): void {
   const isOpen = contextOf(request).listener === 'public' && !request.path.startsWith(PEER_PREFIX);
@@ -20,7 +23,7 @@ export function cors(request: Request, response: Response, next: NextFunction): 
     return;
   }
   response.setHeader('Access-Control-Allow-Origin', '*');
-  response.setHeader('Access-Control-Expose-Headers', 'Retry-After, X-Request-Id');
+  response.setHeader('Access-Control-Expose-Headers', EXPOSED_HEADERS);
   if (request.method !== 'OPTIONS') {
     next();
     return;

@@ -24,6 +24,19 @@ function toProblem(error: unknown): ProblemError {
   return problem('INTERNAL');
 }
 
+/** Encodes an error as an RFC 9457 problem document. */
+export function encodeProblem({ code, status, detail, extras }: ProblemError, requestId: string): string {
+  return JSON.stringify({
+    ...extras,
+    type: `urn:wardkeep:problem:${code.toLowerCase().replaceAll('_', '-')}`,
+    title: code.toLowerCase().replaceAll('_', ' '),
+    status,
+    ...(detail === undefined ? {} : { detail: detail.slice(0, MAX_DETAIL) }),
+    code,
+    requestId,
+  });
+}
+
 /**
  * Turns every error into an RFC 9457 problem document with a code. Anything other than a {@link ProblemError} is logged
  * in full, and the client gets only the request id.
@@ -36,7 +49,8 @@ export class ProblemFilter implements ExceptionFilter {
     const request = host.switchToHttp().getRequest<Request>();
     const response = host.switchToHttp().getResponse<Response>();
     const { id } = contextOf(request);
-    const { code, status, detail, extras } = toProblem(error);
+    const found = toProblem(error);
+    const { code, status, extras } = found;
     if (status === 500) this.log.error({ requestId: id, err: error }, 'request failed');
     if (response.headersSent) {
       response.destroy();
@@ -46,15 +60,7 @@ export class ProblemFilter implements ExceptionFilter {
     if (code === 'UNAUTHENTICATED') response.setHeader('WWW-Authenticate', 'Bearer');
     response.locals.code = code;
     response.status(status).type('application/problem+json');
-    const content = JSON.stringify({
-      ...extras,
-      type: `urn:wardkeep:problem:${code.toLowerCase().replaceAll('_', '-')}`,
-      title: code.toLowerCase().replaceAll('_', ' '),
-      status,
-      ...(detail === undefined ? {} : { detail: detail.slice(0, MAX_DETAIL) }),
-      code,
-      requestId: id,
-    });
+    const content = encodeProblem(found, id);
     if (!request.complete) {
       respondAndLinger(request, response, content);
       return;

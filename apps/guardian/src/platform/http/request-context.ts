@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { OperatorRole } from '@wardkeep/protocol';
 import type { Payload } from './body-reader.service.js';
+import type { RequestQueue } from './request-queue.js';
 
 export type ListenerName = 'public' | 'admin' | 'console';
 
@@ -21,6 +22,8 @@ export type OperatorCaller = {
 export type RequestContext = {
   readonly id: string;
   readonly listener: ListenerName;
+  /** Set by the public listener. */
+  readonly queue?: RequestQueue | undefined;
   /** Set by the access guard: an {@link OperatorCaller}, or the result of the route's authenticator. */
   caller?: unknown;
   /** Set by the access guard on routes with a raw payload. */
