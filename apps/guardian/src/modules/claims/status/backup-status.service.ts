@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { isDeletionEffective } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import type { Reads } from '../../../platform/database/index.js';
+import { MemoizedReads, type Reads } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import type { BackupRow } from '../../backups/storage/backup-rows.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
@@ -17,6 +17,17 @@ const NO_BACKUPS = { backups: [], damaged: [] } as const;
 
 const OWNER_STATEMENT_TYPES = ['commit', 'policy', 'deletion'] as const;
 
+type ClaimedBackups = Pick<ClaimSnapshot, 'backups' | 'damaged'>;
+
+/** This node's own records about some claims and their backups. */
+interface Marks {
+  readonly releases: Awaited<ReturnType<ReleaseRepository['listReleased']>>;
+  /** Ids of the claims and backups whose records are incomplete. */
+  readonly locked: ReadonlySet<string>;
+}
+
+const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.map((row) => row.backup_id))];
+
 /** Computes the status of each backup version under a claim. */
 @Injectable()
 export class BackupStatusService {
@@ -30,26 +41,63 @@ export class BackupStatusService {
     private readonly kinds: ClaimKindRegistry,
   ) {}
 
-  async evaluate(reader: Reads, context: ClaimContext): Promise<Pick<ClaimSnapshot, 'backups' | 'damaged'>> {
-    const { claim, facts } = context;
-    if (claim.lookup_tag === null) return NO_BACKUPS;
-    const kind = this.kinds.get(claim.kind);
-    const rows = await kind.listBackups(reader, context);
+  async evaluate(reader: Reads, context: ClaimContext): Promise<ClaimedBackups> {
+    const rows = await this.listBackups(reader, context);
     if (rows.length === 0) return NO_BACKUPS;
-    const ids = [...new Set(rows.map((row) => row.backup_id))];
-    const statements = groupByBackup([
-      ...(await this.statements.list(reader, { backup_id: ids }, OWNER_STATEMENT_TYPES)),
-      ...facts.vetoes,
-    ]);
+    return this.evaluateRows(reader, context, rows, await this.readMarks(reader, [context], rows));
+  }
+
+  /** Like {@link evaluate} for several claims. The history of a backup is read once, however many of them cover it. */
+  async evaluateEach<C extends ClaimContext>(reader: Reads, contexts: readonly C[]): Promise<(C & ClaimedBackups)[]> {
+    const shared = new MemoizedReads(reader);
+    const listed: (readonly [C, readonly BackupRow[]])[] = [];
+    for (const context of contexts) listed.push([context, await this.listBackups(shared, context)]);
+    const marks = await this.readMarks(
+      reader,
+      contexts,
+      listed.flatMap(([, rows]) => rows),
+    );
+    const evaluated = [];
+    for (const [context, rows] of listed) {
+      const found = rows.length === 0 ? NO_BACKUPS : await this.evaluateRows(shared, context, rows, marks);
+      evaluated.push({ ...context, ...found });
+    }
+    return evaluated;
+  }
+
+  private async listBackups(reader: Reads, context: ClaimContext): Promise<readonly BackupRow[]> {
+    return context.claim.lookup_tag === null ? [] : this.kinds.get(context.claim.kind).listBackups(reader, context);
+  }
+
+  private async readMarks(
+    reader: Reads,
+    contexts: readonly ClaimContext[],
+    rows: readonly BackupRow[],
+  ): Promise<Marks> {
+    const claimIds = contexts.map(({ claim }) => claim.claim_id);
+    const records = [
+      ...claimIds.map((id) => ({ kind: 'claim', id }) as const),
+      ...backupIdsOf(rows).map((id) => ({ kind: 'backup', id }) as const),
+    ];
+    const releases = await this.releases.listReleased(reader, claimIds);
+    return { releases, locked: await this.pending.findLocked(reader, records) };
+  }
+
+  private async evaluateRows(
+    reader: Reads,
+    context: ClaimContext,
+    rows: readonly BackupRow[],
+    { releases, locked }: Marks,
+  ): Promise<ClaimedBackups> {
+    const { claim, facts } = context;
+    const kind = this.kinds.get(claim.kind);
+    const ids = backupIdsOf(rows);
+    const history = await this.statements.list(reader, { backup_id: ids }, OWNER_STATEMENT_TYPES);
+    const statements = groupByBackup([...history, ...facts.vetoes]);
     const overriding = await this.overrides.list(reader, ids, claim.kind);
     const overrides = groupByBackup(overriding);
-    const claimable = await this.claimable.of(reader, ids, overriding);
-    const released = await this.releases.listReleased(reader, claim.claim_id);
-    const records = [
-      { kind: 'claim', id: claim.claim_id } as const,
-      ...ids.map((id) => ({ kind: 'backup', id }) as const),
-    ];
-    const locked = await this.pending.findLocked(reader, records);
+    const claimable = await this.claimable.of(reader, ids, overriding, history);
+    const released = new Set(releases.filter((row) => row.claim_id === claim.claim_id).map((row) => row.manifest_id));
     const now = this.clock.now();
     const evaluate = await kind.prepare(reader, context, ids);
     const isDamaged = (row: BackupRow): boolean =>

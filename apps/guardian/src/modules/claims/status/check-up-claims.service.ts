@@ -7,6 +7,7 @@ import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
+import type { ClaimSnapshot } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 
 /** Claims considered per identity. Each is evaluated in full, however many backups were planted under it. */
@@ -37,7 +38,13 @@ export class CheckUpClaimsService implements OnModuleInit {
     const found: OwnerClaim[] = [];
     for (const [name, tag] of identities) {
       const under = own.filter((row) => encodeBase64url(row.lookup_tag) === name);
-      for (const claim of await this.listClaims(tag)) found.push(...(await this.describe(claim, under)));
+      const claims = await this.listClaims(tag);
+      if (claims.length === 0) continue;
+      const texts = await this.statements.list(this.db, { id: claims.map((claim) => claim.claim_id) });
+      for (const snapshot of await this.claimStatus.snapshotsOf(this.db, claims)) {
+        const text = texts.find(({ id }) => id === snapshot.claim.claim_id)?.text;
+        if (text !== undefined) found.push(...this.describe(snapshot, text, under));
+      }
     }
     return found.slice(0, MAX_LISTED).sort((a, b) => b.openedAt - a.openedAt);
   }
@@ -53,13 +60,10 @@ export class CheckUpClaimsService implements OnModuleInit {
   }
 
   /** Returns one entry for each of the owner's versions that the claim covers. */
-  private async describe(claim: ClaimRow, own: readonly BackupRow[]): Promise<OwnerClaim[]> {
-    const snapshot = await this.claimStatus.snapshotOf(this.db, claim);
-    const { state, tally, backups } = snapshot;
+  private describe(snapshot: ClaimSnapshot, text: string, own: readonly BackupRow[]): OwnerClaim[] {
+    const { claim, state, tally, backups } = snapshot;
     const further = this.kinds.get(claim.kind).checkUpEntries(snapshot, own);
     if (further === null) return [];
-    const text = await this.statements.findText(this.db, claim.claim_id);
-    if (text === null) return [];
     const isClosed = ['rejected', 'withdrawn', 'expired'].includes(state.status);
     const manifests = new Set(own.map((row) => row.manifest_id));
     const evaluated = backups.filter(({ row }) => manifests.has(row.manifest_id));

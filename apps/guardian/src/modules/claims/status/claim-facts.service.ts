@@ -25,8 +25,21 @@ export class ClaimFactsService {
   ) {}
 
   async of(reader: Reads, claimId: string): Promise<KnownFacts> {
+    return this.#factsOf(await this.#list(reader, claimId));
+  }
+
+  /** Like {@link of} for several claims, still in one query. Returns a function that gives each one's facts. */
+  async ofEach(reader: Reads, claimIds: readonly string[]): Promise<(claimId: string) => KnownFacts> {
+    const rows = await this.#list(reader, claimIds);
+    return (claimId) => this.#factsOf(rows.filter((row) => row.claim_id === claimId));
+  }
+
+  #list(reader: Reads, claims: string | readonly string[]): Promise<StatementRow[]> {
     const kindTypes = this.kinds.list().flatMap(({ statementTypes }) => statementTypes);
-    const rows = await this.statements.list(reader, { claim_id: claimId }, [...TYPES, ...kindTypes]);
+    return this.statements.list(reader, { claim_id: claims }, [...TYPES, ...kindTypes]);
+  }
+
+  #factsOf(rows: readonly StatementRow[]): KnownFacts {
     const ofType = (type: string): StatementRow[] => rows.filter((row) => row.type === type);
     const votes = ofType('vote').map((row) => ({ vote: readVote(row), knownAt: row.received_at }));
     const admissions = ofType('admission').map((row) => ({ admission: readAdmission(row), knownAt: row.received_at }));
@@ -43,7 +56,7 @@ export class ClaimFactsService {
       overrides: ofType('override').map((row) => ({ ...readOverride(row), knownAt: row.received_at })),
       vetoes: ofType('veto'),
       isWithdrawn: ofType('withdraw').length > 0,
-      kindStatements: rows.filter((row) => kindTypes.some((type) => type === row.type)),
+      kindStatements: rows.filter((row) => !TYPES.some((type) => type === row.type)),
     };
   }
 }

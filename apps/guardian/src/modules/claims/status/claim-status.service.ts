@@ -68,7 +68,26 @@ export class ClaimStatusService {
     const membership = await this.federation.current();
     const facts = known ?? (await this.facts.of(reader, claim.claim_id));
     const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-    const { backups, damaged } = await this.backupStatus.evaluate(reader, { membership, claim, facts, ballots });
+    const context = { membership, claim, facts, ballots };
+    return this.complete({ ...context, ...(await this.backupStatus.evaluate(reader, context)) });
+  }
+
+  /** Like {@link snapshotOf} for several claims. Recovery claims on one identity take as many queries as one does. */
+  async snapshotsOf(reader: Reads, claims: readonly ClaimRow[]): Promise<ClaimSnapshot[]> {
+    const membership = await this.federation.current();
+    const factsOf = await this.facts.ofEach(
+      reader,
+      claims.map((claim) => claim.claim_id),
+    );
+    const contexts = claims.map((claim) => {
+      const facts = factsOf(claim.claim_id);
+      return { membership, claim, facts, ballots: ballotsOf(facts.votes, facts.vouches, membership) };
+    });
+    return (await this.backupStatus.evaluateEach(reader, contexts)).map((each) => this.complete(each));
+  }
+
+  private complete(evaluated: Omit<ClaimSnapshot, 'state' | 'ballot' | 'tally'>): ClaimSnapshot {
+    const { membership, claim, facts, ballots, backups } = evaluated;
     const state = claimState({
       claimId: claim.claim_id,
       kind: claim.kind,
@@ -81,7 +100,7 @@ export class ClaimStatusService {
       defaultDelaySeconds: membership.policies[claimRules(claim.kind).delay],
       now: this.clock.now(),
     });
-    return { membership, claim, facts, ballots, ...decisiveOf(ballots, claim.claim_id), state, backups, damaged };
+    return { ...evaluated, ...decisiveOf(ballots, claim.claim_id), state };
   }
 }
 

@@ -5,7 +5,7 @@ import type { Reads } from '../../../platform/database/index.js';
 import type { OverrideRow } from '../../backups/policies/owner-key-override.repository.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { listCommits } from '../../backups/storage/commit-facts.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
+import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { overriddenKeysOf } from './owner-actions.js';
 import { isManifestIntact, ownerKeyOf, groupByBackup } from './stored-backup.js';
 
@@ -18,14 +18,19 @@ export class ClaimableVersionsService {
     private readonly statements: StatementRepository,
   ) {}
 
-  /** The manifest ids of the claimable versions by backup id, given the overrides for this kind of claim. */
+  /**
+   * The manifest ids of the claimable versions by backup id, given the overrides for this kind of claim.
+   *
+   * @param history - Statements that include all commits of these backups, if the caller has already read them.
+   */
   async of(
     reader: Reads,
     backupIds: readonly string[],
     overrides: readonly OverrideRow[],
+    history?: readonly StatementRow[],
   ): Promise<ReadonlyMap<string, readonly string[]>> {
     const rows = groupByBackup(await this.backups.listCommitted(reader, backupIds));
-    const commits = groupByBackup(await this.statements.list(reader, { backup_id: backupIds }, 'commit'));
+    const commits = groupByBackup(history ?? (await this.statements.list(reader, { backup_id: backupIds }, 'commit')));
     const overriding = groupByBackup(overrides);
     const now = this.clock.now();
     return new Map(

@@ -1,5 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { insertIfAbsent, kysely, type Reads, type Row, type Tx } from '../../../platform/database/index.js';
+import { insertIfAbsent, kysely, precompile, type Reads, type Row, type Tx } from '../../../platform/database/index.js';
+
+const selectReleased = precompile((claimIds: readonly string[]) =>
+  kysely.selectFrom('releases').select(['claim_id', 'manifest_id']).where('claim_id', 'in', claimIds),
+);
 
 /** This node's releases, one row per claim, version and path. Other guardians' releases exist only as statements. */
 @Injectable()
@@ -9,10 +13,12 @@ export class ReleaseRepository {
     await tx.run(insertIfAbsent('releases', row));
   }
 
-  /** Versions whose parts this node has released to a claim. */
-  async listReleased(reader: Reads, claimId: string): Promise<ReadonlySet<string>> {
-    const rows = await reader.all(kysely.selectFrom('releases').select('manifest_id').where('claim_id', '=', claimId));
-    return new Set(rows.map((row) => row.manifest_id));
+  /** The versions whose parts this node has released to any of these claims. */
+  listReleased(
+    reader: Reads,
+    claimIds: readonly string[],
+  ): Promise<Pick<Row<'releases'>, 'claim_id' | 'manifest_id'>[]> {
+    return reader.all(selectReleased(claimIds));
   }
 
   /** Whether this node has released any version of a backup to a claim. */

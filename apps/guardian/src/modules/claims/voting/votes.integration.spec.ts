@@ -181,13 +181,13 @@ describeOnBothEngines('when guardians vote', (databases) => {
         node.clock.time += 1;
         await node.openClaim();
       }
-      const judge = jest.spyOn(node.standing, 'snapshotOf');
+      const judge = jest.spyOn(node.standing, 'snapshotsOf');
       expect(await node.claimsShownTo('planter')).toEqual([]);
       expect(judge).not.toHaveBeenCalled();
       await node.voteAs(node.others[0]!, claimId);
       judge.mockClear();
       expect(await node.claimsShownTo('planter')).toHaveLength(4);
-      expect(judge).toHaveBeenCalledTimes(1);
+      expect(judge.mock.calls.flatMap(([, claims]) => claims)).toMatchObject([{ claim_id: claimId }]);
     });
 
     it('shows what most guardians approve, though one of them approves a hundred others', async () => {
