@@ -6,6 +6,7 @@ import { formatTable } from './frame/table.js';
 import { antiEntropy, scrub } from './health/section.js';
 import { hostile } from './hostile/section.js';
 import { inheritance } from './inheritance/section.js';
+import { load, loadHeadline } from './load/section.js';
 import { memory } from './memory/section.js';
 import { peers } from './peers/section.js';
 import { queries } from './queries/section.js';
@@ -29,6 +30,8 @@ const SECTIONS = [...QUICK_SECTIONS, largeFederation(15), largeFederation(50)];
 /** Run only when they are named. */
 const ALL_SECTIONS = [
   ...SECTIONS,
+  load,
+  loadHeadline,
   scrub,
   antiEntropy,
   reshareOfNodes,

@@ -10,15 +10,10 @@ import pg from 'pg';
 
 const USER = 'postgres';
 const PASSWORD = 'password';
-/** Tests need no durability, and the default socket folder may belong to another user. */
-const FLAGS = [
-  'listen_addresses=127.0.0.1',
-  'unix_socket_directories=',
-  'max_connections=200',
-  'fsync=off',
-  'synchronous_commit=off',
-  'full_page_writes=off',
-];
+/** The default socket folder may belong to another user. */
+const FLAGS = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'max_connections=200'];
+/** Tests need no durability. A benchmark that does sets `WARDKEEP_POSTGRES_DURABLE`. */
+const NOT_DURABLE = ['fsync=off', 'synchronous_commit=off', 'full_page_writes=off'];
 const START_MS = 60_000;
 const SHOWN_LENGTH = 3000;
 
@@ -49,7 +44,8 @@ export async function servePostgres(bin: string, port: number): Promise<{ url: s
   const folder = await mkdtemp(join(tmpdir(), 'wardkeep-postgres-'));
   await writeFile(join(folder, 'password'), PASSWORD);
   if (user !== null) await chown(folder, user.uid, user.gid);
-  const child = spawn('/bin/sh', ['-c', SERVE, bin, '-p', String(port), ...FLAGS.flatMap((flag) => ['-c', flag])], {
+  const flags = process.env.WARDKEEP_POSTGRES_DURABLE ? FLAGS : [...FLAGS, ...NOT_DURABLE];
+  const child = spawn('/bin/sh', ['-c', SERVE, bin, '-p', String(port), ...flags.flatMap((flag) => ['-c', flag])], {
     ...user,
     cwd: folder,
     env: { ...process.env, LC_ALL: 'C' },

@@ -36,6 +36,8 @@ type Signed<T extends StatementType> = ParsedStatement<T>;
 /** A backup that is sealed to nobody yet. */
 export interface MadeBackup {
   readonly ownerKey: SigningKey;
+  /** What the right memorable information would give. */
+  readonly claimKey: SigningKey;
   readonly manifest: Signed<'manifest'>;
   readonly epochPart: Signed<'epoch-part'>;
   readonly policy: Signed<'policy'>;
@@ -49,14 +51,22 @@ export interface MadeBackup {
  *
  * @param config - the federation
  * @param lookupId - of the identity; of nobody when left out
+ * @param earlier - the version that it replaces
  */
 export async function makeBackup(
   config: SealedConfig,
   lookupId: Uint8Array = systemRng.bytes(32),
+  earlier?: MadeBackup,
 ): Promise<MadeBackup> {
-  const ownerKey = generateSigningKeyPair(systemRng);
+  const ownerKey = earlier?.ownerKey ?? generateSigningKeyPair(systemRng);
   const sign = signerOf(config, ownerKey, 'owner');
-  const { manifest, parts, lookup, payload } = await makeManifest(config, sign, textOf(ownerKey), lookupId);
+  const { manifest, parts, lookup, payload, claimKey } = await makeManifest(
+    config,
+    sign,
+    textOf(ownerKey),
+    lookupId,
+    earlier,
+  );
   const epochPart = sign<'epoch-part'>('epoch-part', {
     manifestId: manifest.id,
     configId: config.id,
@@ -70,7 +80,7 @@ export async function makeBackup(
   });
   const policy = sign<'policy'>('policy', {
     backupId: manifest.body.header.backupId,
-    number: 1,
+    number: manifest.body.header.backupVersion,
     paths: { recovery: {} },
     plan: null,
     parcelDigests: [],
@@ -80,7 +90,7 @@ export async function makeBackup(
     const held = { shard, oprfPart: parts.oprf.parts.get(index)!, releasePart: parts.release.parts.get(index)! };
     return [index, { ...lookup, paths: new Map([['recovery' as const, held]]) }] as const;
   });
-  return { ownerKey, manifest, epochPart, policy, payload, parcels: new Map(parcels) };
+  return { ownerKey, claimKey, manifest, epochPart, policy, payload, parcels: new Map(parcels) };
 }
 
 /**
@@ -104,7 +114,13 @@ export function commitOf(
 
 type Sign = <T extends StatementType>(type: T, fields: object) => Signed<T>;
 
-async function makeManifest(config: SealedConfig, sign: Sign, ownerKey: SigningKeyText, lookupId: Uint8Array) {
+async function makeManifest(
+  config: SealedConfig,
+  sign: Sign,
+  ownerKey: SigningKeyText,
+  lookupId: Uint8Array,
+  earlier?: MadeBackup,
+) {
   const indexes = config.guardians.map(({ index }) => index);
   const { guardians, recoverThreshold } = config.size;
   const [k, s] = [randomScalar(systemRng), randomScalar(systemRng)];
@@ -115,13 +131,15 @@ async function makeManifest(config: SealedConfig, sign: Sign, ownerKey: SigningK
   const shards = new Map(indexes.map((index, at) => [index, made[at] ?? new Uint8Array()]));
   const lookup = { lookupId: parseLookupId(lookupId), nonce: systemRng.bytes(NONCE_BYTES) };
   const payload = systemRng.bytes(PAYLOAD_BYTES);
-  const origin = newOrigin(ownerKey, systemRng);
+  const before = earlier?.manifest.body.header;
+  const origin = before?.origin ?? newOrigin(ownerKey, systemRng);
+  const claimKey = generateSigningKeyPair(systemRng);
   const manifest = sign<'manifest'>('manifest', {
     header: {
       suite: 'wardkeep-1',
       backupId: backupIdOf(origin),
       origin,
-      backupVersion: 1,
+      backupVersion: (before?.backupVersion ?? 0) + 1,
       ownerKey,
       lookupVersion: LOOKUP_VERSION,
       identityDigest: encodeBase64url(identityDigest(lookup.lookupId, lookup.nonce)),
@@ -134,7 +152,7 @@ async function makeManifest(config: SealedConfig, sign: Sign, ownerKey: SigningK
           normalization: 'memorable-2',
           oprfKey: encodeBase64url(oprf.commitments[0]!),
           releaseKey: encodeBase64url(release.commitments[0]!),
-          claimKey: textOf(generateSigningKeyPair(systemRng)),
+          claimKey: textOf(claimKey),
         },
       },
     },
@@ -142,7 +160,7 @@ async function makeManifest(config: SealedConfig, sign: Sign, ownerKey: SigningK
     payload: { digest: encodeBase64url(sha256(payload)), length: payload.length },
     macs: { recovery: encodeBase64url(systemRng.bytes(32)) },
   });
-  return { manifest, parts: { oprf, release, shards }, lookup, payload };
+  return { manifest, parts: { oprf, release, shards }, lookup, payload, claimKey };
 }
 
 /**

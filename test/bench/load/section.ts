@@ -1,0 +1,112 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { ROOT } from '#scripts/processes.mjs';
+import { rowOf, type Row } from '../frame/row.js';
+import type { BenchOptions, Section } from '../frame/section.js';
+import { Worker } from '../frame/worker.js';
+import { DEPLOYMENTS, type DeploymentName } from './deployment.js';
+import { percentile } from './generator.js';
+import { type HistoryResult, YEARS } from './measure-history.js';
+import { type Curve, type LoadPlan, type LoadResult, OVERLOAD } from './measure-load.js';
+import { plotOf } from './plot.js';
+
+const PLOT_FILE = join(ROOT, 'node_modules/.cache/wardkeep/reports/latency-against-load.svg');
+/** The load at which the table gives latencies, as a multiple of the saturation rate. */
+const TYPICAL = 0.5;
+
+type Effort = Omit<LoadPlan, 'deployment'>;
+// prettier-ignore
+const FULL: Effort = { steps: [[0.25, 1500], [TYPICAL, 1500], [0.75, 1500], [1, 1500], [OVERLOAD, 4000]], roundMs: 700, vetoes: 40 };
+// prettier-ignore
+const SHORT: Effort = { steps: [[TYPICAL, 1000], [OVERLOAD, 3000]], roundMs: 500, vetoes: 35 };
+
+/** Open-loop load, overload and long histories, on every way to run a node. It also draws the latency plot. */
+export const load: Section = {
+  name: 'load',
+  measure: async (options) => {
+    const names = Object.keys(DEPLOYMENTS) as DeploymentName[];
+    const { rows, results } = await measure(names, options.quick ? SHORT : FULL, options);
+    await mkdir(dirname(PLOT_FILE), { recursive: true });
+    await writeFile(PLOT_FILE, plotOf(results));
+    options.say(`  plot: ${PLOT_FILE}`);
+    return rows;
+  },
+};
+
+/** The same goals on SQLite alone, with fewer steps. */
+export const loadHeadline: Section = {
+  name: 'load-sqlite',
+  measure: async (options) => (await measure(['SQLite'], SHORT, options)).rows,
+};
+
+async function measure(names: readonly DeploymentName[], effort: Effort, { say }: BenchOptions) {
+  const [rows, results]: [Row[], LoadResult[]] = [[], []];
+  for (const deployment of names) {
+    say(`  ${deployment}`);
+    const result = await inWorker<LoadResult>({ deployment, ...effort });
+    results.push(result);
+    rows.push(...result.curves.flatMap((curve) => curveRows(deployment, curve)), ...overloadRows(result));
+    if (DEPLOYMENTS[deployment].processes > 1) continue;
+    rows.push(...historyRows(deployment, await inWorker<HistoryResult>({ deployment, samples: 100 })));
+  }
+  return { rows, results };
+}
+
+async function inWorker<T>(plan: object): Promise<T> {
+  const worker = await Worker.start(new URL('./worker.js', import.meta.url), []);
+  try {
+    return await worker.ask<T>(plan);
+  } finally {
+    await worker.stop();
+  }
+}
+
+function curveRows(deployment: DeploymentName, { workload, saturation, floor, steps }: Curve): Row[] {
+  const figure = (what: string, value: number, unit: string) => ({
+    name: `${workload}, ${deployment}, ${what}`,
+    value,
+    unit,
+  });
+  const [typical, overload] = [TYPICAL, OVERLOAD].map((factor) => steps.find((step) => step.factor === factor)!);
+  const peak = figure('peak', Math.max(saturation, ...steps.map(({ throughput }) => throughput)), '/s');
+  const bare = floor === null ? null : figure('bare loop', floor, '/s');
+  const saturated = figure('saturation', saturation, '/s');
+  return [
+    ...(bare === null ? [rowOf(saturated)] : [rowOf(bare), rowOf(saturated, bare, { atLeast: 0.6 })]),
+    rowOf(figure('p50 at half saturation', typical!.p50, 'ms')),
+    rowOf(figure('p99 at half saturation', typical!.p99, 'ms')),
+    rowOf(peak),
+    rowOf(figure('at twice saturation', overload!.throughput, '/s'), peak, { atLeast: 0.8 }),
+    rowOf(figure('p99 at twice saturation', overload!.p99, 'ms')),
+    rowOf(figure('shed with Retry-After', 100 * overload!.shed, '%')),
+  ];
+}
+
+function overloadRows({ deployment, vetoes, acknowledged, lost }: LoadResult): Row[] {
+  const veto = (state: string, latencies: readonly number[], percent: number) => ({
+    name: `veto, ${deployment}, p${String(percent)} ${state}`,
+    value: percentile(latencies, percent),
+    unit: 'ms',
+  });
+  const idle = { p50: veto('idle', vetoes.idle, 50), p99: veto('idle', vetoes.idle, 99) };
+  return [
+    rowOf(idle.p50),
+    rowOf(veto('at twice saturation', vetoes.overloaded, 50), idle.p50),
+    rowOf(idle.p99),
+    rowOf(veto('at twice saturation', vetoes.overloaded, 99), idle.p99, { atMost: 5 }),
+    rowOf({ name: `lost of ${String(acknowledged)} acknowledged, ${deployment}`, value: lost, unit: 'writes' }, null, {
+      atMost: 0,
+    }),
+  ];
+}
+
+function historyRows(deployment: DeploymentName, result: HistoryResult): Row[] {
+  return Object.entries(result).flatMap(([request, times]) => {
+    const [short, long] = (['short', 'long'] as const).map((length) => ({
+      name: `${request}, ${deployment}, ${String(YEARS[length])}-year history`,
+      value: times[length],
+      unit: 'ms',
+    }));
+    return [rowOf(short!), rowOf(long!, short, { atMost: 2 })];
+  });
+}
