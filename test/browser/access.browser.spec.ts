@@ -43,6 +43,7 @@ beforeAll(async () => {
   await addOperator(federation.at(1));
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(2));
+  await addOperator(federation.at(3));
 });
 afterAll(async () => {
   await browser?.close();
@@ -53,29 +54,38 @@ describe('when operators sign in and vote', () => {
   // An open page reloads its data at every event of its node.
   afterEach(() => Promise.all(people.map(({ context }) => context.close())));
 
-  it('registers a passkey and logs in with it', async () => {
+  it.each([
+    ['passkeys for one name on two nodes', true, [2, 1]],
+    ['a non-resident key', false, [3]],
+  ])('registers %s, and logs in', async (_, hasResidentKey, guardians) => {
     const person = await newPerson();
     // Passkeys need a name: addresses have none.
-    const page = await person.open(`${federation.at(2).adminUrl.replace('127.0.0.1', 'localhost')}/#/account`);
+    const accountAt = (index: number) => `${federation.at(index).adminUrl.replace('127.0.0.1', 'localhost')}/#/account`;
+    const page = await person.open(accountAt(guardians[0]!));
     const authenticator = await person.context.newCDPSession(page);
     await authenticator.send('WebAuthn.enable');
     await authenticator.send('WebAuthn.addVirtualAuthenticator', {
       options: {
         protocol: 'ctap2',
         transport: 'internal',
-        hasResidentKey: true,
+        hasResidentKey,
         hasUserVerification: true,
         isUserVerified: true,
         automaticPresenceSimulation: true,
       },
     });
-    await typeLogin(page);
-    await page.getByLabel('Device name').fill('my phone');
-    await page.getByRole('button', { name: 'Add a passkey' }).click();
-    await stepUp(page);
-    await expect(page.getByText('my phone', { exact: true })).toBeVisible();
-    await page.getByRole('button', { name: 'Account: maria' }).click();
-    await page.getByRole('menuitem', { name: 'Sign out' }).click();
+    for (const index of guardians) {
+      await page.goto(accountAt(index));
+      await typeLogin(page);
+      await page.getByLabel('Device name').fill('my phone');
+      await page.getByRole('button', { name: 'Add a passkey' }).click();
+      await stepUp(page);
+      await expect(page.getByText('my phone', { exact: true })).toBeVisible();
+      await page.getByRole('button', { name: 'Account: maria' }).click();
+      await page.getByRole('menuitem', { name: 'Sign out' }).click();
+      await expect(passwordOf(page)).toBeVisible();
+    }
+    await page.goto(accountAt(guardians[0]!));
     await page.getByRole('button', { name: 'Sign in with a passkey' }).click();
     await expect(page.getByText('my phone', { exact: true })).toBeVisible();
   });

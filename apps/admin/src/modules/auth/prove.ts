@@ -33,9 +33,16 @@ export async function withStepUp<T>(work: () => Promise<T>, ask: () => Promise<b
   }
 }
 
-/** @throws ApiError PASSKEY_REFUSED, PASSKEY_CANCELLED */
-export async function logInByPasskey(): Promise<void> {
-  const { challengeId, options } = await call('passkeyLoginOptions', webauthnOptions, { body: {} });
+/**
+ * @param name - The typed username, if any. Only a node with too many passkeys to list needs it, for non-resident keys.
+ * @throws ApiError PASSKEY_REFUSED, PASSKEY_CANCELLED
+ */
+export async function logInByPasskey(name: string): Promise<void> {
+  const ask = (body: object) => call('passkeyLoginOptions', webauthnOptions, { body });
+  // First without the name, which a browser may have filled in for another node on `localhost`.
+  const anyone = await ask({});
+  const isListed = ((anyone.options as RequestOptions).allowCredentials ?? []).length > 0;
+  const { challengeId, options } = isListed || name === '' ? anyone : await ask({ name });
   const optionsJSON = options as unknown as RequestOptions;
   const response = await byAuthenticator(() => startAuthentication({ optionsJSON }));
   await call('logInByPasskey', loginResponse, { body: { challengeId, response, cookie: true } });

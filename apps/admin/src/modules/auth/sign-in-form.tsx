@@ -11,7 +11,9 @@ export function SignInForm({ intro }: { readonly intro: string }): React.JSX.Ele
   const form = useForm({ mode: 'uncontrolled', initialValues: { name: '', password: '' } });
   const login = useMutation({
     mutationFn: (typed: { readonly name: string; readonly password: string } | null) =>
-      typed === null ? logInByPasskey() : logInByPassword(typed.name.trim(), typed.password),
+      typed === null
+        ? logInByPasskey(form.getValues().name.trim())
+        : logInByPassword(typed.name.trim(), typed.password),
     onSuccess: () => queries.invalidateQueries(),
   });
   return (

@@ -101,6 +101,30 @@ describe('logins of a page', () => {
       expect(me.body).toMatchObject({ passkeys: 1, steppedUpUntil: clock.time + STEP_UP_TTL_MS });
     });
 
+    it('list the passkeys of the node, so that non-resident keys work, alike for every name', async () => {
+      const { passkeyId } = (await register(new SoftwareAuthenticator(ORIGIN))).body;
+      for (const body of [{}, { name: 'ann' }, { name: 'nobody' }]) {
+        const { options } = (await post('/login/passkey/options', body, page)).body;
+        expect(options.allowCredentials).toEqual([{ type: 'public-key', id: passkeyId }]);
+      }
+    });
+
+    it('have a stable user handle, which differs from that of the same name on another node', async () => {
+      const userOf = async () => {
+        await post('/step-up', { password });
+        return (await bare('/passkeys/options')).body.options.user;
+      };
+      const first = await userOf();
+      expect(await userOf()).toEqual(first);
+      await node.stop();
+      node = await startTestNode({ clock, file: { adminUrl: ORIGIN, name: 'Other' } });
+      await post('/setup', { code: node.setupCode, name: 'ann', password }, page);
+      cookie = await logIn();
+      const second = await userOf();
+      expect([first.name, second.name]).toEqual(['ann (Test)', 'ann (Other)']);
+      expect(second.id).not.toBe(first.id);
+    });
+
     it('step a login up', async () => {
       const authenticator = new SoftwareAuthenticator(ORIGIN);
       await register(authenticator);

@@ -4,6 +4,7 @@ import type { NewRow, Row, RowOf, Tx } from '../../platform/database/index.js';
 
 export type PasskeyRow = Row<'passkeys'>;
 
+const OWNED_ID = { id: 'text', operator_name: 'text' } as const;
 const CHALLENGE = { operator_name: 'text?', challenge: 'text' } as const;
 
 /** A response to a challenge is valid only for the challenge's purpose. */
@@ -18,6 +19,11 @@ export class PasskeysRepository {
     return this.database.read('passkeys', ({ passkey }) =>
       passkey.findMany({ where: { operatorName }, orderBy: { createdAt: 'asc' } }),
     );
+  }
+
+  /** The ids of all operators' passkeys, in an order that does not reveal their owners. */
+  listIds(): Promise<RowOf<typeof OWNED_ID>[]> {
+    return this.database.all(kysely.selectFrom('passkeys').select(columnsOf(OWNED_ID)).orderBy('id'), OWNED_ID);
   }
 
   /** Operators without a passkey are omitted. */

@@ -1,13 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { encodeBase64url, type Rng, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, type Rng, utf8 } from '@wardkeep/crypto';
 import type { PasskeyRegistration, PasskeyView, WebauthnOptions } from '@wardkeep/protocol';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
+import { Keystore } from '../../platform/keystore/keystore.js';
 import { authProblem } from './auth-problems.js';
+import { selectLoginCredentials } from './login-credentials.js';
 import { type ChallengePurpose, type PasskeyRow, PasskeysRepository } from './passkeys.repository.js';
+import { SetupService } from './setup.service.js';
 import { ALGORITHMS, findCounter, findCredential, type PasskeySite } from './webauthn.js';
 
 const CHALLENGE_TTL_MS = 5 * 60_000;
@@ -27,6 +30,8 @@ export class PasskeysService {
     private readonly database: Database,
     private readonly passkeys: PasskeysRepository,
     private readonly audit: AuditRepository,
+    private readonly keystore: Keystore,
+    private readonly setup: SetupService,
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
   ) {}
@@ -44,10 +49,11 @@ export class PasskeysService {
     const known = await this.passkeys.listOf(name);
     if (known.length >= MAX_PASSKEYS)
       throw authProblem('PASSKEYS_FULL', `an operator has at most ${MAX_PASSKEYS} passkeys`);
+    // Authenticators list passkeys by this label, and several nodes can share a host name.
+    const label = `${name} (${await this.setup.nodeName()})`;
     return this.#challenge('register', name, {
       rp: { id: rpId, name: 'Wardkeep' },
-      // The user id is constant per account, so that an authenticator keeps only one passkey for it.
-      user: { id: encodeBase64url(sha256(utf8(`operator/${name}`))), name, displayName: name },
+      user: { id: encodeBase64url(this.#userHandleOf(name)), name: label, displayName: label },
       pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),
       timeout: CHALLENGE_TTL_MS,
       excludeCredentials: known.map(({ id }) => ({ type: 'public-key', id })),
@@ -84,8 +90,10 @@ export class PasskeysService {
     name: string | null,
     { rpId }: PasskeySite,
   ): Promise<WebauthnOptions> {
-    // Unauthenticated clients must not learn which accounts have passkeys.
-    const known = purpose === 'step-up' && name !== null ? await this.passkeys.listOf(name) : [];
+    const known =
+      purpose === 'step-up' && name !== null
+        ? await this.passkeys.listOf(name)
+        : selectLoginCredentials(await this.passkeys.listIds(), name, (each) => this.#userHandleOf(each));
     return this.#challenge(purpose, name, {
       rpId,
       timeout: CHALLENGE_TTL_MS,
@@ -126,6 +134,14 @@ export class PasskeysService {
       if (!(await this.passkeys.remove(tx, id, owner))) throw authProblem('PASSKEY_NOT_FOUND', 'no such passkey');
       await this.audit.record(tx, operator, 'passkey.remove', id);
     });
+  }
+
+  /**
+   * An authenticator keeps one passkey per host name and user handle, and every tunnelled node is `localhost`. The
+   * handle therefore depends on the root key, which differs between guardians and outlasts reshares and restores.
+   */
+  #userHandleOf(name: string): Uint8Array {
+    return this.keystore.lookupHmac(utf8(`passkey user/${name}`));
   }
 
   async #challenge(purpose: ChallengePurpose, name: string | null, options: object): Promise<WebauthnOptions> {
