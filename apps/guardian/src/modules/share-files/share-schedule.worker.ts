@@ -18,7 +18,7 @@ import { Keystore } from '../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
-import { toStartError } from '../../platform/system-fault.js';
+import { codeOf, toStartError } from '../../platform/system-fault.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../membership/federation.service.js';
 import { OperatorMailService } from '../notifications/mail/operator-mail.service.js';
@@ -53,6 +53,9 @@ const CONTEXT = 'settings/share-schedule';
 const SCHEDULED = /^\.generation(\d+)\.(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d)\.wkshare$/;
 const EVERY_MS = 10 * 60_000;
 const HOUR_MS = 3_600_000;
+/** Usually the service's sandbox is the cause, and the disk itself is writable. */
+const READ_ONLY =
+  'the folder is read-only for the node: add it to ReadWritePaths (systemd) or volumes (Docker), and mount its disk for writing';
 
 /** Writes share files into an existing folder on a schedule, and deletes the oldest scheduled ones. */
 @Injectable()
@@ -171,6 +174,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
     } catch (cause) {
       const fault = toStartError(cause, 'cannot write the share file');
       this.log.error({ err: fault }, 'scheduled share file failed');
+      if (codeOf(cause) === 'EROFS') return { ...stored, problem: READ_ONLY };
       return { ...stored, problem: fault instanceof Error ? fault.message : 'unknown error' };
     }
   }
