@@ -1,6 +1,7 @@
 import { Center, Modal } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
 import { errorCode, ErrorNotice } from '@wardkeep/ui';
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Route, Routes } from 'react-router';
 import { useAdminQuery, useFederation, useMe } from './api/queries.js';
@@ -12,6 +13,7 @@ import { Loading } from './shell/loading.js';
 import { OutsideFrame } from './shell/outside-frame.js';
 
 const SetupPage = lazy(() => import('./modules/auth/setup-page.js'));
+const RestorePage = lazy(() => import('./modules/share-files/restore-page.js'));
 const InboxPage = lazy(() => import('./modules/cases/inbox-page.js'));
 const CasePage = lazy(() => import('./modules/cases/case-page.js'));
 const WaitingCase = lazy(() => import('./modules/cases/waiting-case.js'));
@@ -93,6 +95,22 @@ export function App(): React.JSX.Element {
   const isSealed = errorCode(me.error) === 'SEALED';
   const isOut = errorCode(me.error) === 'UNAUTHENTICATED';
   const setup = useAdminQuery('setup', { isWanted: isOut && me.data === undefined });
+  const queries = useQueryClient();
+  const [isRestoring, setRestoring] = useState(false);
+  // The node's responses change during a restore, and must not replace the page that runs it.
+  if (isRestoring) {
+    const leave = (): void => {
+      void queries.resetQueries();
+      setRestoring(false);
+    };
+    return (
+      <OutsideFrame>
+        <Suspense fallback={<Waiting />}>
+          <RestorePage onLeave={leave} />
+        </Suspense>
+      </OutsideFrame>
+    );
+  }
   if (me.data !== undefined && !isSealed) {
     return (
       <StepUpProvider>
@@ -109,7 +127,9 @@ export function App(): React.JSX.Element {
       <Suspense fallback={<Waiting />}>
         {isSealed ? <UnsealPage /> : null}
         {isOut || isSealed ? null : <ErrorNotice error={me.error} />}
-        {isOut && setup.data?.needsOperator === true ? <SetupPage setup={setup.data} /> : null}
+        {isOut && setup.data?.needsOperator === true ? (
+          <SetupPage setup={setup.data} onRestore={() => setRestoring(true)} />
+        ) : null}
         {isOut && setup.data?.needsOperator !== true ? <SignInPage nodeName={setup.data?.nodeName ?? ''} /> : null}
       </Suspense>
     </OutsideFrame>

@@ -26,13 +26,15 @@ import { ReplicationModule } from './modules/replication/replication.module.js';
 import { ReshareModule } from './modules/reshare/reshare.module.js';
 import { SealModule, type SealParts } from './modules/seal/seal.module.js';
 import { ShareFilesModule } from './modules/share-files/share-files.module.js';
+import { RestoreUploadModule } from './modules/share-files/upload/restore-upload.module.js';
+import type { RestoreUploadService } from './modules/share-files/upload/restore-upload.service.js';
 import { StatementsModule } from './modules/statements/statements.module.js';
 
 /** Root module of an unsealed guardian node. */
 @Module({})
 export class AppModule {
   /** `resources` exist before the application starts; `seal` is the node's seal and key source. */
-  static with(resources: NodeResources, seal: SealParts): DynamicModule {
+  static with(resources: NodeResources, seal: SealParts, uploads: RestoreUploadService): DynamicModule {
     return {
       module: AppModule,
       controllers: [OpenApiController],
@@ -63,6 +65,7 @@ export class AppModule {
         RecordsModule,
         ReshareModule,
         ShareFilesModule,
+        RestoreUploadModule.with(uploads),
         HealthModule,
       ],
     };

@@ -827,6 +827,18 @@ export {
   type UnsealRequest,
 } from './api/admin/seal.js';
 export {
+  RESTORE_IDLE_MS,
+  RESTORE_PIECE_BYTES,
+  restorePiece,
+  restoreRequest,
+  restoreStartedResponse,
+  restoreStatus,
+  type RestorePiece,
+  type RestoreRequest,
+  type RestoreResult,
+  type RestoreStatus,
+} from './api/admin/restore.js';
+export {
   shareFileRequest,
   shareFilesResponse,
   shareScheduleRequest,

@@ -1,12 +1,16 @@
-import { ADMIN_ROUTES, type AdminRoute, CSRF_HEADER } from '@wardkeep/protocol';
+import { ADMIN_ROUTES, type AdminRoute, CSRF_HEADER, encodeBodyWhole } from '@wardkeep/protocol';
 import * as z from 'zod';
 
 /** Error codes raised in the browser. All other codes come from the node. */
 export const PAGE_ERROR_CODES = [
   /** The node's response does not match its schema. */
   'ANSWER_MALFORMED',
+  /** The browser cannot read the chosen file. */
+  'FILE_UNREADABLE',
   /** The operator cancelled the passkey prompt. */
   'PASSKEY_CANCELLED',
+  /** The node stopped responding during a restore, or a proxy rejected the upload. */
+  'RESTORE_UNREACHABLE',
   /** The operator cancelled re-authentication. */
   'STEP_UP_CANCELLED',
   /** The node did not respond. */
@@ -37,7 +41,10 @@ export interface ConsoleCallOptions {
   /** Values of `:name` in the path. */
   readonly params?: Readonly<Record<string, string>>;
   readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
+  /** Sent as JSON, or as a frame if its `payload` member is bytes. */
   readonly body?: unknown;
+  /** A bearer token, for routes that need no login. */
+  readonly token?: string;
   readonly signal?: AbortSignal;
 }
 
@@ -60,14 +67,16 @@ async function problemOf(response: Response): Promise<ApiError> {
 /** Sends a request and returns the unread response. @throws ApiError with the node's code, or UNREACHABLE */
 export async function send(route: AdminRoute, options: ConsoleCallOptions = {}): Promise<Response> {
   const headers: Record<string, string> = { [CSRF_HEADER]: '1' };
-  if (options.body !== undefined) headers['content-type'] = 'application/json';
+  const body = options.body === undefined ? null : encodeBodyWhole(options.body);
+  if (body !== null) headers['content-type'] = body.type;
+  if (options.token !== undefined) headers.authorization = `Bearer ${options.token}`;
   const init: RequestInit = {
     method: ADMIN_ROUTES[route].method,
     headers,
     credentials: 'same-origin',
     cache: 'no-store',
   };
-  if (options.body !== undefined) init.body = JSON.stringify(options.body);
+  if (body !== null) init.body = body.bytes;
   if (options.signal !== undefined) init.signal = options.signal;
   const response = await fetch(addressOf(route, options), init).catch((cause: unknown) => {
     if (options.signal?.aborted === true) throw cause;

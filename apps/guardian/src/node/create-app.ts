@@ -8,6 +8,8 @@ import { FederationService } from '../modules/membership/federation.service.js';
 import { OwnCardService } from '../modules/membership/own-card.service.js';
 import { GuardianOriginsService } from '../modules/peers/guardian-origins.service.js';
 import { SealedModule, type SealParts } from '../modules/seal/seal.module.js';
+import { RestoringModule } from '../modules/share-files/upload/restore-upload.module.js';
+import type { RestoreUploadService } from '../modules/share-files/upload/restore-upload.service.js';
 import { DatabaseReadiness } from '../platform/health/database-readiness.js';
 import { ReadinessService } from '../platform/health/readiness.service.js';
 import { cors, ownHost, requestLog, securityHeaders } from '../platform/http/middleware.js';
@@ -31,11 +33,15 @@ export type BuiltApp = {
 };
 
 /** Builds the application of an unsealed node. */
-export async function createApp(resources: NodeResources, seal: SealParts): Promise<BuiltApp> {
+export async function createApp(
+  resources: NodeResources,
+  seal: SealParts,
+  uploads: RestoreUploadService,
+): Promise<BuiltApp> {
   const { config, database } = resources;
   const folders = { public: new AppFolder(config.portalApp), admin: new AppFolder(config.adminApp) };
   const pages = new WebPages(folders, resources.rng);
-  const app = await build(AppModule.with(resources, seal), pages, resources);
+  const app = await build(AppModule.with(resources, seal, uploads), pages, resources);
   const readiness = new DatabaseReadiness(database, app.get(SettingsRepository));
   app.get(ReadinessService).add('database', () => readiness.check());
   app.get(OpenApiController).attach(app);
@@ -56,6 +62,18 @@ export async function createSealedApp(resources: NodeResources, seal: SealParts)
   app.get(ReadinessService, { strict: false }).add('unsealed', () => false);
   await initialise(app, pages, () => Promise.resolve([]));
   return { app, reload: () => Promise.resolve(), endStreams: () => undefined };
+}
+
+/** Builds the application that receives a share file. It never uses the database, which may be closed. */
+export async function createRestoringApp(
+  resources: NodeResources,
+  uploads: RestoreUploadService,
+): Promise<INestApplication> {
+  const pages = new WebPages({ admin: new AppFolder(resources.config.adminApp) }, resources.rng);
+  const app = await build(RestoringModule.with(resources, uploads), pages, resources);
+  app.get(ReadinessService, { strict: false }).add('restored', () => false);
+  await initialise(app, pages, () => Promise.resolve([]));
+  return app;
 }
 
 async function build(module: DynamicModule, pages: WebPages, resources: NodeResources): Promise<INestApplication> {

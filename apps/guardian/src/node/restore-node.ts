@@ -39,6 +39,8 @@ import { findDatabaseToMove, replaceMovingAside } from './unusable-database.js';
 /** The steps of a restore, which take minutes with many backups. */
 type RestoreStep = 'write' | 'check';
 
+type OnProgress = (step: RestoreStep, done: number) => void;
+
 interface RestoreOptions {
   readonly options: StartOptions;
   readonly file: string;
@@ -51,7 +53,7 @@ interface RestoreOptions {
   /** Verifies the file without changing anything. */
   readonly isCheck: boolean;
   /** Receives a step's progress, from 0 to 1. */
-  readonly onProgress?: (step: RestoreStep, done: number) => void;
+  readonly onProgress?: OnProgress;
 }
 
 interface RestoreReport extends CheckedParts {
@@ -136,17 +138,44 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
       : replaceMovingAside(config, unusable, file.rootKey, (location) =>
           fillDatabase(config, { location, isNew: false, held: null }, file, request),
         ));
-    await activateRootKey(lock, config, file);
-    const content = { ...config.file, name: file.header.guardian };
-    await writeFileAtomically(join(folder, CONFIG_FILE), `${JSON.stringify(content, null, 2)}\n`);
-    // The start count belongs to the replaced database.
-    await rm(join(folder, 'starts.json'), { force: true });
-    if (config.database.provider === 'sqlite') await removeSnapshots(config.database.path);
-    const opensAtStart = await new KeySource(config, systemRng).opensAtStart();
-    return { header: file.header, folder, opensAtStart, ...checked };
+    return { ...(await finish(lock, config, file)), ...checked };
   } finally {
     lock.release();
   }
+}
+
+/**
+ * Restores onto a node that has no operator and no federation, for the process that holds its folder and has closed
+ * its database. As on an empty machine, no guardian is replaced.
+ *
+ * @param onProgress - If it throws, the restore is rolled back.
+ */
+export function restoreFreshNode(
+  lock: FolderLock,
+  place: StartOptions,
+  file: OpenShareFile,
+  onProgress: OnProgress,
+): Promise<RestoreReport> {
+  return withPrivateFiles(async () => {
+    const config = await loadConfig(place);
+    const checked = await replaceDatabase(lock, config, { location: config.database, isNew: true, held: null }, file, {
+      onProgress,
+    });
+    return { ...(await finish(lock, config, file)), ...checked };
+  });
+}
+
+/** Makes the folder match the restored database. */
+async function finish(lock: FolderLock, config: NodeConfig, file: OpenShareFile) {
+  const { folder } = config;
+  await activateRootKey(lock, config, file);
+  const content = { ...config.file, name: file.header.guardian };
+  await writeFileAtomically(join(folder, CONFIG_FILE), `${JSON.stringify(content, null, 2)}\n`);
+  // The start count belongs to the replaced database.
+  await rm(join(folder, 'starts.json'), { force: true });
+  if (config.database.provider === 'sqlite') await removeSnapshots(config.database.path);
+  const opensAtStart = await new KeySource(config, systemRng).opensAtStart();
+  return { header: file.header, folder, opensAtStart };
 }
 
 async function replaceInPlace(
@@ -158,6 +187,16 @@ async function replaceInPlace(
 ): Promise<CheckedParts & { readonly oldDatabase: null }> {
   const held = await requirePlace({ config, replace: request.replace, isNode }, file);
   const target = { location: config.database, isNew: await isEmptyDatabase(config.database), held };
+  return replaceDatabase(lock, config, target, file, request);
+}
+
+async function replaceDatabase(
+  lock: FolderLock,
+  config: NodeConfig,
+  target: Target,
+  file: OpenShareFile,
+  request: Pick<RestoreOptions, 'onProgress'>,
+): Promise<CheckedParts & { readonly oldDatabase: null }> {
   await prepareRootKey(config, file.rootKey);
   const checked = await fillDatabase(config, target, file, request).catch(async (error: unknown) => {
     // Removes the unused root key. If this fails too, the next start or restore does it.
@@ -178,7 +217,7 @@ async function fillDatabase(
   config: NodeConfig,
   { location, isNew, held }: Target,
   file: OpenShareFile,
-  { onProgress }: RestoreOptions,
+  { onProgress }: Pick<RestoreOptions, 'onProgress'>,
 ): Promise<CheckedParts> {
   return importShareFile(location, file, async (tx) => {
     if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);

@@ -1,5 +1,6 @@
 import type { RequestListener } from 'node:http';
 import type { INestApplication } from '@nestjs/common';
+import type { RestoreUploadService } from '../modules/share-files/upload/restore-upload.service.js';
 import { ReadinessService } from '../platform/health/readiness.service.js';
 import { type KeySource, Keystore, NodeSeal, type RootKey } from '../platform/keystore/index.js';
 import type { NodeResources } from '../platform/platform.module.js';
@@ -39,6 +40,7 @@ export class SealableNode extends NodeSeal {
   constructor(
     private readonly resources: Omit<NodeResources, 'keystore'>,
     private readonly source: KeySource,
+    private readonly uploads: RestoreUploadService,
   ) {
     super();
     this.#keystore = this.#keystoreOf(null);
@@ -92,7 +94,7 @@ export class SealableNode extends NodeSeal {
       if (keystore === null) return;
       await keystore.refresh();
       if (keystore.epochs.length === 0) throw keysMissing();
-      this.#serve(await createApp({ ...this.resources, keystore }, this.#parts), keystore);
+      this.#serve(await createApp({ ...this.resources, keystore }, this.#parts, this.uploads), keystore);
     });
   }
 

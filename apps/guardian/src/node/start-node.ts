@@ -12,12 +12,12 @@ import { ConnectionLimits } from '../platform/http/connection-limits.js';
 import { Listeners, type Ports } from '../platform/http/listeners.js';
 import { warnOfShedding } from '../platform/http/load-shedding.js';
 import { RequestQueue } from '../platform/http/request-queue.js';
-import { KeySource } from '../platform/keystore/index.js';
 import { settleRootKey } from '../platform/keystore/next-root-key.js';
 import { createLog, type Log } from '../platform/logging/logger.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
-import { keysMissing, SealableNode } from './sealable-node.js';
+import { RestorableNode } from './restorable-node.js';
+import { keysMissing } from './sealable-node.js';
 
 /** Dependencies that tests and the command line can replace. */
 export type StartOverrides = {
@@ -27,7 +27,7 @@ export type StartOverrides = {
 };
 
 export type RunningNode = {
-  /** The current application. It is replaced when the node is sealed or unsealed. */
+  /** The current application. It is replaced when the node is sealed, unsealed or restored. */
   readonly app: INestApplication;
   readonly ports: Ports;
   /** The queue of the public listener. */
@@ -51,15 +51,14 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
   if (lock === null && config.database.provider === 'sqlite') {
     throw new StartError('ALREADY_RUNNING', 'another process uses this folder');
   }
-  let database: Database | undefined;
+  const connections = new ConnectionLimits(config);
+  const node = new RestorableNode({ config, connections, clock, rng, log }, lock, () =>
+    prepareDatabase(config, lock, log, clock),
+  );
   try {
     if (lock !== null) await removePartialFiles(config.folder);
-    database = await prepareDatabase(config, log, clock);
     await cryptoReady();
-    if (lock !== null) await settleRootKey(lock, config, database);
-    const connections = new ConnectionLimits(config);
     const requests = new RequestQueue(warnOfShedding(log));
-    const node = new SealableNode({ config, database, connections, clock, rng, log }, new KeySource(config, rng));
     await node.start();
     const listeners = new Listeners(config, node.handler, connections, requests);
     const ports = await listeners.open(lock !== null);
@@ -72,7 +71,6 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
       await listeners.close();
       await node.stop();
       await snapshotExpiry.stop();
-      await database?.close();
       lock?.release();
       log.info('stopped');
     };
@@ -86,19 +84,26 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
       stop: () => (stopping ??= stop()),
     };
   } catch (cause) {
-    await database?.close();
+    await node.stop();
     lock?.release();
     throw toStartError(cause, 'node cannot start');
   }
 }
 
-async function prepareDatabase(config: NodeConfig, log: Log, clock: Clock): Promise<Database> {
-  return withPrivateFiles(async () => {
+async function prepareDatabase(config: NodeConfig, lock: FolderLock | null, log: Log, clock: Clock): Promise<Database> {
+  const database = await withPrivateFiles(async () => {
     // An empty database is the wrong one, so no tables are created in it.
     if (await isEmptyDatabase(config.database)) throw keysMissing();
     await ensureMigrated(config.database, { log, clock });
     return openDatabase(config.database);
   });
+  try {
+    if (lock !== null) await settleRootKey(lock, config, database);
+    return database;
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
 }
 
 async function reload(config: NodeConfig, listeners: Listeners, log: Log): Promise<void> {

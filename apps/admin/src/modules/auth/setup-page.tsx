@@ -2,14 +2,18 @@ import { Button, Code, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { setupCompletedResponse, setupRequest, type SetupResponse } from '@wardkeep/protocol';
-import { ErrorNotice, Hint, Page } from '@wardkeep/ui';
+import { ErrorNotice, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { call } from '../../api/request.js';
 import { validateWith } from '../../api/validate.js';
 import { logInByPassword } from './prove.js';
 
 /** First run: the holder of the setup code from the node's console becomes the first admin. */
-export default function SetupPage({ setup }: { readonly setup: SetupResponse }): React.JSX.Element {
+export default function SetupPage(props: {
+  readonly setup: SetupResponse;
+  readonly onRestore: () => void;
+}): React.JSX.Element {
+  const { setup, onRestore } = props;
   const { t } = useTranslation();
   const queries = useQueryClient();
   const form = useForm({
@@ -67,6 +71,13 @@ export default function SetupPage({ setup }: { readonly setup: SetupResponse }):
           </Stack>
         </form>
       </div>
+      {setup.canRestore === true ? (
+        <SectionCard title={t('setup.replacing')} text={t('setup.replacingText')}>
+          <Button variant="default" fullWidth onClick={onRestore}>
+            {t('restore.title')}
+          </Button>
+        </SectionCard>
+      ) : null}
     </Page>
   );
 }

@@ -26,6 +26,6 @@ import { UnknownOperatorRepository } from './unknown-operator.repository.js';
     SetupService,
     UnknownOperatorRepository,
   ],
-  exports: [LoginsService, OperatorsRepository],
+  exports: [LoginsService, OperatorsRepository, SetupService],
 })
 export class AuthModule {}

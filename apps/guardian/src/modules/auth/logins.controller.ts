@@ -49,7 +49,8 @@ export class LoginsController {
   @Access({ listener: 'admin', role: 'anyone' })
   async showSetup(): Promise<SetupResponse> {
     const needsOperator = await this.setup.needsOperator();
-    return { needsOperator, nodeName: await this.setup.nodeName(), softwareVersion: SOFTWARE_VERSION };
+    const canRestore = await this.setup.isFresh();
+    return { needsOperator, canRestore, nodeName: await this.setup.nodeName(), softwareVersion: SOFTWARE_VERSION };
   }
 
   @Post('setup')

@@ -10,6 +10,7 @@ import type { OperatorCaller } from '../../platform/http/index.js';
 import { hashSetupCode, newSetupCode } from '../../platform/keystore/setup-code.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { authProblem } from './auth-problems.js';
+import { isFreshNode } from './fresh-node.js';
 import { OperatorsRepository } from './operators.repository.js';
 import { PasswordService } from './password.service.js';
 
@@ -31,6 +32,15 @@ export class SetupService {
     return !(await this.operators.hasAny());
   }
 
+  isFresh(): Promise<boolean> {
+    return isFreshNode(this.database);
+  }
+
+  /** @throws ProblemError `SETUP_REFUSED` if the code is wrong. */
+  async requireCode(code: string): Promise<void> {
+    if ((await this.settings.find('setup-code')) !== hashSetupCode(code)) throw wrongCode();
+  }
+
   /** @returns The name on the node's card, which operators may have changed since `init`. */
   async nodeName(): Promise<string> {
     const card = await this.settings.find('guardian-card');
@@ -44,12 +54,11 @@ export class SetupService {
    */
   async setUp({ code, name, password }: SetupRequest): Promise<void> {
     if (await this.operators.hasAny()) throw done();
-    const codeHash = hashSetupCode(code);
-    if ((await this.settings.find('setup-code')) !== codeHash) throw wrongCode();
+    await this.requireCode(code);
     const passwordHash = await this.passwords.hash(password);
     await this.database.write(async (tx) => {
       if (await this.operators.hasAny(tx)) throw done();
-      if (!(await this.settings.remove(tx, 'setup-code', codeHash))) throw wrongCode();
+      if (!(await this.settings.remove(tx, 'setup-code', hashSetupCode(code)))) throw wrongCode();
       await this.operators.insert(tx, name, 'admin', passwordHash, this.clock.now());
       await this.audit.record(tx, { name, via: 'admin' }, 'operator.create', name);
     });

@@ -169,6 +169,11 @@ export class NodeConfig {
     return differing.map(([name]) => name).filter((name) => !isReloadable(name));
   }
 
+  /** The node's folder and database, without the overrides of this start. */
+  get place(): StartOptions {
+    return { folder: this.folder, databaseUrl: this.options.databaseUrl };
+  }
+
   /** Root key file, absolute. */
   get keyFile(): string {
     return this.resolve(this.file.keyFile);

@@ -4,7 +4,17 @@ import type { Request, Response } from 'express';
 import { OPERATOR_ROLES } from '@wardkeep/protocol';
 import { Clock } from '../clock/clock.js';
 import { problem } from '../problem/index.js';
-import { ACCESS, type AccessRule, BODY_LIMIT, PAYLOAD_LIMIT, RATE_BUCKET, STEP_UP } from './access.js';
+import {
+  ACCESS,
+  type AccessRule,
+  BODY_LIMIT,
+  findBearerToken,
+  PAYLOAD_LIMIT,
+  RATE_BUCKET,
+  STEP_UP,
+  TOKEN_KIND,
+  type TokenKind,
+} from './access.js';
 import { AuthenticationService } from './authentication.service.js';
 import { BodyReaderService, DEFAULT_BODY_LIMIT } from './body-reader.service.js';
 import { callerOf, peerOf } from './client-address.js';
@@ -48,6 +58,8 @@ export class AccessGuard implements CanActivate {
       await this.#admitOperator(rule, request, context);
       if (this.reflector.get<true | undefined>(STEP_UP, execution.getHandler())) this.#requireStepUp(context);
     }
+    const tokenKind = this.reflector.get<TokenKind | undefined>(TOKEN_KIND, execution.getHandler());
+    if (tokenKind !== undefined) await this.authentication.requireToken(tokenKind, findBearerToken(request) ?? '');
     const digest =
       rule.listener === 'public' && rule.by === 'header'
         ? await this.#admitCaller(rule.who, request, context)
@@ -91,7 +103,7 @@ export class AccessGuard implements CanActivate {
   ): Promise<OperatorCaller | undefined> {
     if (context.listener === 'console') return { kind: 'operator', name: 'console', role: 'admin', via: 'console' };
     if (rule.listener !== 'admin' || rule.role === 'anyone') return undefined;
-    const token = /^Bearer ([A-Za-z0-9_-]{1,128})$/.exec(request.headers.authorization ?? '')?.[1];
+    const token = findBearerToken(request);
     if (token !== undefined) return this.authentication.operators(token, 'bearer');
     const cookieToken = this.cookie.find(request);
     if (cookieToken === null) throw problem('UNAUTHENTICATED', 'log in first');

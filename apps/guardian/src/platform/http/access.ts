@@ -21,6 +21,7 @@ export type AccessRule =
 export const ACCESS = 'wardkeep:access';
 export const RATE_BUCKET = 'wardkeep:rate-bucket';
 export const STEP_UP = 'wardkeep:step-up';
+export const TOKEN_KIND = 'wardkeep:token-kind';
 export const BODY_LIMIT = 'wardkeep:body-limit';
 export const PAYLOAD_LIMIT = 'wardkeep:payload-limit';
 
@@ -41,6 +42,22 @@ export const BodyLimit = (bytes: number): MethodDecorator => SetMetadata(BODY_LI
  * anything irreversible. Bearer tokens are exempt: a program that holds one is trusted like the password.
  */
 export const StepUp = (): MethodDecorator => SetMetadata(STEP_UP, true);
+
+/** Bearer tokens that are not logins: the setup code, and the token of a share file upload. */
+export type TokenKind = 'setupCode' | 'upload';
+
+/** Requires a bearer token on a route that needs no login. It is checked before the body is read. */
+export const RequireToken = (kind: TokenKind): MethodDecorator => SetMetadata(TOKEN_KIND, kind);
+
+/** Returns a request's bearer token, or undefined if it has no well-formed one. */
+export const findBearerToken = ({ headers }: Request): string | undefined =>
+  /^Bearer ([A-Za-z0-9_-]{1,128})$/.exec(headers.authorization ?? '')?.[1];
+
+/** Parameter decorator: the bearer token of a route with {@link RequireToken}. */
+export const Token = createParamDecorator(
+  (_: unknown, context: ExecutionContext): string =>
+    findBearerToken(context.switchToHttp().getRequest<Request>()) ?? '',
+);
 
 /** Parameter decorator: the operator who calls an admin route. */
 export const Operator = createParamDecorator((_: unknown, context: ExecutionContext): OperatorCaller => {

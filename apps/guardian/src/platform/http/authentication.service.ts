@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Request } from 'express';
+import type { TokenKind } from './access.js';
 import type { OperatorCaller } from './request-context.js';
 
 /** The request data available to the authenticator of a public route. */
@@ -26,10 +27,14 @@ export type TokenCarrier = 'bearer' | 'cookie';
 /** Resolves a login token to an operator, or throws ProblemError `UNAUTHENTICATED`. */
 type OperatorAuthenticator = (token: string, carrier: TokenCarrier) => Promise<OperatorCaller>;
 
+/** Throws a ProblemError unless a token is valid. A missing token is the empty string. */
+type TokenCheck = (token: string) => Promise<void> | void;
+
 /** Registry of the authenticators that modules provide to the access guard. */
 @Injectable()
 export class AuthenticationService {
   readonly #callers = new Map<string, Authenticator>();
+  readonly #tokens = new Map<TokenKind, TokenCheck>();
   #operators: OperatorAuthenticator | undefined;
 
   /** Registers the authenticator for `by: 'header'` routes of one kind of caller, such as `peer`. */
@@ -40,6 +45,17 @@ export class AuthenticationService {
 
   registerOperators(authenticator: OperatorAuthenticator): void {
     this.#operators = authenticator;
+  }
+
+  /** Registers the check for routes with `@RequireToken(kind)`. */
+  registerToken(kind: TokenKind, check: TokenCheck): void {
+    this.#tokens.set(kind, check);
+  }
+
+  async requireToken(kind: TokenKind, token: string): Promise<void> {
+    const check = this.#tokens.get(kind);
+    if (check === undefined) throw new Error(`no check for ${kind} tokens`);
+    await check(token);
   }
 
   find(who: string): Authenticator | null {

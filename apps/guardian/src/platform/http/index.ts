@@ -1,4 +1,15 @@
-export { Access, BodyLimit, Caller, Operator, RateLimit, RawPayload, StepUp, Subscriber } from './access.js';
+export {
+  Access,
+  BodyLimit,
+  Caller,
+  Operator,
+  RateLimit,
+  RawPayload,
+  RequireToken,
+  StepUp,
+  Subscriber,
+  Token,
+} from './access.js';
 export {
   type Admitted,
   AuthenticationService,

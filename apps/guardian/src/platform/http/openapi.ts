@@ -51,7 +51,8 @@ function requestBodyOf({ body, hasPayload }: Route): Json | undefined {
   return { description: hasPayload ? FRAME : undefined, required: true, content };
 }
 
-function securityOf({ rule }: Route): Json[] {
+function securityOf({ rule, token }: Route): Json[] {
+  if (token !== undefined) return [{ [token]: [] }];
   if (rule?.listener === 'admin' && rule.role !== 'anyone') return [{ login: [] }];
   return rule?.listener === 'public' && rule.by === 'header' ? [{ peer: [] }] : [];
 }
@@ -108,6 +109,8 @@ export function describeApi(app: INestApplication): Json {
       },
       securitySchemes: {
         login: { type: 'http', scheme: 'bearer', description: 'The token of an operator login.' },
+        setupCode: { type: 'http', scheme: 'bearer', description: 'The setup code of a fresh node.' },
+        upload: { type: 'http', scheme: 'bearer', description: 'The token returned at the start of a restore.' },
         peer: {
           type: 'apiKey',
           in: 'header',

@@ -16,6 +16,8 @@ const DEFAULT_RATES: Readonly<Record<string, Rate>> = Object.freeze({
   login: { perMinute: 20, burst: 10 },
   /** Unsealing and key source changes. All of a node's unseal keys may be entered in a row from one address. */
   unseal: { perMinute: 20, burst: 20 },
+  /** Pieces of an uploaded share file, and requests for the progress of its restore. */
+  restore: { perMinute: 6000, burst: 1000 },
   /** Requests from other guardians. */
   peer: { perMinute: 3000, burst: 1000 },
   /** Files of the web apps. */

@@ -3,7 +3,7 @@ import { HTTP_CODE_METADATA } from '@nestjs/common/constants.js';
 import { DiscoveryService, MetadataScanner, Reflector } from '@nestjs/core';
 import type { z } from 'zod';
 import { StartError } from '../start-error.js';
-import { ACCESS, type AccessRule, PAYLOAD_LIMIT } from './access.js';
+import { ACCESS, type AccessRule, PAYLOAD_LIMIT, TOKEN_KIND, type TokenKind } from './access.js';
 import { AuthenticationService } from './authentication.service.js';
 import { PEER_PREFIX } from './middleware.js';
 import { BODY_SCHEMA, QUERY_SCHEMA } from './zod-parameters.js';
@@ -14,6 +14,8 @@ export type Route = {
   readonly path: string;
   /** Undefined if the route lacks `@Access`, which stops the node from starting. */
   readonly rule: AccessRule | undefined;
+  /** The bearer token that it requires instead of a login. */
+  readonly token: TokenKind | undefined;
   /** Schema of the JSON body. */
   readonly body: z.ZodType | undefined;
   /** True if raw bytes follow the JSON. */
@@ -55,6 +57,7 @@ export function listRoutes(app: INestApplication): Route[] {
             method: RequestMethod[method],
             path: joinPath(prefix, path),
             rule,
+            token: Reflect.getMetadata(TOKEN_KIND, handler) as TokenKind | undefined,
             body: Reflect.getMetadata(BODY_SCHEMA, handler) as z.ZodType | undefined,
             hasPayload: Reflect.hasMetadata(PAYLOAD_LIMIT, handler),
             query: Reflect.getMetadata(QUERY_SCHEMA, handler) as z.ZodType | undefined,

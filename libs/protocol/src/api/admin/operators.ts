@@ -133,6 +133,8 @@ export const auditResponse = z.object({
 export const setupResponse = z.object({
   /** Whether the node has no operator yet. */
   needsOperator: z.boolean(),
+  /** Whether the node accepts an uploaded share file: it has no operator and no federation. */
+  canRestore: z.boolean().optional(),
   nodeName: z.string(),
   softwareVersion: z.string(),
 });

@@ -1,0 +1,40 @@
+import { Alert, Button, List, Stack, Text } from '@mantine/core';
+import type { RestoreResult } from '@wardkeep/protocol';
+import { Icon, Page, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+
+/** The outcome of a restore, and what the operator does next. */
+export function RestoredNotice(props: {
+  readonly result: RestoreResult;
+  readonly onContinue: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { header, versions, damaged } = props.result;
+  const { guardian, place } = header;
+  const time = format.time(header.createdAt);
+  const text =
+    place === null
+      ? t('restore.done.alone', { time })
+      : t('restore.done.member', { time, index: place.index, federation: place.federation, epoch: place.epoch });
+  return (
+    <Page title={t('restore.done.title', { guardian })} text={text}>
+      <div className="ward-card">
+        <Stack>
+          {damaged === 0 ? null : (
+            <Alert color="red" icon={<Icon name="warning" />} role="alert">
+              {t('restore.done.damaged', { damaged, versions })}
+            </Alert>
+          )}
+          {damaged === 0 && versions > 0 ? <Text>{t('restore.done.intact', { count: versions })}</Text> : null}
+          <List size="sm" spacing="sm">
+            <List.Item>{t('restore.done.signIn')}</List.Item>
+            {place === null ? null : <List.Item>{t('shareFiles.afterRestore')}</List.Item>}
+            <List.Item>{t('restore.done.key')}</List.Item>
+          </List>
+          <Button onClick={props.onContinue}>{t('restore.done.continue')}</Button>
+        </Stack>
+      </div>
+    </Page>
+  );
+}
