@@ -13,6 +13,9 @@ const readJson = (path) => JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
 /** Its `files` keep the paths that they have in a checkout, because the programs find each other by them. */
 const root = readJson('package.json');
 
+/** Files that an operator may keep beside deploy/compose.yaml: passwords, share files and keys. */
+const SECRET = /\.(env|wkshare|age|key|pem)(\.|$)/;
+
 /** The archive works on any platform: it depends on the packages that the bundles leave out, in the versions that were tested. */
 function manifest() {
   const { name, version, description, license, type, engines, bin, dependencies } = root;
@@ -26,8 +29,8 @@ function manifest() {
 async function packInto(target) {
   const stage = mkdtempSync(join(tmpdir(), 'wardkeep-pack-'));
   try {
-    // Links are followed, because npm packs none. Compose keeps the database password in deploy/.env.
-    const options = { recursive: true, dereference: true, filter: (path) => basename(path) !== '.env' };
+    // Links are followed, because npm packs none.
+    const options = { recursive: true, dereference: true, filter: (path) => !SECRET.test(basename(path)) };
     for (const path of root.files) cpSync(join(ROOT, path), join(stage, path), options);
     const content = manifest();
     writeFileSync(join(stage, 'package.json'), `${JSON.stringify(content, null, 2)}\n`);

@@ -64,9 +64,10 @@ describe('when the demo is the first command in a fresh clone', () => {
     expect(has('node_modules/jest')).toBe(true);
   });
 
-  it('then packs without a warning, and without the passwords in deploy/.env', async () => {
+  it('then packs without a warning, and without the secrets in deploy/', async () => {
     await rm(join(clone, TYPE_ERROR));
     await writeFile(join(clone, 'deploy/.env'), 'POSTGRES_PASSWORD=example\n');
+    await writeFile(join(clone, 'deploy/guardian.wkshare'), 'example\n');
     const { stdout, stderr } = await npmRun('pack');
     expect(linesOf(stderr)).toEqual([
       'compiling',
@@ -79,6 +80,6 @@ describe('when the demo is the first command in a fresh clone', () => {
     ]);
     const packed = (await runAsUser(clone, 'tar', '--list', '--file', stdout.trim())).stdout.split('\n');
     expect(packed).toContain('package/deploy/compose.yaml');
-    expect(packed).not.toContain('package/deploy/.env');
+    expect(packed.filter((path) => /\.(env|wkshare)$/.test(path))).toEqual([]);
   });
 });

@@ -6,6 +6,7 @@ import { ROOT } from '#scripts/processes.mjs';
 
 const ALLOWED = new Set([
   '.ci',
+  '.dockerignore',
   '.gitignore',
   '.npmrc',
   '.oxfmtrc.json',
