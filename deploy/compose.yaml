@@ -5,13 +5,16 @@ services:
     build:
       context: ..
       dockerfile: deploy/Dockerfile
-    restart: unless-stopped
+    # Not "unless-stopped": Docker takes any "kill", even with SIGHUP, for a manual stop, and would not restart the node.
+    restart: always
     read_only: true
     cap_drop: [ALL]
     security_opt: ['no-new-privileges:true']
     tmpfs: [/tmp]
     volumes:
       - guardian:/data
+      # For automatic share files, a folder on another disk that user 1000 owns:
+      # - /mnt/backup/wardkeep:/share-files
     environment:
       # Empty: SQLite in the data folder.
       DATABASE_URL: ${DATABASE_URL:-}
@@ -34,7 +37,7 @@ services:
   postgres:
     image: postgres:17
     profiles: [postgres]
-    restart: unless-stopped
+    restart: always
     environment:
       POSTGRES_USER: wardkeep
       POSTGRES_DB: wardkeep

@@ -34,11 +34,12 @@ function write(name: string, text: string): string {
 }
 
 describe('when deploy/ is listed', () => {
-  it('has no configuration that this file does not validate', () => {
-    expect(readdirSync(DEPLOY).filter((name) => !/\.(md|dockerignore|env)$/.test(name))).toEqual([
+  it('has no configuration that no test validates', () => {
+    expect(readdirSync(DEPLOY).filter((name) => !/\.(md|env)$/.test(name))).toEqual([
       'Caddyfile',
       'Dockerfile',
       'compose.yaml',
+      'nginx-first-certificate.conf',
       'nginx.conf',
       'wardkeep-guardian.service',
     ]);
@@ -59,6 +60,7 @@ describe('when the Dockerfile is linted', () => {
 describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () => {
   interface Service {
     readonly build: { readonly context: string; readonly dockerfile: string };
+    readonly restart: string;
     readonly healthcheck: { readonly test: readonly string[] };
   }
 
@@ -72,6 +74,10 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
   it('has the guardian, and PostgreSQL only with its profile', () => {
     expect(Object.keys(services())).toEqual(['guardian']);
     expect(Object.keys(services('--profile', 'postgres'))).toEqual(['guardian', 'postgres']);
+  });
+
+  it('restarts the node even after a signal from `docker compose kill`', () => {
+    expect(services().guardian!.restart).toBe('always');
   });
 
   it('builds from the top of the checkout', () => {
@@ -101,6 +107,14 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
     } finally {
       server.close();
     }
+  });
+});
+
+describe('when the unit makes the file system read-only', () => {
+  it('leaves the folder for share files that the runbook recommends writable', () => {
+    const [, recommended = ''] = /^install --directory .* (\/mnt\/\S+)$/m.exec(read('runbook.md')) ?? [];
+    const writable = /^ReadWritePaths=(.*)$/m.exec(read('wardkeep-guardian.service'))?.[1]?.split(' ') ?? [];
+    expect(writable.filter((path) => `-${recommended}`.startsWith(`${path}/`))).toHaveLength(1);
   });
 });
 
