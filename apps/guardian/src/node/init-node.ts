@@ -10,16 +10,18 @@ import { CONFIG_FILE, NodeConfig, NodeFile } from '../platform/config/node-confi
 import { withPrivateFiles } from '../platform/files/private-files.js';
 import { loadCertificate } from '../platform/config/tls-files.js';
 import { removePartialFiles, writeFileAtomically } from '../platform/files/atomic-file.js';
+import { describeDatabase } from '../platform/database/database-url.js';
 import type { Database, Tx } from '../platform/database/index.js';
 import { ensureMigrated, isEmptyDatabase, openDatabase } from '../platform/database/open-database.js';
+import { readUnmigrated } from '../platform/database/read-older.js';
 import { Keystore } from '../platform/keystore/keystore.js';
 import { hasNodeKeys } from '../platform/keystore/node-key.repository.js';
-import { copyRootKeyFile, createRootKeyFile, RootKey } from '../platform/keystore/root-key.js';
+import { createRootKeyFile, readRootKeyCopy, RootKey, saveRootKeyFile } from '../platform/keystore/root-key.js';
 import { hashSetupCode, newSetupCode } from '../platform/keystore/setup-code.js';
 import { createLog } from '../platform/logging/logger.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
-import { toStartError } from '../platform/system-fault.js';
+import { codeOf, toStartError } from '../platform/system-fault.js';
 import { makeFolder } from './make-folder.js';
 
 type InitOptions = {
@@ -82,17 +84,42 @@ async function makeNode(config: NodeConfig, options: InitOptions, clock: Clock, 
   // Another init may have held the lock until now.
   if (existsSync(configFile)) throw new StartError('ALREADY_INITIALISED', 'folder already holds a node');
   await removePartialFiles(config.folder);
-  if (options.rootKey !== undefined) await copyRootKeyFile(options.rootKey, config.keyFile);
-  else if (!existsSync(config.keyFile)) await createRootKeyFile(config.keyFile, rng);
+  await cryptoReady();
+  await placeRootKey(config, options.rootKey, rng);
   const code = await createKeys(config, options, clock, rng);
   await writeFileAtomically(configFile, `${JSON.stringify(config.file, null, 2)}\n`);
   if (code !== null) options.onSetupCode?.(code);
   return config;
 }
 
+/** Writes the key file only if its key suits the database. It is never overwritten, so a wrong one would block a corrected `init`. */
+async function placeRootKey(config: NodeConfig, copyFrom: string | undefined, rng: Rng): Promise<void> {
+  if (copyFrom === undefined && !existsSync(config.keyFile)) {
+    if ((await readUnmigrated(config.database, hasNodeKeys)) === true) throw holdsAnotherNode(config);
+    await createRootKeyFile(config.keyFile, rng);
+    return;
+  }
+  const root = await (copyFrom === undefined ? RootKey.load(config.keyFile) : readRootKeyCopy(copyFrom));
+  try {
+    await readUnmigrated(config.database, (reader) => new Keystore(root, reader, rng).refresh()).catch(
+      (error: unknown) => {
+        throw codeOf(error) === 'KEY_FILE_INVALID' ? holdsAnotherNode(config) : error;
+      },
+    );
+    await saveRootKeyFile(config.keyFile, root);
+  } finally {
+    root.wipe();
+  }
+}
+
+const holdsAnotherNode = ({ database }: NodeConfig): StartError =>
+  new StartError(
+    'KEY_FILE_INVALID',
+    `${describeDatabase(database)} holds a node with another root key: pass that node's root.key with --root-key, or use an empty database`,
+  );
+
 /** Returns the setup code, or null if another process of this guardian has created the keys. */
 async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock, rng: Rng): Promise<string | null> {
-  await cryptoReady();
   const root = await RootKey.load(config.keyFile);
   // An additional process may find an older database. Standard output is reserved for the command's result.
   const isUpgrade = !(await isEmptyDatabase(config.database));
@@ -100,7 +127,7 @@ async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock
   const database = await openDatabase(config.database);
   try {
     const keystore = new Keystore(root, database, rng);
-    // If the database already has keys, this checks that the root key unwraps them.
+    // Another init may have stored keys meanwhile. This checks that the root key unwraps them.
     await keystore.refresh();
     return await database.write(async (tx) => {
       const hasKeys = await hasNodeKeys(tx);

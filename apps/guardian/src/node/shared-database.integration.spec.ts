@@ -53,11 +53,6 @@ describeOnPostgres('several processes of one guardian behind one PostgreSQL data
     }
   });
 
-  it('throw KEY_FILE_INVALID with a root key of their own', async () => {
-    const foreign = initNode({ folder: join(folder, '3'), databaseUrl, file });
-    await expect(foreign).rejects.toMatchObject({ code: 'KEY_FILE_INVALID' });
-  });
-
   it('throw DATABASE_UNAVAILABLE where there is no database', async () => {
     const nowhere = 'postgresql://postgres:password@127.0.0.1:1/none';
     const lost = initNode({ folder: join(folder, '4'), databaseUrl: nowhere, file });

@@ -32,23 +32,17 @@ export async function createRootKeyFile(path: string, rng: Rng): Promise<void> {
 }
 
 /**
- * Copies the root key file of another process of the same guardian.
+ * Reads the root key file of another process of the same guardian, whatever its mode. The caller wipes the key.
  *
- * @throws StartError `KEY_FILE_INVALID`, also as {@link saveRootKeyFile}.
+ * @throws StartError `KEY_FILE_INVALID`.
  */
-export async function copyRootKeyFile(from: string, to: string): Promise<void> {
-  const bytes = await readFile(from).catch((cause: unknown) => {
+export async function readRootKeyCopy(path: string): Promise<RootKey> {
+  const bytes = await readFile(path).catch((cause: unknown) => {
     throw toStartError(cause, 'root key file cannot be read');
   });
-  const root = new RootKey(moveToSecret(bytes));
-  try {
-    if (bytes.length !== ROOT_KEY_BYTES) {
-      throw new StartError('KEY_FILE_INVALID', `root key file must be ${ROOT_KEY_BYTES} bytes, is ${bytes.length}`);
-    }
-    await saveRootKeyFile(to, root);
-  } finally {
-    root.wipe();
-  }
+  if (bytes.length === ROOT_KEY_BYTES) return new RootKey(moveToSecret(bytes));
+  bytes.fill(0);
+  throw new StartError('KEY_FILE_INVALID', `root key file must be ${ROOT_KEY_BYTES} bytes, is ${bytes.length}`);
 }
 
 /**
