@@ -158,6 +158,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['GET /admin/v1/share-file | admin | viewer', api.shareFilesResponse, 'Get the share file status and schedule'],
   ['POST /admin/v1/share-file | admin | admin', SHARE_FILE, 'Create and download a share file'],
   ['GET /admin/v1/share-file/emergency-page | admin | viewer', EMERGENCY_PAGE, 'Download the emergency page'],
+  ['PUT /admin/v1/share-file/last | console | console', EMPTY, 'Record a share file that a command wrote'],
   ['PUT /admin/v1/share-file/schedule | admin | admin', api.shareFilesResponse, 'Schedule share files'],
   ['POST /admin/v1/step-up | admin | viewer', api.stepUpResponse, 'Re-authenticate for sensitive actions'],
   ['POST /admin/v1/step-up/options | admin | viewer', api.webauthnOptions, 'Start a passkey re-authentication'],

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
-import { json } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import type { ShareFileHeader } from '@wardkeep/protocol';
 import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
@@ -21,10 +21,11 @@ import {
   SHARE_FILE_HEADER,
   ShareFileWriterService,
 } from '../modules/share-files/share-file-writer.service.js';
-import { noteShareFile } from '../modules/share-files/share-file-note.js';
+import { noteOf, noteShareFile, type ShareFileNote } from '../modules/share-files/share-file-note.js';
 import { type OfflineNode, openOwn } from './offline-node.js';
 
 const HOW_TO_OPEN = 'the keys of this node are sealed: start it, run “wardkeep guardian unseal”, then try again';
+const RECORD_MS = 10_000;
 
 interface MadeShareFile {
   /** Absolute path. */
@@ -47,20 +48,50 @@ export async function backUpNode(config: NodeConfig, out: string, passphrase: st
   if (await isEarlyNode(config)) return exportEarlyNode(config, passphrase, (made) => save(made, out));
   if (await isEmptyDatabase(config.database))
     throw new StartError('KEYS_MISSING', 'database holds no node: set DATABASE_URL as when starting the node');
-  const database = await openDatabase(config.database);
+  const database = await openDatabase(config.database, 'read');
   try {
     const { file, header } = (await hasPendingMigrations(config.database))
       ? await backUpOlder(config, out, passphrase)
       : await save(await makeCurrent(config, database, passphrase), out);
-    const settings = new SettingsRepository(database);
     // The file is complete even if this fails. At worst the admin app shows the age of the previous one.
-    await database.write((tx) => noteShareFile(settings, tx, header, file)).catch(() => undefined);
+    await record(config, noteOf(header, file)).catch(() => undefined);
     return { file, header };
   } catch (cause) {
     throw toStartError(cause, 'cannot write the share file');
   } finally {
     await database.close();
   }
+}
+
+/** A SQLite file may have only one writer, so a running node records the file itself. */
+async function record(config: NodeConfig, note: ShareFileNote): Promise<void> {
+  const lock = config.database.provider === 'sqlite' ? FolderLock.tryAcquire(config.folder) : undefined;
+  if (lock === null) {
+    await text(await callConsole(config, 'PUT', '/admin/v1/share-file/last', note, AbortSignal.timeout(RECORD_MS)));
+    return;
+  }
+  try {
+    const database = await openDatabase(config.database);
+    await database
+      .write((tx) => noteShareFile(new SettingsRepository(database), tx, note))
+      .finally(() => database.close());
+  } finally {
+    lock?.release();
+  }
+}
+
+async function callConsole(
+  { consoleSocket }: NodeConfig,
+  method: string,
+  path: string,
+  body: object,
+  signal?: AbortSignal,
+): Promise<IncomingMessage> {
+  const sent = request({ socketPath: consoleSocket, method, path, agent: false, signal });
+  sent.setHeader('Content-Type', 'application/json');
+  sent.end(JSON.stringify(body));
+  const [response] = (await once(sent, 'response')) as [IncomingMessage];
+  return response;
 }
 
 async function makeCurrent(config: NodeConfig, database: Database, passphrase: string | null): Promise<NewShareFile> {
@@ -98,16 +129,9 @@ async function save({ header, name, bytes }: NewShareFile, out: string): Promise
  * @throws StartError SEALED if the node is sealed or not running.
  */
 async function requestShareFile(config: NodeConfig, passphrase: string | null): Promise<NewShareFile> {
-  const path = '/admin/v1/share-file';
-  const sent = request({ socketPath: config.consoleSocket, method: 'POST', path, agent: false });
-  sent.setHeader('Content-Type', 'application/json');
-  sent.end(JSON.stringify({ passphrase }));
-  let response: IncomingMessage;
-  try {
-    [response] = (await once(sent, 'response')) as [IncomingMessage];
-  } catch (cause) {
+  const response = await callConsole(config, 'POST', '/admin/v1/share-file', { passphrase }).catch((cause: unknown) => {
     throw new StartError('SEALED', HOW_TO_OPEN, { cause });
-  }
+  });
   if (response.statusCode !== 200) {
     const { code, detail } = (await json(response)) as { code: string; detail?: string };
     if (code === 'SEALED') throw new StartError(code, HOW_TO_OPEN);

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
 import type { SettingsRepository } from '../../platform/settings/settings.repository.js';
 
-const Note = z.strictObject({
+export const ShareFileNote = z.strictObject({
   /** Time of the snapshot, in milliseconds since the Unix epoch. */
   at: z.int(),
   /** Path of the file; null for a browser download. */
@@ -12,20 +12,20 @@ const Note = z.strictObject({
   /** The epoch of its parts, which are useless after a reshare. Notes from before the first reshare omit it. */
   epoch: z.int().default(FOUNDING_EPOCH),
 });
-type ShareFileNote = z.infer<typeof Note>;
+export type ShareFileNote = z.infer<typeof ShareFileNote>;
+
+export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null): ShareFileNote => ({
+  at: createdAt,
+  to,
+  epoch: place?.epoch ?? FOUNDING_EPOCH,
+});
 
 /** Records a share file. Call it once the file is complete. */
-export function noteShareFile(
-  settings: SettingsRepository,
-  tx: Tx,
-  { createdAt, place }: ShareFileHeader,
-  to: string | null,
-): Promise<void> {
-  const note: ShareFileNote = { at: createdAt, to, epoch: place?.epoch ?? FOUNDING_EPOCH };
+export function noteShareFile(settings: SettingsRepository, tx: Tx, note: ShareFileNote): Promise<void> {
   return settings.save(tx, 'share-file', JSON.stringify(note));
 }
 
 export async function findShareFileNote(settings: SettingsRepository): Promise<ShareFileNote | null> {
   const text = await settings.find('share-file');
-  return text === null ? null : Note.parse(JSON.parse(text));
+  return text === null ? null : ShareFileNote.parse(JSON.parse(text));
 }

@@ -18,7 +18,7 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
-import { findShareFileNote, noteShareFile } from './share-file-note.js';
+import { findShareFileNote, noteOf, noteShareFile, ShareFileNote } from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
 
 @Controller('admin/v1/share-file')
@@ -78,10 +78,18 @@ export class ShareFilesController {
     if (!(await streamResponse(response, bytes))) return;
     // Recorded before the response ends, so that a client with the complete file also sees the updated status.
     await this.db.write(async (tx) => {
-      await noteShareFile(this.settings, tx, header, null);
+      await noteShareFile(this.settings, tx, noteOf(header, null));
       await this.audit.record(tx, operator, 'node.share-file', passphrase === null ? 'not encrypted' : '');
     });
     response.end();
+  }
+
+  /** Records a file that the `backup` command wrote. Only the node may write to its SQLite database. */
+  @Put('last')
+  @HttpCode(204)
+  @Access({ listener: 'console' })
+  async note(@ZodBody(ShareFileNote) note: ShareFileNote): Promise<void> {
+    await this.db.write((tx) => noteShareFile(this.settings, tx, note));
   }
 
   @Put('schedule')
