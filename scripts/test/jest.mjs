@@ -52,7 +52,10 @@ export async function runJest(name, { project, args, env, node = process.execPat
 /** Unit tests check the cryptography itself, so they get the runtime as it is. */
 function nodeOptionsOf(project, { NODE_OPTIONS = '' }) {
   if (['unit', 'portable'].includes(project)) return NODE_OPTIONS;
-  return `${NODE_OPTIONS} --import=${pathToFileURL(join(ROOT, 'test/support/cheaper-runtime.mjs')).href}`.trim();
+  const imports = ['cheaper-runtime', 'fatal-warnings'].map(
+    (name) => `--import=${pathToFileURL(join(ROOT, `test/support/${name}.mjs`)).href}`,
+  );
+  return [NODE_OPTIONS, ...imports].join(' ').trim();
 }
 
 function resultOf(report) {

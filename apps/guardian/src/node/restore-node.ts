@@ -20,6 +20,7 @@ import { loadCertificate } from '../platform/config/tls-files.js';
 import type { DatabaseLocation } from '../platform/database/index.js';
 import { removeSnapshots } from '../platform/database/migration-snapshot.js';
 import { isEmptyDatabase } from '../platform/database/open-database.js';
+import { CommitUnknownError } from '../platform/database/database-error.js';
 import { readDatabase, UncommittedDatabase } from '../platform/database/read-older.js';
 import { removePartialFiles, writeFileAtomically } from '../platform/files/atomic-file.js';
 import { withPrivateFiles } from '../platform/files/private-files.js';
@@ -200,7 +201,8 @@ async function replaceDatabase(
   await prepareRootKey(config, file.rootKey);
   const checked = await fillDatabase(config, target, file, request).catch(async (error: unknown) => {
     // Removes the unused root key. If this fails too, the next start or restore does it.
-    await settleDatabase(lock, config).catch(() => undefined);
+    // After an unknown commit the database may still change, so both keys stay until then.
+    if (!(error instanceof CommitUnknownError)) await settleDatabase(lock, config).catch(() => undefined);
     throw error;
   });
   return { ...checked, oldDatabase: null };

@@ -18,7 +18,7 @@ export class BlackHole {
   readonly #server = createServer({ allowHalfOpen: true }, (client) => this.#relay(client));
   readonly #sockets = new Set<Socket>();
   readonly #silent = new WeakSet<Socket>();
-  #trap: Trap | undefined;
+  #trap: (Trap & { onSprung(): void }) | undefined;
   /** Whether new connections are silent too. */
   isDown = false;
   url = '';
@@ -39,9 +39,9 @@ export class BlackHole {
     for (const socket of this.#sockets) this.#silent.add(socket);
   }
 
-  /** Silences every open connection when one of them sends a text. */
-  silenceAt(trap: Trap): void {
-    this.#trap = trap;
+  /** Silences every open connection when one of them sends a text, and resolves then. */
+  silenceAt(trap: Trap): Promise<void> {
+    return new Promise((onSprung) => (this.#trap = { ...trap, onSprung }));
   }
 
   close(): void {
@@ -73,6 +73,7 @@ export class BlackHole {
       }
       this.#trap = undefined;
       this.silence();
+      trap.onSprung();
       if (trap.loses !== 'request') server.write(trap.loses === 'half' ? bytes.subarray(0, -STATEMENT_END) : bytes);
     });
   }

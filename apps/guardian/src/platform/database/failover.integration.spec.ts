@@ -80,7 +80,7 @@ describeOnPostgres('when connections go silent', () => {
   ] as const)(
     'rejects a write that is cut off %s, and resumes although its session lives on',
     async (_, trap, rows) => {
-      proxy.silenceAt(trap);
+      void proxy.silenceAt(trap);
       await expect(put('cut')).rejects.toMatchObject(UNAVAILABLE);
       await eventually(() => put('next'));
       expect(committed).toEqual(['next']);
