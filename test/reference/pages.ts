@@ -5,6 +5,7 @@ import ts from 'typescript';
 import { ROOT } from '#scripts/processes.mjs';
 import { findNodes } from '../compatibility/surface/compiler.js';
 import { cliPage, renamedCommands } from './cli.js';
+import { conditionsPage } from './conditions.js';
 import { configurationPage } from './configuration.js';
 import { errorsPage } from './errors.js';
 import { limitsPage } from './limits.js';
@@ -18,6 +19,7 @@ export const REFERENCE = join(ROOT, 'docs/reference');
 /** Renders each file. A renderer throws if an item has no description. */
 export const PAGES: Readonly<Record<string, () => string>> = {
   'cli.md': cliPage,
+  'conditions.md': conditionsPage,
   'configuration.md': configurationPage,
   'errors.md': errorsPage,
   'limits.md': limitsPage,

@@ -16,17 +16,20 @@ export function webhooksPage(): string {
   const events = findNodes(getDeclaration('libs/protocol/', 'CLAIM_NOTIFICATION_EVENTS'), ts.isStringLiteral);
   return page(
     'Webhooks',
-    'A node can POST claim events to one URL, in the [Standard Webhooks](https://www.standardwebhooks.com) format. An admin sets ' +
+    'A node can POST claim events and health alerts to one URL, in the [Standard Webhooks](https://www.standardwebhooks.com) format. An admin sets ' +
       'the URL in the admin app, or with `PUT /admin/v1/webhook`. Each change creates a new secret (`whsec_…`), which is shown ' +
       'only once. Messages contain ids and times, but no personal data.',
-    '## Events',
+    '## Claim events',
     table(
       ['Type', 'Meaning'],
       events.map((event) => [code(`claim.${event.text}`), describe(event, event.text)]),
     ),
     'Reminders and death notices are not sent.',
-    '## Payload',
     table(['Field', 'Description'], membersOf('WebhookPayload')),
+    '## Condition events',
+    'A node sends `condition.raised` when a [health condition](conditions.md) is raised, and `condition.cleared` when it clears. It ' +
+      'sends them while it is sealed too, and drops one that is still undelivered after three days.',
+    table(['Field', 'Description'], membersOf('ConditionPayload')),
     '## Signature',
     table(['Header', 'Description'], membersOf('WebhookHeaders')),
     'Verify the raw body with a Standard Webhooks library:',

@@ -5,6 +5,7 @@ import { type Command, execute, perform, toArbitrary } from './commands/command.
 import * as commands from './commands/index.js';
 import { hasWill } from './commands/owner-key.js';
 import { dueDate } from './commands/wait.js';
+import { checkConditions } from './invariants/conditions.js';
 import { checkRedundancy } from './invariants/redundancy.js';
 import type { Life } from './life.js';
 import { DAY } from './oracle/history.js';
@@ -48,6 +49,7 @@ export function toScript([size, enrolments, periods]: typeof RANDOM_LIFE extends
         await checkRedundancy(life);
       }
       await claimEverything(life);
+      await checkConditions(life);
     },
   };
 }

@@ -5,6 +5,7 @@ import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';
 import type { Terms } from './commands/owner-key.js';
 import { checkClaimantMail } from './invariants/cases.js';
+import { checkConditions } from './invariants/conditions.js';
 import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
@@ -144,6 +145,20 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     wait(1),
     async (life) => checkClaimantMail(life, 'eva@claimant.example'),
     concludeClaims,
+  ),
+  'unnoticed-outage': script(
+    '2-of-3',
+    enrol('Ada'),
+    on('G1', the.saveShareFile),
+    on('G3', the.goOffline),
+    checkConditions,
+    on('G3', the.comeBack),
+    on('G1', the.restore),
+    checkConditions,
+    on('G2', the.goOffline),
+    checkConditions,
+    replace(1),
+    checkConditions,
   ),
   'plan-changed-during-dealing': script(
     '2-of-3',

@@ -15,6 +15,7 @@ import { WindingDownModule } from './modules/federation/winding-down/winding-dow
 import { InheritanceModule } from './modules/inheritance/inheritance.module.js';
 import { LogModule } from './modules/log/log.module.js';
 import { MembershipModule } from './modules/membership/membership.module.js';
+import { ConditionsModule } from './modules/monitoring/conditions/conditions.module.js';
 import { MonitoringModule } from './modules/monitoring/monitoring.module.js';
 import { NotificationsModule } from './modules/notifications/notifications.module.js';
 import { PeersModule } from './modules/peers/peers.module.js';
@@ -67,7 +68,12 @@ export class AppModule {
         ShareFilesModule,
         RestoreUploadModule.with(uploads),
         HealthModule,
+        ConditionsModule,
       ],
     };
   }
 }
+
+/** Root module of a sealed guardian node. */
+@Module({})
+export class SealedAppModule {}

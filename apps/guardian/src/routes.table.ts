@@ -87,6 +87,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /admin/v1/cases/:claimId/unlock | admin | case-officer', api.unlockResponse, 'Vote to allow more guesses'],
   ['POST /admin/v1/cases/:claimId/vote | admin | case-officer', api.caseView, 'Approve or reject a claim'],
   ['GET /admin/v1/checklists | admin | viewer', api.checklistsResponse, 'List the verification checklists'],
+  ['GET /admin/v1/conditions | admin | viewer', api.conditionsResponse, 'List the health conditions'],
   ['GET /admin/v1/death-notices | admin | viewer', api.deathNoticesResponse, 'List death notices'],
   ['POST /admin/v1/death-notices | admin | case-officer', api.deathNoticeResponse, 'Record a death notice'],
   ['GET /admin/v1/events | admin | viewer', EVENT_STREAM, 'Stream change events'],

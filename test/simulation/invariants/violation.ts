@@ -11,6 +11,7 @@ export const INVARIANTS = {
   notice: 'each guardian notifies the owner, at every address that counts',
   attachments: 'each guardian can read the plan and the evidence of an open claim',
   tasks: 'each inbox asks for the match that a claim is waiting for',
+  conditions: 'every guardian reports exactly the guardians that are offline, and a healed federation reports none',
   erasure: 'deleted and replaced versions are erased, and stay erased',
   departure: 'a guardian that has left erases its shares and payloads',
 } as const;

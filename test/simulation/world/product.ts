@@ -1,6 +1,6 @@
 /*
- * The compiled guardian, and the three places at which the simulation cuts it off from the outside: its listeners, its transport to
- * peers and its mail server. Everything between them is the real node, started by `startNode`.
+ * The compiled guardian, and the four places at which the simulation cuts it off from the outside: its listeners, its transport to
+ * peers, its mail server and its certificate check. Everything between them is the real node, started by `startNode`.
  */
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
@@ -22,6 +22,7 @@ export const { tagRequest } = await load('platform/http/request-context');
 export const { PeerTransport, PeerUnreachableError } = await load('modules/peers/transport');
 export const { SmtpClient } = await load('modules/notifications/mail/smtp.client');
 export const { RecordReportService } = await load('modules/replication/records/record-report.service');
+const { CertificateClient } = await load('modules/monitoring/conditions/certificate.client');
 const { Listeners } = await load('platform/http/listeners');
 const { HttpPeerTransport } = await load('modules/peers/http-peer.transport');
 
@@ -36,3 +37,5 @@ Listeners.prototype.open = async function (this: { config: { folder: string }; h
 // A guardian replaces these two on its own providers once it has started. Until then nothing may reach a real network.
 HttpPeerTransport.prototype.send = () => Promise.reject(new PeerUnreachableError('CONNECTION_FAILED', 'not connected'));
 SmtpClient.prototype.send = () => Promise.reject(new Error('not connected'));
+
+CertificateClient.prototype.read = () => Promise.resolve({ from: 0, to: Date.UTC(9999, 0) });

@@ -2,10 +2,11 @@ import type { DynamicModule, INestApplication } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import express from 'express';
-import { AppModule } from '../app.module.js';
+import { AppModule, SealedAppModule } from '../app.module.js';
 import { EventStreamService } from '../modules/events/event-stream.service.js';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { OwnCardService } from '../modules/membership/own-card.service.js';
+import { SealedConditionsModule } from '../modules/monitoring/conditions/conditions.module.js';
 import { GuardianOriginsService } from '../modules/peers/guardian-origins.service.js';
 import { SealedModule, type SealParts } from '../modules/seal/seal.module.js';
 import { RestoringModule } from '../modules/share-files/upload/restore-upload.module.js';
@@ -58,7 +59,9 @@ export async function createApp(
 /** Builds the application of a sealed node. */
 export async function createSealedApp(resources: NodeResources, seal: SealParts): Promise<BuiltApp> {
   const pages = new WebPages({ admin: new AppFolder(resources.config.adminApp) }, resources.rng);
-  const app = await build(SealedModule.with(resources, seal), pages, resources);
+  // Order matters: `SealedModule` has the catch-all route.
+  const imports = [SealedConditionsModule, SealedModule.with(resources, seal)];
+  const app = await build({ module: SealedAppModule, imports }, pages, resources);
   app.get(ReadinessService, { strict: false }).add('unsealed', () => false);
   await initialise(app, pages, () => Promise.resolve([]));
   return { app, reload: () => Promise.resolve(), endStreams: () => undefined };

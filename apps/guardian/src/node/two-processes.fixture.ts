@@ -7,6 +7,7 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { FederationNode } from '../testing/test-federation.js';
 import type { TestResponse, CallOptions } from '../testing/test-node.js';
 import { initNode } from './init-node.js';
+import type { StartOverrides } from './start-node.js';
 
 const HOST = '127.0.0.1';
 /** The address of the admin app, which passkeys are bound to. */
@@ -29,7 +30,12 @@ export class TwoProcesses {
   ) {}
 
   /** The first process is started first, and so takes the lease for background work. */
-  static async start(parent: string, name: string, databaseUrl: string): Promise<TwoProcesses> {
+  static async start(
+    parent: string,
+    name: string,
+    databaseUrl: string,
+    overrides: StartOverrides = {},
+  ): Promise<TwoProcesses> {
     const [port, ...ports] = [await findFreePort(), await findFreePort(), await findFreePort()] as const;
     let requests = 0;
     const balancer = createServer((incoming, outgoing) => {
@@ -47,7 +53,7 @@ export class TwoProcesses {
       const file = { name, publicUrl: `http://${HOST}:${String(port)}`, adminUrl: ADMIN_URL, ...listeners };
       const shared = at === 0 ? {} : { rootKey: join(processes[0]!.folder, 'root.key') };
       await initNode({ folder, databaseUrl, file, ...shared });
-      processes.push(new FederationNode(folder, own, { databaseUrl }));
+      processes.push(new FederationNode(folder, own, { ...overrides, databaseUrl }));
     }
     for (const each of processes) await each.start();
     return new TwoProcesses(processes as [FederationNode, FederationNode], balancer);

@@ -110,6 +110,7 @@ export class FederationStatusService {
         } catch (error) {
           if (!(error instanceof HelloError)) throw error;
           this.status.noteFailure(index);
+          this.status.noteProbe(index, error.code);
           problems.set(index, this.status.hasOutdatedKeys(index) ? 'KEYS_OUTDATED' : error.code);
         }
       }),

@@ -41,6 +41,8 @@ export class PeerStatusService {
   readonly #storedAt = new Map<number, number>();
   /** When a peer last called with outdated keys, unless it has called with current ones since. */
   readonly #outdatedAt = new Map<number, number>();
+  /** The error code of the last probe, or null if it succeeded. */
+  readonly #probeProblems = new Map<number, string | null>();
   readonly #listeners: ((index: number) => void)[] = [];
 
   constructor(
@@ -85,6 +87,7 @@ export class PeerStatusService {
     this.noteResponse(index);
     const isDetailed = sighting.softwareVersion !== undefined;
     const elapsed = performance.now() - (this.#storedAt.get(index) ?? Number.NEGATIVE_INFINITY);
+    if (isDetailed) this.noteProbe(index, null);
     if (!isDetailed && elapsed < STORE_EVERY_MS) return;
     this.#storedAt.set(index, performance.now());
     const { latencyMs, clockDifferenceMs, softwareVersion } = sighting;
@@ -94,6 +97,16 @@ export class PeerStatusService {
       ...(clockDifferenceMs === undefined ? {} : { clock_difference_ms: clockDifferenceMs }),
       ...(softwareVersion === undefined ? {} : { software_version: softwareVersion }),
     });
+  }
+
+  /** Records the outcome of a probe. Unlike other requests, a probe also fails for a peer that responds but cannot serve. */
+  noteProbe(index: number, problem: string | null): void {
+    this.#probeProblems.set(index, problem);
+  }
+
+  /** @returns The error code of the last probe; null if it succeeded; undefined before the first since this node started. */
+  findProbeProblem(index: number): string | null | undefined {
+    return this.hasOutdatedKeys(index) ? 'KEYS_OUTDATED' : this.#probeProblems.get(index);
   }
 
   noteFailure(index: number): void {

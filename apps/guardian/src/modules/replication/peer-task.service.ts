@@ -6,7 +6,7 @@ import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { DepartureService } from '../peers/departure.service.js';
-import { HelloClient } from '../peers/hello.client.js';
+import { HelloClient, HelloError } from '../peers/hello.client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PullService } from './pull.service.js';
 import { PushService } from './push.service.js';
@@ -46,7 +46,12 @@ export class PeerTaskService {
       }),
       probe: this.#task(index, 'probe', HELLO_EVERY_MS * slowdown, async () => {
         const keys = (await this.federation.current()).keysOfMember(index);
-        await this.status.noteSuccess(index, await this.hello.probe(keys, HELLO_TIMEOUT_MS));
+        try {
+          await this.status.noteSuccess(index, await this.hello.probe(keys, HELLO_TIMEOUT_MS));
+        } catch (error) {
+          if (error instanceof HelloError) this.status.noteProbe(index, error.code);
+          throw error;
+        }
       }),
     };
   }

@@ -37,7 +37,7 @@ export class SealModule {
   }
 }
 
-/** Root module of a sealed node. */
+/** The platform and endpoints of a sealed node. */
 @Module({})
 export class SealedModule {
   static with(resources: NodeResources, parts: SealParts): DynamicModule {

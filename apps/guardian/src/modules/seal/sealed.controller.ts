@@ -11,7 +11,7 @@ import { problem } from '../../platform/problem/index.js';
 import { SealedCardService } from './sealed-card.service.js';
 import { UnsealService } from './unseal.service.js';
 
-/** The only endpoints of a sealed node besides health checks: its identity, its seal status and unsealing. */
+/** The only endpoints of a sealed node besides health checks and conditions: its identity, its seal status and unsealing. */
 @Controller()
 export class SealedController {
   constructor(

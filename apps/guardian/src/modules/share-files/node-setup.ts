@@ -17,6 +17,7 @@ const WRITTEN = [
   'loopbackRateFactor',
   'freeBytesFloor',
   'evidenceBytes',
+  'alertsWhileSealed',
 ] as const;
 
 /** @returns The options and settings that reproduce this node's configuration in a restore. */

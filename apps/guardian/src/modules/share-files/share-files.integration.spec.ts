@@ -7,7 +7,6 @@ import { openShareFile } from '@wardkeep/protocol';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';
 import { FederationService } from '../membership/federation.service.js';
-import { OperatorMailService } from '../notifications/mail/operator-mail.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
 
@@ -104,20 +103,17 @@ describe('when an operator makes share files', () => {
     expect((await console('PUT', '/schedule', schedule())).status).toBe(200);
   });
 
-  it('says what went wrong until it goes well again, and tells operators by mail once', async () => {
-    const tell = jest.spyOn(node.running.app.get(OperatorMailService, { strict: false }), 'notify');
+  it('says what went wrong until it goes well again', async () => {
     await rm(folder, { recursive: true });
     clock.time += 24 * HOUR;
     await run();
-    await run();
-    expect(tell.mock.calls.map(([, reason]) => reason)).toEqual(['share-file']);
+    expect((await console('GET', '')).body.problem).not.toBeNull();
     await mkdir(folder);
     await run();
     expect((await console('GET', '')).body.problem).toBeNull();
     await rm(folder, { recursive: true });
     clock.time += 24 * HOUR;
     await run();
-    expect(tell).toHaveBeenCalledTimes(2);
     expect((await console('GET', '')).body.problem).toContain('no such file or folder');
     expect((await console('PUT', '/schedule', { schedule: null })).body).toMatchObject({
       schedule: null,

@@ -1,6 +1,5 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
-import { MailModule } from '../notifications/mail/mail.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { ShareFilesController } from './share-files.controller.js';
@@ -8,8 +7,9 @@ import { ShareScheduleWorker } from './share-schedule.worker.js';
 
 /** Share files: a guardian's backups of its own keys and data. */
 @Module({
-  imports: [BackupsModule, MailModule, ReplicationModule],
+  imports: [BackupsModule, ReplicationModule],
   controllers: [ShareFilesController],
   providers: [ShareFileWriterService, ShareScheduleWorker],
+  exports: [ShareScheduleWorker],
 })
 export class ShareFilesModule {}

@@ -21,7 +21,6 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { codeOf, toStartError } from '../../platform/system-fault.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../membership/federation.service.js';
-import { OperatorMailService } from '../notifications/mail/operator-mail.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { noteOf, noteShareFile } from './share-file-note.js';
@@ -77,7 +76,6 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
     private readonly federation: FederationService,
     private readonly lease: ReplicationLeaseService,
     private readonly audit: AuditRepository,
-    private readonly mail: OperatorMailService,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -145,8 +143,6 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
       // An operator may have changed or removed the schedule in the meantime.
       if (!(await this.settings.remove(tx, 'share-schedule', text))) return;
       await this.settings.save(tx, 'share-schedule', JSON.stringify(after));
-      // Notifies only on the first failure after a success.
-      if (after.problem !== null && stored.problem === null) await this.mail.notify(tx, 'share-file');
     });
   }
 

@@ -78,6 +78,11 @@ export const NodeFile = z.strictObject({
     .int()
     .nonnegative()
     .default(2 * 1024 * 1024 * 1024),
+  /**
+   * Unless false, the node keeps a copy of the SMTP password and the webhook secret that it can read while sealed, to alert its
+   * operators. A thief of both the data folder and the database can then read those two secrets.
+   */
+  alertsWhileSealed: z.boolean().optional(),
 });
 
 /** Content of `node.json`, with defaults filled in. */

@@ -21,6 +21,7 @@ export type OutboxMessage = {
 const MESSAGE = { id: 'integer', kind: 'text', destination: 'text', payload: 'blob', attempts: 'integer' } as const;
 const DUE = { due: 'integer?' } as const;
 
+const BY_KIND = { kind: 'text', count: 'integer' } as const;
 const PAUSE = { due_at: 'integer', payload: 'blob' } as const;
 
 /** The due time of a message that waits for an operator: the latest time that a `Date` can hold. */
@@ -60,6 +61,18 @@ export class OutboxRepository {
     const query = kysely.selectFrom('outbox').select('last_error').where('kind', '=', kind);
     const rows = await this.database.all(query.orderBy('id'));
     return { waiting: rows.length, lastError: rows.findLast((row) => row.last_error !== null)?.last_error ?? null };
+  }
+
+  /** Counts by kind the messages that were queued before a time and have failed, except those whose dedupe key has a prefix. */
+  async countFailing(queuedBefore: number, exceptPrefix: string): Promise<ReadonlyMap<string, number>> {
+    const query = kysely
+      .selectFrom('outbox')
+      .select((eb) => ['kind', eb.fn.countAll().as('count')])
+      .where('attempts', '>', 0)
+      .where('created_at', '<', queuedBefore)
+      .where((eb) => eb.or([eb('dedupe_key', 'is', null), eb('dedupe_key', 'not like', `${exceptPrefix}%`)]));
+    const rows = await this.database.all(query.groupBy('kind'), BY_KIND);
+    return new Map(rows.map(({ kind, count }) => [kind, count]));
   }
 
   countStopped(kinds: readonly string[]): Promise<number> {

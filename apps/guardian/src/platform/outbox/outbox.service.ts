@@ -97,6 +97,11 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     return this.messages.describe(kind);
   }
 
+  /** See {@link OutboxRepository.countFailing}. */
+  countFailing(queuedBefore: number, exceptPrefix: string): Promise<ReadonlyMap<string, number>> {
+    return this.messages.countFailing(queuedBefore, exceptPrefix);
+  }
+
   /** @returns The number of messages that a {@link DeliveryStoppedError} has stopped. */
   countStopped(kinds: readonly string[]): Promise<number> {
     return this.messages.countStopped(kinds);

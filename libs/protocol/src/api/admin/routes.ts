@@ -69,6 +69,7 @@ export const ADMIN_ROUTES = Object.freeze({
   scrub: route('POST', '/backup-health/scrub'),
   repair: route('POST', '/backup-health/repair'),
   setAutomaticRepair: route('POST', '/backup-health/automatic'),
+  conditions: route('GET', '/conditions'),
   members: route('GET', '/members'),
   invites: route('GET', '/invites'),
   createInvite: route('POST', '/invites'),

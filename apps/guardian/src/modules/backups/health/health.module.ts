@@ -47,5 +47,6 @@ const ANTI_ENTROPY = [
     RepairProposalService,
     RepairWorker,
   ],
+  exports: [HealthService],
 })
 export class HealthModule {}

@@ -206,6 +206,12 @@ export class BackupRepository {
     return reader.scalar(countRows('backups').where('status', '=', 'committed').where('committed_at', '>', after));
   }
 
+  /** Whether {@link countCommitted} is above zero, from one index lookup. */
+  hasCommitted(reader: Reads, after = 0): Promise<boolean> {
+    const committed = kysely.selectFrom('backups').select('manifest_id').where('status', '=', 'committed');
+    return reader.exists(committed.where('committed_at', '>', after));
+  }
+
   /** Counts the versions that have parts. */
   countHeld(reader: Reads): Promise<number> {
     return reader.scalar(countRows('backups').where('status', 'in', LIVE_STATUSES));

@@ -10,7 +10,7 @@ import { type Mail, MailError, SmtpClient } from './smtp.client.js';
 /** The outbox kinds of each queue. A `news` entry fans out into one `notice` per recipient. Codes bypass the outbox. */
 const OUTBOX_KINDS: Readonly<Record<MailQueueName, readonly string[]>> = Object.freeze({
   notices: ['notice', 'news', 'change-mail', 'claim-mail'],
-  operators: ['mail'],
+  operators: ['mail', 'alert-mail'],
   codes: [],
 });
 const PUSH_KINDS = ['push', 'change-push'];
@@ -29,8 +29,8 @@ export class MailQueueService {
     private readonly mailer: SmtpClient,
   ) {}
 
-  async hasServer(): Promise<boolean> {
-    return (await this.settings.find()) !== null;
+  async hasServer(tx?: Tx): Promise<boolean> {
+    return (await this.settings.find(tx)) !== null;
   }
 
   /**

@@ -22,19 +22,27 @@ export type MailSettings = z.infer<typeof Stored>;
 
 @Injectable()
 export class MailSettingsRepository {
+  readonly #listeners: (() => void)[] = [];
+
   constructor(
     private readonly settings: SettingsRepository,
     private readonly keystore: Keystore,
   ) {}
 
+  /** @param listener - Called after this process has changed the settings. */
+  onSaved(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
   /** @returns Null if mail is off. */
-  async find(): Promise<MailSettings | null> {
-    const stored = await this.settings.find('mail');
+  async find(tx?: Tx): Promise<MailSettings | null> {
+    const stored = await this.settings.find('mail', tx);
     return stored === null ? null : Stored.parse(JSON.parse(stored));
   }
 
   /** Replaces the settings; null turns mail off. */
   async save(tx: Tx, settings: MailSettings | null): Promise<void> {
+    for (const listener of this.#listeners) tx.afterCommit(listener);
     if (settings === null) await this.settings.remove(tx, 'mail');
     else await this.settings.save(tx, 'mail', JSON.stringify(settings));
   }

@@ -86,12 +86,12 @@ describe('mail to operators', () => {
     expect(server.mails[0]).toMatch(/of Guardian 1:\r?\nhttps:\/\/admin\.example\/g1\/#\/waiting\r?\n/);
   });
 
-  it('says that no share file could be made, and where to look', async () => {
+  it('says that backups need repair, and where to look', async () => {
     const server = await start();
     const database = node.get(Database);
     const queue = async () => (await node.admin('GET', '/mail')).queues[1];
     // It waits for a server, and then for that server to accept the sender.
-    await database.write((tx) => node.get(OperatorMailService).notify(tx, 'share-file'));
+    await database.write((tx) => node.get(OperatorMailService).notify(tx, 'repair'));
     await eventually(async () => (await findRow(database, 'outbox', { kind: 'mail' }))?.attempts !== 0);
     expect(await queue()).toMatchObject({ name: 'operators', waiting: 1, lastError: null });
     server.failures.set('MAIL FROM', `550 5.7.1 Account with ${PASSWORD} is suspended`);
@@ -101,8 +101,8 @@ describe('mail to operators', () => {
     expect(await queue()).toMatchObject({ waiting: 1, lastError });
     server.failures.clear();
     await eventually(() => server.mails.length === 1);
-    expect(server.mails[0]).toContain('This node could not write its share file.');
-    expect(server.mails[0]).toContain('Subject: Wardkeep: The scheduled share file failed (Test)');
+    expect(server.mails[0]).toContain('Some backups are under-replicated.');
+    expect(server.mails[0]).toContain('Subject: Wardkeep: Backups need repair (Test)');
     await eventually(async () => (await queue()).waiting === 0);
     server.failures.set('RCPT TO', '550 5.1.1 User unknown');
     await practise(federation.nodes[1]!);

@@ -42,6 +42,13 @@ import { SmtpClient } from './smtp.client.js';
     OperatorMailService,
     SmtpClient,
   ],
-  exports: [GuardianChangeMailService, MailFailureRepository, MailQueueService, MailTurnService, OperatorMailService],
+  exports: [
+    GuardianChangeMailService,
+    MailFailureRepository,
+    MailQueueService,
+    MailSettingsRepository,
+    MailTurnService,
+    OperatorMailService,
+  ],
 })
 export class MailModule {}

@@ -24,7 +24,7 @@ const DEBOUNCE_MS = 1000;
 const EVERY_MS = 30_000;
 
 /**
- * Mails operators about tasks in cases, vetoes, proposed repairs and failed share files.
+ * Mails operators about tasks in cases, vetoes and proposed repairs.
  *
  * Vetoes are found with a statement cursor that advances in the same transaction as the outbox, so a
  * crash neither loses nor repeats a message.

@@ -10,7 +10,6 @@ const PAGES = Object.freeze({
   signatures: { path: '/waiting', name: 'Cases' },
   veto: { path: '/cases?show=vetoed', name: 'Cases' },
   repair: { path: '/backup-health', name: 'Backup health' },
-  'share-file': { path: '/share-files', name: 'Back up and restore' },
 });
 export type OperatorMailReason = keyof typeof PAGES;
 export const isOperatorMailReason = (text: string): text is OperatorMailReason => Object.hasOwn(PAGES, text);
@@ -28,10 +27,6 @@ const MESSAGES: Readonly<Record<Exclude<OperatorMailReason, 'cases' | 'signature
   repair: {
     subject: 'Backups need repair',
     text: 'Some backups are under-replicated. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees after at least 24 hours.',
-  },
-  'share-file': {
-    subject: 'The scheduled share file failed',
-    text: 'This node could not write its share file. If its machine fails now, everything stored since the last share file is lost.',
   },
 });
 

@@ -19,21 +19,39 @@ export interface WebhookSettings {
 /** Stores the webhook's settings, with the secret encrypted at rest. */
 @Injectable()
 export class WebhookSettingsRepository {
+  readonly #listeners: (() => void)[] = [];
+
   constructor(
     private readonly settings: SettingsRepository,
     private readonly keystore: Keystore,
   ) {}
+
+  /** @param listener - Called after this process has changed the settings. */
+  onSaved(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
 
   /** @returns Null if no webhook is set. */
   async find(reader?: Reads): Promise<WebhookSettings | null> {
     const stored = await this.settings.find('webhook', reader);
     if (stored === null) return null;
     const { sealed, ...rest } = Stored.parse(JSON.parse(stored));
-    return { ...rest, secret: this.keystore.decryptTextAtRest('none', CONTEXT, decodeBase64url(sealed)) };
+    return { ...rest, secret: this.open(sealed) };
+  }
+
+  /** Needs no key. Null if no webhook is set. */
+  async findEncryptedSecret(reader?: Reads): Promise<string | null> {
+    const stored = await this.settings.find('webhook', reader);
+    return stored === null ? null : Stored.parse(JSON.parse(stored)).sealed;
+  }
+
+  open(sealed: string): string {
+    return this.keystore.decryptTextAtRest('none', CONTEXT, decodeBase64url(sealed));
   }
 
   /** Replaces the settings; null turns the webhook off. */
   async save(tx: Tx, settings: WebhookSettings | null): Promise<void> {
+    for (const listener of this.#listeners) tx.afterCommit(listener);
     if (settings === null) {
       await this.settings.remove(tx, 'webhook');
       return;

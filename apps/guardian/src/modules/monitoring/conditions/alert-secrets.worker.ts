@@ -1,0 +1,53 @@
+import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { decodeBase64url, type Rng } from '@wardkeep/crypto';
+import { RNG } from '../../../platform/clock/rng.js';
+import { NodeConfig } from '../../../platform/config/node-config.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { MailSettingsRepository } from '../../notifications/mail/mail-settings.repository.js';
+import { WebhookSettingsRepository } from '../../notifications/webhooks/webhook-settings.repository.js';
+import { type AlertSecret, saveAlertSecrets } from './alert-secrets.js';
+
+/** Another process of this guardian can change the settings too. */
+const EVERY_MS = 60_000;
+
+/** Keeps the copies of the alert secrets current while the node is unsealed. */
+@Injectable()
+export class AlertSecretsWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  readonly #task = new RepeatingTask({
+    work: async () => {
+      const secrets = this.config.file.alertsWhileSealed === false ? [] : await this.#list();
+      await saveAlertSecrets(this.config, secrets, this.rng);
+    },
+    everyMs: EVERY_MS,
+    retryMs: EVERY_MS,
+    onFailure: (error) => this.log.error({ err: error }, 'cannot save the secrets for alerts while sealed'),
+  });
+
+  constructor(
+    private readonly config: NodeConfig,
+    private readonly mail: MailSettingsRepository,
+    private readonly webhook: WebhookSettingsRepository,
+    @Inject(RNG) private readonly rng: Rng,
+    @Inject(LOG) private readonly log: Log,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    for (const settings of [this.mail, this.webhook]) settings.onSaved(() => this.#task.poke());
+    this.#task.poke();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.#task.stop();
+  }
+
+  async #list(): Promise<AlertSecret[]> {
+    const stored = [
+      [this.mail, (await this.mail.find())?.password ?? null],
+      [this.webhook, await this.webhook.findEncryptedSecret()],
+    ] as const;
+    return stored.flatMap(([settings, encrypted]) =>
+      encrypted === null ? [] : { encrypted: decodeBase64url(encrypted), text: settings.open(encrypted) },
+    );
+  }
+}

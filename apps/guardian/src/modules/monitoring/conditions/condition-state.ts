@@ -1,0 +1,121 @@
+// Turns what the checks observe into raised and cleared conditions, with a hold-down in both directions.
+import {
+  CONDITION_IDS,
+  type ConditionFinding,
+  conditionFinding,
+  type ConditionId,
+  CONDITIONS,
+} from '@wardkeep/protocol';
+import { z } from 'zod';
+
+const MINUTE_MS = 60_000;
+/** Time that a started node, and peers that restarted with it, get to recover from a cause seen before the restart. */
+const WARM_UP_MS = 10 * MINUTE_MS;
+/** A process renews its sighting this often, which bounds the writes while nothing changes. */
+const RENEW_MS = 20_000;
+/** A sighting that was not renewed for this long belongs to a process that has stopped. */
+const SIGHTING_MS = 90_000;
+
+export const conditionState = z.object({
+  finding: conditionFinding,
+  since: z.int(),
+  isRaised: z.boolean(),
+  /** When the cause of a raised condition went away; null while it is present. */
+  goneAt: z.int().nullable(),
+  /** When each process last saw the cause. One process can be sealed or cut off while another is not. */
+  seenBy: z.record(z.string(), z.int()),
+});
+export type ConditionState = Omit<z.infer<typeof conditionState>, 'finding'> & { readonly finding: ConditionFinding };
+export type ConditionStates = Partial<Record<ConditionId, ConditionState>>;
+
+/** Null if a condition's cause is absent. A condition that is left out is unknown, and keeps its state. */
+export type Observations = Partial<Record<ConditionId, ConditionFinding | null>>;
+
+/** Looks for the causes of some conditions. It reads only local state, and its cost does not grow with healthy backups. */
+export interface ConditionCheck {
+  observe(): Promise<Observations>;
+}
+
+/** Injection token for the list of checks. */
+export const CONDITION_CHECKS = Symbol('CONDITION_CHECKS');
+
+export const finding = (detail: string, facts: Partial<ConditionFinding> = {}): ConditionFinding => ({
+  detail,
+  guardians: [],
+  count: null,
+  at: null,
+  ...facts,
+});
+
+export interface Observer {
+  /** Identifies the process, also across restarts. */
+  readonly process: string;
+  readonly startedAt: number;
+  readonly now: number;
+}
+
+export interface ConditionChange {
+  readonly id: ConditionId;
+  readonly event: 'raised' | 'cleared';
+  readonly since: number;
+  /** The last finding. */
+  readonly finding: ConditionFinding;
+}
+
+export function advance(
+  before: ConditionStates,
+  observations: Observations,
+  observer: Observer,
+): { readonly states: ConditionStates; readonly changes: readonly ConditionChange[] } {
+  const states: ConditionStates = {};
+  const changes: ConditionChange[] = [];
+  for (const id of CONDITION_IDS) {
+    const [old, found] = [before[id], observations[id]];
+    let next = old;
+    if (found === null) next = old && whenAbsent(id, old, observer);
+    else if (found !== undefined) next = whenPresent(id, old, found, observer);
+    if (next !== undefined) states[id] = next;
+    if (next?.isRaised === true && old?.isRaised !== true)
+      changes.push({ id, event: 'raised', since: next.since, finding: next.finding });
+    if (next === undefined && old?.isRaised === true)
+      changes.push({ id, event: 'cleared', since: old.since, finding: old.finding });
+  }
+  return { states, changes };
+}
+
+// Stored times are capped at the present, so that setting the clock back does not prolong a hold-down.
+function whenPresent(
+  id: ConditionId,
+  stored: ConditionState | undefined,
+  found: ConditionFinding,
+  observer: Observer,
+): ConditionState {
+  const { process, startedAt, now } = observer;
+  const old = stored?.isRaised === false && isAboutOthers(stored.finding, found) ? undefined : stored;
+  const since = Math.min(old?.since ?? now, now);
+  const isDue = now - since >= CONDITIONS[id].raiseAfterMinutes * MINUTE_MS && now - startedAt >= WARM_UP_MS;
+  const seenAt = old?.seenBy[process];
+  const own = seenAt !== undefined && Math.abs(now - seenAt) < RENEW_MS ? seenAt : now;
+  const seenBy = { ...otherSightings(old, observer), [process]: own };
+  return { finding: found, since, isRaised: old?.isRaised === true || isDue, goneAt: null, seenBy };
+}
+
+function whenAbsent(id: ConditionId, old: ConditionState, observer: Observer): ConditionState | undefined {
+  const { now } = observer;
+  const seenBy = otherSightings(old, observer);
+  if (Object.keys(seenBy).length > 0) return { ...old, seenBy };
+  const goneAt = Math.min(old.goneAt ?? now, now);
+  const isOver = !old.isRaised || now - goneAt >= CONDITIONS[id].clearAfterMinutes * MINUTE_MS;
+  return isOver ? undefined : { ...old, goneAt, seenBy };
+}
+
+/** Guardians that restart one after another are separate short outages, not one long one. */
+const isAboutOthers = (old: ConditionFinding, found: ConditionFinding): boolean =>
+  old.guardians.length > 0 &&
+  found.guardians.length > 0 &&
+  !found.guardians.some((index) => old.guardians.includes(index));
+
+function otherSightings(state: ConditionState | undefined, { process, now }: Observer): Record<string, number> {
+  const sightings = Object.entries(state?.seenBy ?? {});
+  return Object.fromEntries(sightings.filter(([by, at]) => by !== process && Math.abs(now - at) < SIGHTING_MS));
+}

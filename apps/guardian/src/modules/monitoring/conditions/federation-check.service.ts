@@ -1,0 +1,76 @@
+import { Injectable } from '@nestjs/common';
+import { type ConditionFinding, type Membership, reshareWaits } from '@wardkeep/protocol';
+import { Clock } from '../../../platform/clock/clock.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { SOFTWARE_VERSION } from '../../membership/software-version.js';
+import { PeerStatusService } from '../../peers/peer-status.service.js';
+import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { ReshareRecordService } from '../../reshare/state/reshare-record.service.js';
+import { type ConditionCheck, finding, type Observations } from './condition-state.js';
+import { observePeers, type ProbedPeer } from './peer-findings.js';
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+
+const NO_PEERS: Observations = {
+  'peer-down': null,
+  'quorum-lost': null,
+  'quorum-at-risk': null,
+  'clock-skew': null,
+  'version-skew': null,
+};
+
+/** Null unless this machine acts for a current guardian: not before founding, after leaving, or once it is replaced. */
+export async function findServedMembership(federation: FederationService): Promise<Membership | null> {
+  const membership = await federation.find();
+  return membership === null || federation.findSelf(membership.current) === null || federation.isSuperseded
+    ? null
+    : membership;
+}
+
+/** The other guardians, and reshares. */
+@Injectable()
+export class FederationCheckService implements ConditionCheck {
+  constructor(
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly status: PeerStatusService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly reshares: ReshareRecordService,
+  ) {}
+
+  async observe(): Promise<Observations> {
+    const membership = await findServedMembership(this.federation);
+    if (membership === null) return { ...NO_PEERS, 'stalled-reshare': null };
+    return { ...(await this.#observePeers(membership)), 'stalled-reshare': await this.#findStall() };
+  }
+
+  async #observePeers(membership: Membership): Promise<Observations> {
+    const own = this.federation.self(membership).index;
+    const others = membership.current.guardians.map(({ index }) => index).filter((index) => index !== own);
+    const peers: ProbedPeer[] = [];
+    for (const peer of await this.status.list(others)) {
+      const problem = this.status.findProbeProblem(peer.index);
+      // Nothing is known right after a start, which must not clear a condition.
+      if (problem === undefined) return {};
+      peers.push({ ...peer, problem });
+    }
+    return observePeers(membership.size, { isReady: this.readiness.isReady, softwareVersion: SOFTWARE_VERSION }, peers);
+  }
+
+  async #findStall(): Promise<ConditionFinding | null> {
+    if (this.federation.lacksParts) return finding('This node missed a reshare and is still fetching its new shares.');
+    const now = this.clock.now();
+    for (const record of await this.reshares.listOpen()) {
+      const { call, agreedAt, proposal } = record;
+      // Once the guardians are asked to pause, owners have to wait for the reshare.
+      const dueAt = call === null ? (agreedAt ?? proposal.body.issuedAt) + DAY_MS : call.seenAt + HOUR_MS;
+      const waits = now < dueAt ? [] : reshareWaits(record, now);
+      if (waits.length === 0) continue;
+      const guardians = [...new Set(waits.flatMap((wait) => wait.guardians))].toSorted((a, b) => a - b);
+      const detail = `The reshare to epoch ${String(proposal.successor.epoch)} is waiting for guardian ${guardians.join(', ')}.`;
+      return finding(detail, { guardians });
+    }
+    return null;
+  }
+}

@@ -1,0 +1,65 @@
+// Derives the conditions about other guardians from the last probe of each.
+import { type ConditionFinding, type FederationSize, LIMITS } from '@wardkeep/protocol';
+import { finding, type Observations } from './condition-state.js';
+
+/** Guardians reject each other's requests beyond this difference. */
+const MAX_SKEW_MS = LIMITS.clockSkewSeconds * 1000;
+/** A peer's version is its own claim, and ends up in mail. */
+const VERSION = /^\d{1,9}\.\d{1,9}\.\d{1,9}[\w.+-]{0,30}$/;
+
+export interface ProbedPeer {
+  readonly index: number;
+  /** Error code of the last probe; null if it succeeded. */
+  readonly problem: string | null;
+  readonly clockDifferenceMs: number | null;
+  readonly softwareVersion: string | null;
+}
+
+interface Self {
+  readonly isReady: boolean;
+  readonly softwareVersion: string;
+}
+
+const skewOf = (peer: ProbedPeer): number => Math.abs(peer.clockDifferenceMs ?? 0);
+const isDown = (peer: ProbedPeer): boolean => peer.problem !== null || skewOf(peer) > MAX_SKEW_MS;
+const indexesOf = (peers: readonly ProbedPeer[]): number[] => peers.map(({ index }) => index);
+
+function findingOf(
+  lead: string,
+  peers: readonly ProbedPeer[],
+  describe: (peer: ProbedPeer) => string,
+): ConditionFinding | null {
+  if (peers.length === 0) return null;
+  const named = peers.map((peer) => `guardian ${String(peer.index)} (${describe(peer)})`);
+  return finding(`${lead}: ${named.join(', ')}.`, { guardians: indexesOf(peers) });
+}
+
+/** @param peers - Every other guardian of the current config. */
+export function observePeers(size: FederationSize, self: Self, peers: readonly ProbedPeer[]): Observations {
+  const down = peers.filter(isDown);
+  const available = peers.length - down.length + Number(self.isReady);
+  const spare = size.tolerableAbsences - (size.guardians - available);
+  const counts = `Guardians available: ${String(available)} of ${String(size.guardians)}; needed: ${String(size.approvalThreshold)}.`;
+  const quorum = finding(self.isReady ? counts : `${counts} This node is not ready.`, {
+    guardians: indexesOf(down),
+    count: available,
+  });
+  // A silent peer's clock and version are left over from its last response.
+  const responding = peers.filter(({ problem }) => problem === null);
+  return {
+    'peer-down': findingOf('Unavailable', down, ({ problem }) => problem ?? 'PEER_CLOCK_SKEW'),
+    'quorum-lost': spare < 0 ? quorum : null,
+    'quorum-at-risk': spare <= 0 && available < size.guardians ? quorum : null,
+    'clock-skew': findingOf(
+      "Compared with this node's clock",
+      responding.filter((peer) => skewOf(peer) > MAX_SKEW_MS / 2),
+      (peer) =>
+        `${String(Math.round(skewOf(peer) / 1000))} s ${(peer.clockDifferenceMs ?? 0) > 0 ? 'ahead' : 'behind'}`,
+    ),
+    'version-skew': findingOf(
+      `This node runs ${self.softwareVersion}, unlike`,
+      responding.filter(({ softwareVersion }) => softwareVersion !== null && softwareVersion !== self.softwareVersion),
+      ({ softwareVersion }) => VERSION.exec(softwareVersion ?? '')?.[0] ?? 'unknown version',
+    ),
+  };
+}

@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import type { ConditionFinding, Membership } from '@wardkeep/protocol';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Database } from '../../../platform/database/index.js';
+import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
+import { HealthService } from '../../backups/health/health.service.js';
+import { BackupRepository } from '../../backups/storage/backup.repository.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { findShareFileNote } from '../../share-files/share-file-note.js';
+import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
+import { type ConditionCheck, finding, type Observations } from './condition-state.js';
+import { findServedMembership } from './federation-check.service.js';
+
+const HOUR_MS = 3_600_000;
+const MAX_SHARE_FILE_AGE_MS = 30 * 24 * HOUR_MS;
+
+const counted = (label: string, count: number, guardians: readonly number[] = []): ConditionFinding | null =>
+  count === 0 ? null : finding(`${label}: ${String(count)}.`, { count, guardians });
+
+/** Stored backups and share files. It reads the results of scrub and comparison, never the backups themselves. */
+@Injectable()
+export class StorageCheckService implements ConditionCheck {
+  constructor(
+    private readonly database: Database,
+    private readonly clock: Clock,
+    private readonly settings: SettingsRepository,
+    private readonly federation: FederationService,
+    private readonly health: HealthService,
+    private readonly backups: BackupRepository,
+    private readonly schedule: ShareScheduleWorker,
+  ) {}
+
+  async observe(): Promise<Observations> {
+    const membership = await findServedMembership(this.federation);
+    if (membership === null) {
+      return {
+        'damaged-backups': null,
+        'incomplete-records': null,
+        'under-replicated-backups': null,
+        'stale-share-file': null,
+      };
+    }
+    const { damaged, incompleteRecords, replication } = await this.health.show();
+    const observations: Observations = {
+      'damaged-backups': counted('Damaged backup versions and evidence files', damaged.backups + damaged.evidence),
+      'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
+      'stale-share-file': await this.#findStaleShareFile(membership),
+    };
+    // Unknown until the first comparison in this epoch.
+    if (replication === null) return observations;
+    const lacking = replication.lacking.map(({ index }) => index);
+    const found = counted('Backups that some guardian lacks', replication.underReplicated, lacking);
+    return { ...observations, 'under-replicated-backups': found };
+  }
+
+  async #findStaleShareFile({ current }: Membership): Promise<ConditionFinding | null> {
+    const note = await findShareFileNote(this.settings);
+    const { schedule, problem } = await this.schedule.describe();
+    const at = note?.at ?? null;
+    if (problem !== null) return finding('The last scheduled share file could not be written.', { at });
+    if (note === null) {
+      const hasBackups = await this.backups.hasCommitted(this.database);
+      return hasBackups ? finding('This node holds backups, and no share file was made on this machine.') : null;
+    }
+    if (note.epoch < current.epoch) return finding('The last share file predates a reshare.', { at });
+    const maxAgeMs = Math.max(MAX_SHARE_FILE_AGE_MS, (schedule?.everyHours ?? 0) * HOUR_MS);
+    if (this.clock.now() - note.at <= maxAgeMs || !(await this.backups.hasCommitted(this.database, note.at)))
+      return null;
+    return finding(`The last share file, made at ${new Date(note.at).toISOString()}, lacks newer backups.`, { at });
+  }
+}
