@@ -16,6 +16,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { writeNewFile } from '../input/out-file.js';
 import { windingDownLines } from '../membership/config.view.js';
+import { conditionLines, findConditions } from '../monitoring/conditions.view.js';
 import { mailProblemLines, mailStatusLines } from '../notifications/mail-queue.view.js';
 import { defineWebhookCommand } from '../notifications/webhook.command.js';
 import { addKeySourceCommands } from '../seal/key-source.command.js';
@@ -139,6 +140,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'status',
     summary: 'show the status of this node and its federation',
+    help: 'Health conditions do not affect the exit code. For that, use wardkeep guardian doctor.',
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
@@ -147,9 +149,11 @@ export function addGuardianCommands(program: Command, session: Session): void {
       const mail = await node.send(MAIL_STATUS);
       const backupHealth = await findBackupHealth(node);
       const health = backupHealth === null || !federation.sealed ? [] : healthLines(backupHealth);
+      // Last, because the request for the federation's status has just probed every peer.
+      const conditions = await findConditions(node);
       return {
-        json: { ...federation, backupHealth },
-        text: [...statusLines(federation), ...health, ...mailProblemLines(mail)],
+        json: { ...federation, backupHealth, conditions },
+        text: [...statusLines(federation), ...health, ...mailProblemLines(mail), ...conditionLines(conditions)],
       };
     },
   });
