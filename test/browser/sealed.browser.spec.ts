@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { SharedTime } from '../e2e/claims/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,
   englishOn,
@@ -147,6 +148,31 @@ describe('when a node is sealed whose key lies in a file', () => {
     await third.unroute('**/admin/v1/seal');
     await federation.at(3).post('/admin/v1/unseal', {});
     await expect(third.getByRole('heading', { level: 1, name: 'Welcome' })).toBeVisible();
+  });
+
+  it("opens another guardian's app on the conditions once it has lasted, and links to the remedy", async () => {
+    const node = federation.at(2);
+    const other = await signIn(await personWith(), node, '/conditions');
+    for (const each of federation.nodes) await each.get('/admin/v1/federation');
+    await expect(other.getByText('No problems found')).toBeVisible();
+    await reviewer.look(other, 'conditions-none');
+    await federation.at(3).post('/admin/v1/seal', {});
+    await node.get('/admin/v1/federation');
+    await expect(other.getByRole('heading', { level: 3, name: 'Another guardian is unavailable' })).toBeVisible();
+    await reviewer.look(other, 'conditions-pending');
+    await waitFor('the hold-down to begin', async () => {
+      const { checkedAt, pending } = await node.get('/admin/v1/conditions');
+      return pending[0].since < checkedAt;
+    });
+    await new SharedTime(federation).pass(11 * 60_000);
+    const fresh = await signIn(await personWith(), node);
+    await expect(fresh.getByRole('heading', { level: 1, name: 'Node health' })).toBeVisible();
+    const card = fresh.getByRole('region', { name: 'Another guardian is unavailable' });
+    await expect(card.getByText('Guardian 3')).toBeVisible();
+    await lookTwice(fresh, 'conditions-raised');
+    await card.getByRole('link', { name: 'Federation' }).click();
+    await expect(fresh.getByRole('heading', { level: 1, name: 'Node health' })).toBeHidden();
+    expect(fresh.url()).toMatch(/#\/federation$/);
   });
 
   it('has shown nothing too wide or hard to read, and complained about nothing', () => {

@@ -4,7 +4,7 @@ import { errorCode, ErrorNotice } from '@wardkeep/ui';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Route, Routes } from 'react-router';
-import { useAdminQuery, useFederation, useMe } from './api/queries.js';
+import { useAdminQuery, useConditions, useFederation, useMe } from './api/queries.js';
 import { SignInForm } from './modules/auth/sign-in-form.js';
 import { SignInPage } from './modules/auth/sign-in-page.js';
 import { StepUpProvider } from './modules/auth/step-up.js';
@@ -20,6 +20,7 @@ const WaitingCase = lazy(() => import('./modules/cases/waiting-case.js'));
 const FindPage = lazy(() => import('./modules/cases/find-page.js'));
 const DeathsPage = lazy(() => import('./modules/cases/deaths-page.js'));
 const PracticePage = lazy(() => import('./modules/cases/practice-page.js'));
+const ConditionsPage = lazy(() => import('./modules/monitoring/conditions-page.js'));
 const MembersPage = lazy(() => import('./modules/monitoring/members-page.js'));
 const HealthPage = lazy(() => import('./modules/backups/health-page.js'));
 const InvitesPage = lazy(() => import('./modules/federation/invites/invites-page.js'));
@@ -42,10 +43,12 @@ function Waiting(): React.JSX.Element {
   );
 }
 
-/** Redirects to the inbox, or to the founding page if there is no federation yet. */
+/** Redirects to the conditions if any is raised; otherwise to the inbox, or to the founding page if there is no federation yet. */
 function Start(): React.JSX.Element {
   const federation = useFederation();
-  if (federation.isPending) return <Waiting />;
+  const conditions = useConditions();
+  if ((conditions.data?.raised.length ?? 0) > 0) return <Navigate replace to="/conditions" />;
+  if (federation.isPending || conditions.isPending) return <Waiting />;
   if (federation.data === undefined) return <ErrorNotice error={federation.error} />;
   return <Navigate replace to={federation.data.sealed ? '/cases' : '/founding'} />;
 }
@@ -61,6 +64,7 @@ function Screens(): React.JSX.Element {
         <Route path="/find" element={<FindPage />} />
         <Route path="/deaths" element={<DeathsPage />} />
         <Route path="/practice" element={<PracticePage />} />
+        <Route path="/conditions" element={<ConditionsPage />} />
         <Route path="/members" element={<MembersPage />} />
         <Route path="/backup-health" element={<HealthPage />} />
         <Route path="/invites" element={<InvitesPage />} />

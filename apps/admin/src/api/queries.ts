@@ -10,6 +10,8 @@ import {
   type CaseView,
   checklistsResponse,
   checkpointResponse,
+  conditionsResponse,
+  type ConditionsResponse,
   configHistoryResponse,
   deathNoticesResponse,
   equivocationsResponse,
@@ -51,6 +53,7 @@ const RESPONSES = {
   cases: casesResponse,
   case: caseView,
   deathNotices: deathNoticesResponse,
+  conditions: conditionsResponse,
   members: membersResponse,
   backupHealth: backupHealthResponse,
   invites: invitesResponse,
@@ -96,4 +99,6 @@ export const useMe = (): UseQueryResult<MeResponse> => useAdminQuery('me');
 export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card');
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>
   useAdminQuery('federation', everyMs === undefined ? {} : { everyMs });
+export const useConditions = (everyMs = 30_000): UseQueryResult<ConditionsResponse> =>
+  useAdminQuery('conditions', { everyMs });
 export const useCase = (claimId: string): UseQueryResult<CaseView> => useAdminQuery('case', { params: { claimId } });

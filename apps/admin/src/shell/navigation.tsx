@@ -1,9 +1,9 @@
 import { Badge } from '@mantine/core';
-import type { OperatorRole, ShareFilesResponse } from '@wardkeep/protocol';
-import { Icon, type IconName, LanguageSwitch, useFormat, useNow } from '@wardkeep/ui';
+import type { OperatorRole } from '@wardkeep/protocol';
+import { Icon, type IconName, LanguageSwitch, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, NavLink } from 'react-router';
-import { useAdminQuery, useFederation } from '../api/queries.js';
+import { useAdminQuery, useConditions, useFederation } from '../api/queries.js';
 import { useCaseNotices } from '../modules/cases/case-notices.js';
 import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
 import { hasLeft } from '../modules/federation/find-self.js';
@@ -16,25 +16,23 @@ interface Place {
   readonly isWanted: boolean;
 }
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
-/** An older share file is highlighted. */
-const OLD_MS = 30 * DAY_MS;
-
-const isOld = ({ last, problem }: ShareFilesResponse, now: number): boolean =>
-  last === null || last.isOutdated || problem !== null || now - last.at > OLD_MS;
+const COUNT_MESSAGES: Readonly<Record<string, string>> = {
+  '/cases': 'inbox.waitingCount',
+  '/conditions': 'conditions.raisedCount',
+};
 
 /** Shown on every page, since a guardian without a share file can be lost for good. A departed one needs none. */
 function ShareFileAge(): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const now = useNow(HOUR_MS);
+  const { raised = [], pending = [] } = useConditions().data ?? {};
   const files = useAdminQuery('shareFiles', { everyMs: 10 * 60_000 }).data;
   const config = useFederation().data?.config;
   if (files === undefined || hasLeft(config)) return null;
   const { last } = files;
+  const isStale = [...raised, ...pending].some(({ id }) => id === 'stale-share-file');
   return (
-    <Link to="/share-files" className="admin-share-age" data-old={isOld(files, now)}>
+    <Link to="/share-files" className="admin-share-age" data-old={last === null || isStale}>
       {last === null ? t('shareFiles.ageNone') : null}
       {last?.isOutdated === true ? t('shareFiles.ageOutdated') : null}
       {last?.isOutdated === false ? t('shareFiles.age', { date: format.date(last.at) }) : null}
@@ -63,15 +61,15 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   const { federation, founding } = useAttention(props.role);
   const waiting: Readonly<Record<string, number>> = {
     '/cases': todo?.groups?.todo ?? 0,
+    '/conditions': useConditions().data?.raised.length ?? 0,
     '/federation': federation,
     '/founding': founding,
   };
-  const health = useAdminQuery('backupHealth', { everyMs: 60_000, isWanted: isSealed }).data;
-  const short = health?.replication?.underReplicated ?? 0;
   const isAdmin = props.role === 'admin';
   const places: readonly Place[] = [
     { to: '/founding', label: t('founding.title'), icon: 'flag', isWanted: !isSealed },
     { to: '/cases', label: t('inbox.title'), icon: 'inbox', isWanted: isSealed },
+    { to: '/conditions', label: t('conditions.title'), icon: 'warning', isWanted: true },
     { to: '/members', label: t('members.title'), icon: 'people', isWanted: isSealed },
     { to: '/backup-health', label: t('health.title'), icon: 'refresh', isWanted: isSealed },
     { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed },
@@ -92,15 +90,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
               <NavLink to={place.to}>
                 <Icon name={place.icon} />
                 {place.label}
-                <Count
-                  count={waiting[place.to] ?? 0}
-                  message={place.to === '/cases' ? 'inbox.waitingCount' : 'task.decisions'}
-                />
-                {place.to === '/backup-health' && short > 0 ? (
-                  <Badge color="orange" aria-label={t('health.attention')}>
-                    !
-                  </Badge>
-                ) : null}
+                <Count count={waiting[place.to] ?? 0} message={COUNT_MESSAGES[place.to] ?? 'task.decisions'} />
               </NavLink>
             </li>
           ))}
