@@ -12,6 +12,8 @@ const PEER_INDEXES = [2, 3, 4, 5];
 /** Buckets of rate limits that would be what is measured. */
 const BUCKETS = ['default', 'claim', 'enrolment', 'statements', 'peer', 'ceremony'];
 const UNLIMITED = { perMinute: 1e9, burst: 1e6 };
+/** The harness's fault injection reads a file on every write to an outgoing socket, which includes each query to PostgreSQL. */
+const WITHOUT_FAULTS = { WARDKEEP_TEST_CUT_FILE: '', WARDKEEP_TEST_DIE_FILE: '' };
 
 /** A federation of five with one real node, whose peers are down; everything that they would sign can be signed here. */
 export interface SoloFederation {
@@ -28,7 +30,7 @@ export interface SoloFederation {
  */
 export async function foundSolo(world: World, database: 'sqlite' | 'postgresql' = 'sqlite'): Promise<SoloFederation> {
   if (database === 'postgresql') useInstalledPostgres();
-  const node = await world.makeNode({ database });
+  const node = await world.makeNode({ database, environment: WITHOUT_FAULTS });
   await liftRateLimits(node);
   await node.start();
   const peers = await CosigningPeers.open(PEER_INDEXES);

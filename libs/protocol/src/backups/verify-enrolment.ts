@@ -7,6 +7,7 @@ import { openParcel, type HeldParts, type Parcel } from '../encryption/parcel.js
 import { ProtocolError } from '../errors.js';
 import { getGuardian } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
+import type { ParsedStatement } from '../statements/envelope.js';
 import type { Path } from '../statements/fields.js';
 import { verifyEpochPart, type PathCommitments, type VerifiedEpochPart } from './verify-epoch-part.js';
 import { verifyManifest, type VerifiedManifest } from './verify-manifest.js';
@@ -14,7 +15,7 @@ import { verifyPolicy, type VerifiedPolicy } from './verify-policy.js';
 
 /** The data that an owner's device sends to one guardian. */
 export interface EnrolmentRequest {
-  readonly manifest: string;
+  readonly manifest: string | ParsedStatement<'manifest'>;
   readonly epochPart: string;
   readonly policy: string;
   /** The plan's content key, sealed to each guardian. */

@@ -17,7 +17,7 @@ import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
 import { epochPartFields, type PathHeader } from '../statements/backups.js';
-import { parseEnvelopeOf } from '../statements/envelope.js';
+import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
 import { digestField, pathEntries, samePaths, type Path, type StatementId } from '../statements/fields.js';
 import { verifyParsed } from '../statements/verify.js';
 import type { VerifiedManifest } from './verify-manifest.js';
@@ -40,6 +40,8 @@ export interface VerifiedEpochPart {
   /** The statement id, or the hash of a certified part's leaf bytes. */
   readonly id: StatementId;
   readonly text: string;
+  /** The owner's statement; null for a certified part. */
+  readonly statement: VerifiedStatement<'epoch-part'> | null;
   readonly configId: StatementId;
   readonly epoch: number;
   readonly paths: ReadonlyMap<Path, PathCommitments>;
@@ -92,7 +94,7 @@ export function partTextOf(text: string): string {
  * @throws CryptoError POINT_INVALID, POINT_IDENTITY
  */
 export function verifyEpochPart(text: string, manifest: VerifiedManifest, membership: Membership): VerifiedEpochPart {
-  const { id, part } = text.startsWith('{"body":')
+  const { id, part, statement } = text.startsWith('{"body":')
     ? verifySigned(text, manifest, membership)
     : verifyCertified(text, membership);
   const { header } = manifest.body;
@@ -106,19 +108,20 @@ export function verifyEpochPart(text: string, manifest: VerifiedManifest, member
     return [path, readCommitments(path, each, header.paths[path] as PathHeader, config)] as const;
   });
   const { id: configId, epoch } = config;
-  return { id, text, configId, epoch, paths: new Map(paths) } as unknown as VerifiedEpochPart;
+  return { id, text, statement, configId, epoch, paths: new Map(paths) } as unknown as VerifiedEpochPart;
 }
 
 interface Proven {
   readonly id: StatementId;
   readonly part: EpochPartFields;
+  readonly statement: VerifiedEpochPart['statement'];
 }
 
 function verifySigned(text: string, manifest: VerifiedManifest, membership: Membership): Proven {
   const parsed = parseEnvelopeOf(text, 'epoch-part');
   const { federationId, epoch } = membership.getConfig(parsed.body.configId).config;
-  const { body, id } = verifyParsed(parsed, { federationId, epoch, signerKey: manifest.body.header.ownerKey });
-  return { id, part: body };
+  const statement = verifyParsed(parsed, { federationId, epoch, signerKey: manifest.body.header.ownerKey });
+  return { id: statement.id, part: statement.body, statement };
 }
 
 function verifyCertified(text: string, membership: Membership): Proven {
@@ -133,7 +136,7 @@ function verifyCertified(text: string, membership: Membership): Proven {
     verifyInclusion(leafHash(bytes), leaf, leaves, way.map(decodeBase64url), decodeBase64url(certificate.root));
   if (!isIncluded)
     throw new ProtocolError('CERTIFICATE_INVALID', 'epoch part is not included in the commit certificate');
-  return { id: encodeBase64url(sha256(bytes)) as StatementId, part };
+  return { id: encodeBase64url(sha256(bytes)) as StatementId, part, statement: null };
 }
 
 function parseCertified(text: string): CertifiedEpochPart {

@@ -4,7 +4,7 @@ import { requireKdfInBounds } from '../encryption/stretch.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { PathHeader } from '../statements/backups.js';
-import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
+import { statementOf, type ParsedStatement, type VerifiedStatement } from '../statements/envelope.js';
 import { pathEntries, samePaths, type FederationId, type Path } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';
 import { verifyParsed } from '../statements/verify.js';
@@ -35,8 +35,11 @@ const UNLOCKS: Readonly<Record<Path, readonly PathHeader['unlock'][]>> = {
  * @throws ProtocolError as `verifyParsed`, and BACKUP_ID_INVALID, MANIFEST_INVALID, KDF_TOO_WEAK, KDF_TOO_COSTLY
  * @throws CryptoError POINT_INVALID, POINT_IDENTITY
  */
-export function verifyManifest(text: string, expected: ExpectedManifest): VerifiedManifest {
-  const parsed = parseEnvelopeOf(text, 'manifest');
+export function verifyManifest(
+  statement: string | ParsedStatement<'manifest'>,
+  expected: ExpectedManifest,
+): VerifiedManifest {
+  const parsed = statementOf(statement, 'manifest');
   const { header } = parsed.body;
   const signerKey = expected.ownerKey ?? header.ownerKey;
   const manifest = verifyParsed(parsed, {

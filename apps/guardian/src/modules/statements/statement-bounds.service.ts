@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { conflictKey, type ParsedStatement } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
-import type { Reads } from '../../platform/database/index.js';
+import { type Reads, together } from '../../platform/database/index.js';
 import type { StatementBound, StatementOrigin, StatementTraits } from './statement-handler.js';
 import { statementProblem } from './statement-problems.js';
 import { refsOf } from './statement-refs.js';
@@ -37,13 +37,17 @@ export class StatementBoundsService {
   ): Promise<void> {
     if (origin === 'self' || origin === 'console') return;
     const key = conflictKey(statement.body);
-    if (key !== null && (await this.statements.listConflicting(reader, [key])).length - stored >= MAX_CONFLICTING)
+    const [conflicting, counts] = await together([
+      key === null ? [] : this.statements.listConflicting(reader, [key]),
+      together(bounds.map((bound) => this.#count(reader, statement, bound))),
+    ]);
+    if (conflicting.length - stored >= MAX_CONFLICTING)
       throw statementProblem(
         'STATEMENTS_CONFLICT',
         `two conflicting statements of this signer are already stored: ${type}`,
       );
-    for (const bound of bounds) {
-      if ((await this.#count(reader, statement, bound)) - stored >= bound.max) throw rejectionOf(type, bound);
+    for (const [at, bound] of bounds.entries()) {
+      if ((counts[at] ?? 0) - stored >= bound.max) throw rejectionOf(type, bound);
     }
   }
 

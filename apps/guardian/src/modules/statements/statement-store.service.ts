@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { conflictKey, type ParsedStatement, type SignedBy } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
-import type { Tx } from '../../platform/database/index.js';
+import { together, type Tx } from '../../platform/database/index.js';
 import { EquivocationRepository } from './equivocation.repository.js';
 import { isFromPeer, type StatementOrigin } from './statement-handler.js';
 import { refsOf } from './statement-refs.js';
@@ -87,10 +87,13 @@ export class StatementStoreService {
         not_before: Math.min(now, Math.max(notBefore, body.issuedAt)),
       };
     });
-    const newIds = await this.statements.insertNew(tx, rows);
-    const conflicts = await this.noteConflicts(tx, entries, newIds, keys, now);
-    if (newIds.size > 0) {
-      const added = entries.filter(({ statement }) => newIds.has(statement.id));
+    const [newIds, keyed] = await together([
+      this.statements.insertNew(tx, rows),
+      keys.size === 0 ? [] : this.statements.listConflicting(tx, [...keys.values()]),
+    ]);
+    const added = entries.filter(({ statement }) => newIds.has(statement.id));
+    const conflicts = await this.noteConflicts(tx, added, keys, keyed, now);
+    if (added.length > 0) {
       tx.afterCommit(() => {
         for (const sequencer of this.#sequencers) sequencer(priorityOf(added));
         for (const { statement } of added) for (const listener of this.#listeners) listener(statement);
@@ -101,20 +104,14 @@ export class StatementStoreService {
 
   private async noteConflicts(
     tx: Tx,
-    entries: readonly StatementEntry[],
-    newIds: ReadonlySet<string>,
+    added: readonly StatementEntry[],
     keys: ReadonlyMap<string, string>,
+    keyed: readonly { readonly id: string; readonly conflict_key: string }[],
     now: number,
   ): Promise<Map<string, string[]>> {
     const conflicts = new Map<string, string[]>();
-    const wanted = entries.filter(({ statement }) => newIds.has(statement.id) && keys.has(statement.id));
-    if (wanted.length === 0) return conflicts;
-    const found = await this.statements.listConflicting(
-      tx,
-      wanted.map(({ statement }) => keys.get(statement.id) ?? ''),
-    );
-    for (const { statement } of wanted) {
-      const others = found.filter((row) => row.conflict_key === keys.get(statement.id) && row.id !== statement.id);
+    for (const { statement } of added) {
+      const others = keyed.filter((row) => row.conflict_key === keys.get(statement.id) && row.id !== statement.id);
       const [first] = others;
       if (first === undefined) continue;
       conflicts.set(

@@ -33,9 +33,12 @@ export class StatementService {
    * @throws ProtocolError or ProblemError if it is rejected. Nothing is stored then.
    */
   async accept(wire: PeerStatement, origin: StatementOrigin, notBefore?: number): Promise<Acceptance> {
-    const parsed = parseEnvelope(wire.text);
-    if ((await this.statements.findText(this.db, parsed.id)) !== null) return { id: parsed.id, outcome: 'known' };
-    return this.acceptParsed(parsed, wire, origin, { notBefore });
+    return this.acceptUnknown(parseEnvelope(wire.text), wire, origin, notBefore);
+  }
+
+  /** As {@link accept}, for a statement without attachments that the caller has already parsed. */
+  acceptEnvelope(parsed: ParsedStatement, origin: StatementOrigin): Promise<Acceptance> {
+    return this.acceptUnknown(parsed, { text: parsed.text }, origin);
   }
 
   /** Accepts a statement from `FederationService.sign`. `alongside` adds writes to the same transaction. */
@@ -46,6 +49,16 @@ export class StatementService {
   ): Promise<Acceptance> {
     const wire = { text: statement.text, ...(attachments === undefined ? {} : { parcels: attachments }) };
     return this.acceptParsed(statement, wire, 'self', { alongside });
+  }
+
+  private async acceptUnknown(
+    parsed: ParsedStatement,
+    wire: PeerStatement,
+    origin: StatementOrigin,
+    notBefore?: number,
+  ): Promise<Acceptance> {
+    if ((await this.statements.findText(this.db, parsed.id)) !== null) return { id: parsed.id, outcome: 'known' };
+    return this.acceptParsed(parsed, wire, origin, { notBefore });
   }
 
   private async acceptParsed(

@@ -2,6 +2,7 @@ import { expect, it } from '@jest/globals';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { countWhere, findRow, insertRow, listRows } from '../../testing/tables.js';
 import type { Database, Tx } from './database.js';
+import { together } from './together.js';
 
 const settings = async (database: Database): Promise<string[]> =>
   (await listRows(database, 'settings', {}, { orderBy: 'key' })).map(({ key }) => key);
@@ -73,6 +74,40 @@ describeOnBothEngines('Database', (databases) => {
     expect(first.status).toBe('rejected');
     expect(second.status).toBe('fulfilled');
     expect(await settings(database)).toEqual(['a', 'c']);
+  });
+
+  it('runs statements that were started together in order, each with its own result', async () => {
+    const database = await databases.open();
+    const count = (tx: Tx) => countWhere(tx, 'settings', {});
+    const results = await database.write((tx) =>
+      together([count(tx), put(tx, 'a'), put(tx, 'b'), count(tx), tx.execute('DELETE FROM settings'), count(tx)]),
+    );
+    expect(results).toEqual([0, 1, 1, 2, 2, 0]);
+  });
+
+  it('keeps nothing of statements that were started together with one that fails, and reports its error', async () => {
+    const database = await databases.open();
+    // Like a full disk, OR ROLLBACK ends SQLite's transaction.
+    const insert = databases.provider === 'sqlite' ? 'INSERT OR ROLLBACK' : 'INSERT';
+    const write = database.write((tx) =>
+      together([
+        put(tx, 'a').then(() => put(tx, 'c')),
+        tx.execute(`${insert} INTO settings VALUES ('a', 'again')`),
+        put(tx, 'b'),
+      ]),
+    );
+    await expect(write).rejects.toThrow(/unique/i);
+    expect(await settings(database)).toEqual([]);
+  });
+
+  it('fails only the broken one of reads that were started together', async () => {
+    const database = await databases.open();
+    const read = (sql: string) => database.query(sql, [], {});
+    // Twice, because PostgreSQL prepares statements on their first use.
+    for (let round = 0; round < 2; round++) {
+      const outcomes = await Promise.allSettled(['SELECT 1 AS n', 'SELECT n FROM nowhere', 'SELECT 3 AS n'].map(read));
+      expect(outcomes).toMatchObject([{ value: [{ n: 1 }] }, { status: 'rejected' }, { value: [{ n: 3 }] }]);
+    }
   });
 
   it('shows nothing of a unit before its commit, neither to reads nor to other units', async () => {

@@ -5,3 +5,4 @@ export { columnsOf, countRows, insertIfAbsent, kysely, precompile, selectRows, u
 export type { Reads, SqlValue } from './reader.js';
 export { assertRows, type RowOf, type Shape } from './shape.js';
 export { type Changes, type NewRow, type Row, type TableName, TABLES, type Tables } from './tables.js';
+export { together } from './together.js';

@@ -8,10 +8,14 @@ export interface SqlExecutor {
   query(sql: string, params: readonly SqlValue[]): Promise<unknown[]>;
 }
 
-/** One write's view of the database transaction. It rejects statements after the write ends, so a forgotten `await` cannot write later. */
+/**
+ * One write's view of the database transaction. It rejects statements after the write ends, so a forgotten `await` cannot write later.
+ * After a failed statement, all later ones fail with its error: SQLite may have rolled back, and would commit each of them by itself.
+ */
 export class Transaction extends Reader implements Tx {
   readonly #actions: (() => void)[] = [];
   #open = true;
+  #failure: { readonly error: unknown } | undefined;
 
   constructor(private readonly statements: SqlExecutor) {
     super();
@@ -22,9 +26,8 @@ export class Transaction extends Reader implements Tx {
     return this.execute(compiled.sql, parametersOf(compiled));
   }
 
-  async execute(sql: string, params: readonly SqlValue[] = []): Promise<number> {
-    this.#assertOpen();
-    return this.statements.execute(sql, params);
+  execute(sql: string, params: readonly SqlValue[] = []): Promise<number> {
+    return this.#send(() => this.statements.execute(sql, params));
   }
 
   afterCommit(action: () => void): void {
@@ -41,9 +44,19 @@ export class Transaction extends Reader implements Tx {
     for (const action of this.#actions) action();
   }
 
-  override async rows(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
+  override rows(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
+    return this.#send(() => this.statements.query(sql, params));
+  }
+
+  async #send<T>(statement: () => Promise<T>): Promise<T> {
     this.#assertOpen();
-    return this.statements.query(sql, params);
+    if (this.#failure !== undefined) throw this.#failure.error;
+    try {
+      return await statement();
+    } catch (error) {
+      this.#failure ??= { error };
+      throw this.#failure.error;
+    }
   }
 
   #assertOpen(): void {

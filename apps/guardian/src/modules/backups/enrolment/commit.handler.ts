@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { verifyCommit, type Commit, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
+import { Database, type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';
 import { RetirementService } from '../retention/retirement.service.js';
 import { backupProblem } from '../storage/backup-problems.js';
@@ -45,8 +45,8 @@ export class CommitHandler implements StatementHandler<'commit'> {
   ) {}
 
   async verify(statement: ParsedStatement<'commit'>): Promise<Commit> {
-    const row = await this.find(statement.body.manifestId);
-    const part = await this.epochParts.find(this.db, row.manifest_id, statement.body.epoch);
+    const { manifestId, epoch } = statement.body;
+    const [row, part] = await together([this.find(manifestId), this.epochParts.find(this.db, manifestId, epoch)]);
     if (part === null) throw notStaged();
     const version = { ...versionOf(row, part), ownerKey: row.owner_key };
     return verifyCommit(statement, await this.federation.current(), version, row.receipt);
@@ -64,8 +64,10 @@ export class CommitHandler implements StatementHandler<'commit'> {
     if (own.status === 'committed') return;
     // Peers' commits are accepted during a freeze: the reshare must include what any guardian committed before it
     // froze. Owners get no confirmation until the freeze ends.
-    await (isFromPeer(origin) ? this.requireParts(tx, manifestId) : this.requireDurable(tx, manifestId));
-    await this.rights.require(tx, versions, body.signer.key, receivedAt);
+    await together([
+      isFromPeer(origin) ? this.requireParts(tx, manifestId) : this.requireDurable(tx, manifestId),
+      this.rights.require(tx, versions, body.signer.key, receivedAt),
+    ]);
     const isOvertaken = versions.some(
       (each) => each.status === 'committed' && each.backup_version > own.backup_version,
     );
@@ -95,8 +97,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
    * @throws ProblemError FEDERATION_FROZEN; BACKUP_NOT_FOUND, after which the client enrols again.
    */
   async requireDurable(reader: Reads, manifestId: string): Promise<void> {
-    await this.freeze.requireNotFrozen(reader);
-    await this.requireParts(reader, manifestId);
+    await together([this.freeze.requireNotFrozen(reader), this.requireParts(reader, manifestId)]);
   }
 
   private async requireParts(reader: Reads, manifestId: string): Promise<void> {

@@ -44,7 +44,7 @@ export class CommitService {
     const { body } = await fromInput(async () => {
       const parsed = parseEnvelopeOf(commit, 'commit');
       requireNamedParcels(parsed.body, absentParcels);
-      const { outcome } = await this.statements.accept({ text: commit }, 'client');
+      const { outcome } = await this.statements.acceptEnvelope(parsed, 'client');
       if (outcome === 'known') await this.commits.applyIfStaged(parsed);
       return parsed;
     });

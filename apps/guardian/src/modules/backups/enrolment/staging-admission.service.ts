@@ -9,7 +9,7 @@ import {
   Membership,
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Tx } from '../../../platform/database/index.js';
+import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';
 import { requireNewer, requireNewerPolicy, requireSmallStep } from '../policies/sequence-numbers.js';
@@ -45,14 +45,19 @@ export class StagingAdmissionService {
   ) {}
 
   /** Cheap checks before an unauthenticated caller's payload is read. The transaction repeats them on verified data. */
-  async precheck(manifest: Body<'manifest'>, tokenKey: string | undefined): Promise<void> {
+  async precheck(
+    manifest: Body<'manifest'>,
+    versions: readonly VersionRow[],
+    tokenKey: string | undefined,
+  ): Promise<void> {
     const { policies } = await this.federation.current();
-    const { backupId, ownerKey } = manifest.header;
+    const { ownerKey } = manifest.header;
     const bytes = manifest.payload.length;
-    const versions = await this.backups.listVersions(this.db, backupId);
-    await this.windingDown.requireEnrolmentOpen(async () => versions.some(({ status }) => status === 'committed'));
     const isKnownOwner = versions.length > 0;
-    await this.quotas.require(this.db, { ownerKey, bytes, tokenKey, isKnownOwner, policies, now: this.clock.now() });
+    await together([
+      this.windingDown.requireEnrolmentOpen(async () => versions.some(({ status }) => status === 'committed')),
+      this.quotas.require(this.db, { ownerKey, bytes, tokenKey, isKnownOwner, policies, now: this.clock.now() }),
+    ]);
   }
 
   /**
@@ -70,33 +75,42 @@ export class StagingAdmissionService {
     rights: StagingRights,
     now: number,
   ): Promise<void> {
-    const {
-      enrolment: { manifest, policy },
-      membership,
-    } = backup;
-    const { header } = manifest.body;
-    const { backupVersion, ownerKey } = header;
     const byOwner = rights.kind === 'owner';
-    await this.requireFewBackups(tx, backup);
+    await together([
+      this.requireFewBackups(tx, backup),
+      this.requireSuccessor(tx, backup, versions, rights, now),
+      this.quotas.reserve(tx, {
+        ownerKey: backup.enrolment.manifest.body.header.ownerKey,
+        bytes: backup.storedBytes,
+        tokenKey: byOwner ? rights.tokenKey : undefined,
+        isKnownOwner: versions.length > 0 || !byOwner,
+        quotaElsewhere: byOwner ? undefined : rights.quotaBytes,
+        policies: backup.membership.policies,
+        now,
+      }),
+    ]);
+  }
+
+  /** Checks that the version may be the first one here, or may follow the stored ones. */
+  private async requireSuccessor(
+    tx: Tx,
+    backup: NewBackup & { readonly membership: Membership },
+    versions: readonly VersionRow[],
+    rights: StagingRights,
+    now: number,
+  ): Promise<void> {
+    const { manifest, policy } = backup.enrolment;
+    const { header } = manifest.body;
     if (versions.length === 0) {
-      requireAllowed(firstVersionDecision(header, rights.holders, membership.size), backupProblem);
-    } else {
-      await this.rights.require(tx, versions, ownerKey, now);
-      requireNewer(versions, backupVersion);
-      requireSmallStep(versions, policy.body.number);
-      // A delivered version comes with its enrolment policy, which may be older than the stored one.
-      if (byOwner) requireNewerPolicy(versions, policy);
-      await this.requireFewVersions(tx, backup, now);
+      requireAllowed(firstVersionDecision(header, rights.holders, backup.membership.size), backupProblem);
+      return;
     }
-    await this.quotas.reserve(tx, {
-      ownerKey,
-      bytes: backup.storedBytes,
-      tokenKey: byOwner ? rights.tokenKey : undefined,
-      isKnownOwner: versions.length > 0 || !byOwner,
-      quotaElsewhere: byOwner ? undefined : rights.quotaBytes,
-      policies: membership.policies,
-      now,
-    });
+    await this.rights.require(tx, versions, header.ownerKey, now);
+    requireNewer(versions, header.backupVersion);
+    requireSmallStep(versions, policy.body.number);
+    // A delivered version comes with its enrolment policy, which may be older than the stored one.
+    if (rights.kind === 'owner') requireNewerPolicy(versions, policy);
+    await this.requireFewVersions(tx, backup, now);
   }
 
   /**

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   parseEnvelopeOf,
+  type EnrolmentRequest,
   verifyEnrolment,
   verifyInviteUse,
   verifyReceipt,
@@ -10,7 +11,7 @@ import {
   type VerifiedEnrolment,
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Tx } from '../../../platform/database/index.js';
+import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { DiskCapacityService } from '../../../platform/health/disk-capacity.service.js';
 import type { Payload } from '../../../platform/http/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
@@ -30,7 +31,7 @@ const ROW_OVERHEAD = 16 * 1024;
 interface PreparedStaging extends NewBackup {
   readonly membership: Membership;
   /** The plan key, sealed to each guardian. */
-  readonly policyParcels: StageHead['policyParcels'];
+  readonly policyParcels: EnrolmentRequest['policyParcels'];
 }
 
 /** The first phase of an enrolment: verifies and stores a version, and signs a receipt (docs/protocol/backups.md). */
@@ -57,14 +58,15 @@ export class StagingService {
    *   `verifyReceipt`, DISK_FULL, and FEDERATION_WINDING_DOWN for a new backup.
    */
   async stage({ invite, receipts, ...statements }: StageHead, payload: Payload): Promise<string> {
-    const { id, body: manifest } = await fromInput(() => parseEnvelopeOf(statements.manifest, 'manifest'));
-    const known = receiptOf(await this.backups.find(this.db, id));
+    const manifest = await fromInput(() => parseEnvelopeOf(statements.manifest, 'manifest'));
+    const versions = await this.backups.listVersions(this.db, manifest.body.header.backupId);
+    const known = receiptOf(versions, manifest.id);
     if (known === null) {
-      await this.admission.precheck(manifest, invite?.tokenKey);
+      await this.admission.precheck(manifest.body, versions, invite?.tokenKey);
       // Reserve nothing yet: an unauthenticated client could otherwise tie up the free disk space.
       await this.disk.assertCapacity();
     }
-    const prepared = await this.prepare(statements, await payload.read());
+    const prepared = await this.prepare({ ...statements, manifest }, await payload.read());
     if (known !== null) return known;
     const tokenKey = await this.tokenOf(invite, prepared);
     const holders = await this.holdersOf(receipts, prepared);
@@ -82,7 +84,7 @@ export class StagingService {
    *
    * @throws ProblemError with a code of `verifyEnrolment`, NOT_SEALED, FEDERATION_MOVED.
    */
-  async prepare(statements: Omit<StageHead, 'invite' | 'receipts'>, payload: Uint8Array): Promise<PreparedStaging> {
+  async prepare(statements: Omit<EnrolmentRequest, 'payload'>, payload: Uint8Array): Promise<PreparedStaging> {
     const membership = await this.federation.current();
     const { index } = this.federation.self(membership);
     const { epoch } = membership.current;
@@ -113,14 +115,15 @@ export class StagingService {
     const { header } = enrolment.manifest.body;
     const now = this.clock.now();
     const versions = await this.backups.listVersions(tx, header.backupId);
-    const held = receiptOf(versions.find((version) => version.manifest_id === enrolment.manifest.id) ?? null);
+    const held = receiptOf(versions, enrolment.manifest.id);
     if (held !== null) return held;
-    await this.freeze.requireNotFrozen(tx);
-    await this.federation.requireEpoch(tx, membership.current.epoch);
-    await this.admission.admit(tx, prepared, versions, rights, now);
-    await this.content.insert(tx, prepared, now);
+    await together([
+      this.freeze.requireNotFrozen(tx),
+      this.federation.requireEpoch(tx, membership.current.epoch),
+      this.admission.admit(tx, prepared, versions, rights, now),
+    ]);
+    await together([this.content.insert(tx, prepared, now), this.record(tx, prepared, rights)]);
     if (rights.kind === 'delivered') await this.backups.takeNewestPolicy(tx, header.backupId);
-    await this.record(tx, prepared, rights);
     return prepared.receipt.text;
   }
 
@@ -132,7 +135,7 @@ export class StagingService {
   ): Promise<void> {
     const { manifest, epochPart, policy } = enrolment;
     const origin = rights.kind === 'owner' ? 'client' : rights.origin;
-    const own = [manifest, parseEnvelopeOf(epochPart.text, 'epoch-part'), policy];
+    const own = [manifest, epochPart.statement ?? parseEnvelopeOf(epochPart.text, 'epoch-part'), policy];
     await this.statements.record(tx, [
       ...own.map((statement) => ({
         statement,
@@ -175,6 +178,7 @@ export class StagingService {
 }
 
 /** A receipt attests that the shares are held, so it is returned only while they are. */
-function receiptOf(row: VersionRow | null): string | null {
+function receiptOf(versions: readonly VersionRow[], manifestId: string): string | null {
+  const row = versions.find((version) => version.manifest_id === manifestId);
   return row?.status === 'staged' || row?.status === 'committed' ? row.receipt : null;
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { GuardianStatement, Path, VerifiedEnrolment } from '@wardkeep/protocol';
-import type { Tx } from '../../../platform/database/index.js';
+import { together, type Tx } from '../../../platform/database/index.js';
 import { AbsentParcelRepository } from './absent-parcel.repository.js';
 import { BackupPartRepository } from './backup-part.repository.js';
 import { BackupRepository } from './backup.repository.js';
@@ -34,7 +34,7 @@ export class BackupContentService {
     const { manifest, epochPart, policy, payload } = backup.enrolment;
     const { header } = manifest.body;
     const { epoch } = epochPart;
-    await this.backups.insert(tx, {
+    const row = {
       manifest_id: manifest.id,
       backup_id: header.backupId,
       backup_version: header.backupVersion,
@@ -49,10 +49,13 @@ export class BackupContentService {
       receipt: backup.receipt.text,
       stored_bytes: backup.storedBytes,
       staged_at: now,
-    });
-    await this.epochParts.insert(tx, manifest.id, epochPart);
-    for (const [path, sealed] of backup.parts) await this.parts.insert(tx, manifest.id, { path, epoch, sealed });
-    await this.payloads.insert(tx, manifest.id, payload);
+    };
+    await together([
+      this.backups.insert(tx, row),
+      this.epochParts.insert(tx, manifest.id, epochPart),
+      ...backup.parts.map(([path, sealed]) => this.parts.insert(tx, manifest.id, { path, epoch, sealed })),
+      this.payloads.insert(tx, manifest.id, payload),
+    ]);
   }
 
   /** Deletes a version's parts, parcels and payload in all epochs. Its row stays, so its number is never reused. */

@@ -59,12 +59,13 @@ export class QuotaService {
    */
   async reserve(tx: Tx, request: QuotaRequest): Promise<void> {
     const { ownerKey, bytes } = request;
-    if (await this.owners.addBytes(tx, ownerKey, bytes)) return;
-    if (!(await this.owners.isKnown(tx, ownerKey))) {
-      await this.admit(tx, request);
+    if (await this.owners.isKnown(tx, ownerKey)) {
       if (await this.owners.addBytes(tx, ownerKey, bytes)) return;
+      throw exceeded();
     }
-    throw exceeded();
+    const granted = await this.admit(tx, request);
+    if (bytes > granted.quota_bytes) throw exceeded();
+    await this.owners.insert(tx, { owner_key: ownerKey, ...granted, used_bytes: bytes, created_at: request.now });
   }
 
   /**
@@ -79,17 +80,15 @@ export class QuotaService {
       throw backupProblem('QUOTA_EXCEEDED', 'statement exceeds the quota of this owner key');
   }
 
-  private async admit(tx: Tx, request: QuotaRequest): Promise<void> {
-    const { ownerKey, tokenKey, policies, now } = request;
+  private async admit(tx: Tx, request: QuotaRequest): Promise<{ invite_id: string | null; quota_bytes: number }> {
+    const { tokenKey, policies, now } = request;
     // A key installed by a released claim needs no invite, and its device may present one that is used up.
     if (tokenKey === undefined || request.isKnownOwner) {
       const quota = Math.max(this.openQuota(policies, request.isKnownOwner), request.quotaElsewhere ?? 0);
-      await this.owners.insert(tx, { owner_key: ownerKey, quota_bytes: quota, created_at: now });
-      return;
+      return { invite_id: null, quota_bytes: quota };
     }
     const { inviteId, quotaBytes } = await this.useInvite(tx, tokenKey, now);
-    const row = { owner_key: ownerKey, invite_id: inviteId, quota_bytes: quotaBytes, created_at: now };
-    await this.owners.insert(tx, row);
+    return { invite_id: inviteId, quota_bytes: quotaBytes };
   }
 
   private openQuota({ openEnrolment, payloadBytes }: FederationPolicies, isKnownOwner: boolean): number {
