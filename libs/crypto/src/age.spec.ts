@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { Decrypter, Encrypter } from 'age-encryption';
 import { decryptAge, encryptAge, isAgeFile } from './age.js';
 import { concatBytes, utf8, type Bytes } from './bytes.js';
 
@@ -25,6 +26,30 @@ describe('age files', () => {
     const file = await encrypt(plain);
     expect(isAgeFile(file)).toBe(true);
     expect(await decrypt(file)).toEqual(Uint8Array.from(plain));
+  });
+
+  it('reads and writes the same files as the library with its own scrypt', async () => {
+    const [passphrase, plain] = ['contraseña 🔑\n', utf8('x')];
+    const [encrypter, decrypter] = [new Encrypter(), new Decrypter()];
+    encrypter.setPassphrase(passphrase);
+    encrypter.setScryptWorkFactor(4);
+    decrypter.addPassphrase(passphrase);
+    const theirs = await encrypter.encrypt(plain);
+    expect(await gather(decryptAge(piecesOf(theirs), ['another', passphrase]))).toEqual(plain);
+    expect(await decrypter.decrypt(await gather(encryptAge(piecesOf(plain), passphrase, 4)))).toEqual(plain);
+  });
+
+  it.each([
+    ['a work factor above 20', / 1\n/, ' 21\n'],
+    ['a work factor with a leading zero', / 1\n/, ' 01\n'],
+    ['a further argument', / 1\n/, ' 1 1\n'],
+    ['a short salt', /scrypt \S+/, 'scrypt AAAA'],
+    ['a short body', / 1\n\S+/, ' 1\nAAAA'],
+    ['a second recipient', /\n--- /, '\n-> other\nAAAA\n--- '],
+  ])('throws FILE_MALFORMED for %s', async (_, pattern, replacement) => {
+    const text = String.fromCharCode(...(await encrypt(patterned(1000)))).replace(pattern, replacement);
+    const file = Uint8Array.from(text, (character) => character.charCodeAt(0));
+    await expect(decrypt(file)).rejects.toMatchObject({ code: 'FILE_MALFORMED' });
   });
 
   it('throws PASSPHRASE_WRONG', async () => {

@@ -1,5 +1,6 @@
 /** Files encrypted with a passphrase, in the age v1 format: https://age-encryption.org/v1. `age -d` opens them. */
 import { Decrypter, Encrypter } from 'age-encryption';
+import { addPassphrase, setPassphrase } from '#age-passphrase';
 import { utf8 } from './bytes.js';
 import { CryptoError } from './errors.js';
 
@@ -23,8 +24,7 @@ export async function* encryptAge(
   workFactor = WORK_FACTOR,
 ): AsyncGenerator<Uint8Array> {
   const encrypter = new Encrypter();
-  encrypter.setPassphrase(passphrase);
-  encrypter.setScryptWorkFactor(workFactor);
+  setPassphrase(encrypter, passphrase, workFactor);
   yield* chunksOf(await encrypter.encrypt(streamOf(plain)));
 }
 
@@ -38,7 +38,7 @@ export async function* encryptAge(
 export async function* decryptAge(file: Chunks, passphrase: string | readonly string[]): AsyncGenerator<Uint8Array> {
   const source = watch(file);
   const decrypter = new Decrypter();
-  for (const each of [passphrase].flat()) decrypter.addPassphrase(each);
+  for (const each of [passphrase].flat()) addPassphrase(decrypter, each);
   let plain: ReadableStream<Uint8Array>;
   try {
     plain = await decrypter.decrypt(streamOf(source.chunks));
