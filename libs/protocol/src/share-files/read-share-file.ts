@@ -154,9 +154,11 @@ function check<S extends z.ZodType>(value: unknown, schema: S): z.infer<S> {
   return parsed.data;
 }
 
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
 function parse(line: Uint8Array): unknown {
   try {
-    return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(line));
+    return JSON.parse(decoder.decode(line));
   } catch {
     // Omit the cause, which would quote the line.
     throw altered();

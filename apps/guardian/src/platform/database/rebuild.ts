@@ -1,5 +1,6 @@
 import { StartError } from '../start-error.js';
 import type { DatabaseLocation } from './database.js';
+import { sortOnDisk, withDeferredIndexes } from './deferred-indexes.js';
 import { connectForMigration, type MigrationConnection } from './migration-connection.js';
 import { applyMigrations, dropTables, type Migration, readMigrations, tablesOf } from './migrations.js';
 import { type SqlExecutor, Transaction } from './transaction.js';
@@ -33,11 +34,12 @@ export async function rebuildDatabase<T>(
   const connection = await connectForMigration(location, 'write');
   try {
     await requireUnused(connection, location);
+    await sortOnDisk(connection, location);
     await connection.begin();
     await dropTables(connection, location.provider, migrations);
     await connection.execute('DROP TABLE IF EXISTS _prisma_migrations');
     await applyMigrations(connection, migrations.slice(0, last + 1));
-    await fill(connection.statements);
+    await withDeferredIndexes(connection, location.provider, tablesOf(migrations), () => fill(connection.statements));
     // Before the later migrations, which may insert rows of their own.
     if (location.provider === 'postgresql') await setSequences(connection, tablesOf(migrations));
     await applyMigrations(connection, migrations.slice(last + 1));

@@ -68,6 +68,9 @@ export async function* pagesOf(
 type TableTarget = { readonly name: string; readonly columns: readonly string[] };
 const insertSql = new WeakMap<TableTarget, Readonly<Record<'one' | 'batch', string>>>();
 
+/** `concat` is many times faster than `flat`. */
+const NO_CELLS: Cells = [];
+
 function compileInsert({ name, columns }: TableTarget, count: number): string {
   const row = Object.fromEntries(columns.map((column) => [column, 0]));
   return anySchema
@@ -88,6 +91,6 @@ export async function insertRows(executor: SqlExecutor, table: TableTarget, rows
     batch: compileInsert(table, INSERT_BATCH_SIZE),
   };
   insertSql.set(table, texts);
-  if (rows.length === INSERT_BATCH_SIZE) await executor.execute(texts.batch, rows.flat());
+  if (rows.length === INSERT_BATCH_SIZE) await executor.execute(texts.batch, NO_CELLS.concat(...rows));
   else for (const row of rows) await executor.execute(texts.one, row);
 }
