@@ -29,6 +29,8 @@ export interface ShareFigures {
   readonly checkMs: number;
   /** The most that the process ever had, MiB. */
   readonly memory: number;
+  /** Memory before the task, with the program loaded, MiB. */
+  readonly startMemory: number;
 }
 
 const PIECE = 64 * 1024;
@@ -106,12 +108,14 @@ async function restore({ folder, file, passphrase }: ShareTask): Promise<void> {
 const WORK = { backup, read, restore, fill };
 
 process.on('message', (task: ShareTask) => {
+  const startMemory = process.memoryUsage.rss() / 1024 / 1024;
   const begun = performance.now();
   void WORK[task.do](task).then(() => {
     const checkMs = check.ended - check.begun;
     const figures: ShareFigures = {
       elapsedMs: performance.now() - begun - checkMs,
       checkMs,
+      startMemory,
       memory: process.resourceUsage().maxRSS / 1024,
     };
     process.send?.(figures);

@@ -6,14 +6,13 @@ import type { PreparedRequest } from '../request-file.js';
 import type { FloorSeat } from './checks.js';
 import { openDriver } from './driver.js';
 import { FloorGuardian } from './guardian.js';
-import { fastestLibraries, sameLibraries } from './libraries.js';
+import { openLibraries } from './libraries.js';
 import { appendToLog } from './log.js';
 
 /** What the bare loop is started with. */
 export interface FloorPlan {
   readonly databaseUrl: string;
   readonly requestFile: string;
-  readonly isFastest: boolean;
   readonly seat: FloorSeat;
   /** Seeds, base64url. */
   readonly signing: string;
@@ -26,7 +25,7 @@ await cryptoReady();
 const lines = readFileSync(plan.requestFile, 'utf8').trim().split('\n');
 const requests = lines.map((line) => JSON.parse(line) as PreparedRequest);
 const seeds = { signing: decodeBase64url(plan.signing), sealing: decodeBase64url(plan.sealing) };
-const libraries = await (plan.isFastest ? fastestLibraries(seeds) : sameLibraries(seeds));
+const libraries = await openLibraries(seeds);
 const driver = await openDriver(plan.databaseUrl);
 const keys = { storage: randomBytes(32), lookup: randomBytes(32) };
 const guardian = new FloorGuardian(plan.seat, keys, libraries, driver);
