@@ -100,6 +100,19 @@ describeOnBothEngines('Database', (databases) => {
     expect(await settings(database)).toEqual([]);
   });
 
+  it('acknowledges no write that a later one undoes, after a write has ignored a failed statement', async () => {
+    const database = await databases.open();
+    const outcomes = await Promise.allSettled([
+      database.write(async (tx) => {
+        await put(tx, 'a');
+        await put(tx, 'a').catch(() => undefined);
+      }),
+      database.write((tx) => put(tx, 'b')),
+    ]);
+    const acknowledged = ['a', 'b'].filter((_, at) => outcomes[at]!.status === 'fulfilled');
+    expect(await settings(database)).toEqual(acknowledged);
+  });
+
   it('fails only the broken one of reads that were started together', async () => {
     const database = await databases.open();
     const read = (sql: string) => database.query(sql, [], {});
@@ -167,6 +180,22 @@ describeOnBothEngines('Database', (databases) => {
     expect(await settings(await databases.open(location))).toHaveLength(100);
     // Closed already: a second time must do no harm.
   });
+
+  if (databases.provider === 'postgresql') {
+    it('sends reads that were started together in one round trip', async () => {
+      const database = await databases.open();
+      const read = () => database.query('SELECT txid_current() AS id', [], {});
+      const [first, second] = await together([read(), read()]);
+      expect(second).toEqual(first);
+      expect(await read()).not.toEqual(first);
+    });
+
+    it('rejects an integer that a number cannot hold, and goes on', async () => {
+      const database = await databases.open();
+      await expect(database.query('SELECT 9007199254740993::bigint AS n', [], {})).rejects.toThrow('2^53');
+      expect(await settings(database)).toEqual([]);
+    });
+  }
 
   // Only SQLite has a separate, read-only connection.
   if (databases.provider === 'sqlite')

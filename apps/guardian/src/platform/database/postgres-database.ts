@@ -1,12 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import type { PrismaClient } from '../../generated/postgresql/client.js';
-import { toDatabaseError } from './database-error.js';
+import { DatabaseUnavailableError, toDatabaseError } from './database-error.js';
 import { Database, type ReadClient, type Tx } from './database.js';
+import type { Statement, StatementResult } from './postgres-batch.js';
 import { type Lease, PostgresPool } from './postgres-pool.js';
 import { POSTGRES_LIMITS, type PostgresLimits, statementOf } from './postgres-session.js';
 import { PostgresWriter } from './postgres-writer.js';
 import { upsert } from './query.js';
 import type { SqlValue } from './reader.js';
+import { resultAt, StatementCollector } from './statement-collector.js';
 import { Transaction } from './transaction.js';
 import { WriteQueue } from './write-queue.js';
 
@@ -18,6 +20,7 @@ export class PostgresDatabase extends Database {
   override readonly provider = 'postgresql';
   readonly #pool: PostgresPool;
   readonly #queue: WriteQueue;
+  readonly #reads = new StatementCollector((statements) => this.#readEach(statements));
   #prisma: Promise<PrismaClient> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -37,7 +40,7 @@ export class PostgresDatabase extends Database {
   }
 
   protected override async rows(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
-    return (await this.#pool.read(statementOf(sql, params))).rows;
+    return (await this.#reads.add(statementOf(sql, params))).rows;
   }
 
   override write<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
@@ -75,7 +78,19 @@ export class PostgresDatabase extends Database {
     }
   }
 
+  /** The reads of a batch may belong to different requests, so after an error each is run again by itself. */
+  #readEach(statements: readonly Statement[]): Promise<StatementResult>[] {
+    const batch = this.#pool.readBatch(statements);
+    return statements.map((statement, at) =>
+      resultAt(batch, at).catch((error: unknown) => {
+        if (statements.length === 1 || error instanceof DatabaseUnavailableError) throw error;
+        return resultAt(this.#pool.readBatch([statement]), 0);
+      }),
+    );
+  }
+
   async #close(): Promise<void> {
+    this.#reads.flush();
     await this.#queue.idle();
     await (await this.#prisma)?.$disconnect();
     await this.#pool.end();

@@ -1,5 +1,6 @@
 import pg from 'pg';
 import { DatabaseUnavailableError } from './database-error.js';
+import type { Statement, StatementResult } from './postgres-batch.js';
 import { clientConfigOf, type PostgresLimits, PostgresSession, type QueryResult } from './postgres-session.js';
 
 const CONNECTIONS = 8;
@@ -53,11 +54,20 @@ export class PostgresPool {
   }
 
   /** Runs a statement that is safe to repeat. If a reused connection turns out to be lost, a new one is tried. */
-  async read(statement: pg.QueryConfig): Promise<QueryResult> {
+  read(statement: pg.QueryConfig): Promise<QueryResult> {
+    return this.#repeat((session) => session.run(statement));
+  }
+
+  /** As {@link read}, for several statements in one round trip. */
+  readBatch(statements: readonly Statement[]): Promise<StatementResult[]> {
+    return this.#repeat((session) => session.runBatch(statements));
+  }
+
+  async #repeat<T>(run: (session: PostgresSession) => Promise<T>): Promise<T> {
     for (let lost = 0; ; lost++) {
       const lease = await this.acquire();
       try {
-        return await lease.session.run(statement);
+        return await run(lease.session);
       } catch (error) {
         if (lease.session.isAlive || !lease.isReused || lost === CONNECTIONS) throw error;
       } finally {

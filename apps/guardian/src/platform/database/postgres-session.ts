@@ -4,6 +4,7 @@ import pg from 'pg';
 import { codeOf } from '../system-fault.js';
 import { SerialQueue } from '../tasks/serial-queue.js';
 import { CommitUnknownError, DatabaseUnavailableError, hasClosed } from './database-error.js';
+import { PostgresBatch, type Statement, type StatementResult } from './postgres-batch.js';
 import type { SqlValue } from './reader.js';
 import type { SqlExecutor } from './transaction.js';
 import { TRANSACTION_TIMEOUT } from './write-queue.js';
@@ -41,7 +42,8 @@ const NUMERIC = 1700;
 const FIND_WORKING = `SELECT 1 FROM pg_stat_activity
   WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()
     AND wait_event_type IS DISTINCT FROM 'Client'
-    AND (state = 'disabled' OR state = 'active' AND starts_with($1, query) AND query_start < now() - $2::interval)`;
+    AND (state = 'disabled' OR state = 'active' AND query_start < now() - $2::interval
+      AND EXISTS (SELECT 1 FROM unnest($1::text[]) AS sent WHERE starts_with(sent, query)))`;
 
 function toSafeInteger(text: string): number {
   const value = Number(text);
@@ -56,10 +58,12 @@ const types: Parsers = {
     (oid === INT8 || oid === NUMERIC) && format !== 'binary' ? toSafeInteger : builtIn.getTypeParser(oid, format),
 };
 
+const parserOf = (oid: number) => types.getTypeParser(oid, 'text') as (text: string) => unknown;
+
 const translated = new Map<string, { readonly text: string; readonly name?: string }>();
 
 /** Converts SQL with `?` placeholders to a prepared statement of the driver. */
-export function statementOf(sql: string, params: readonly SqlValue[]): pg.QueryConfig {
+export function statementOf(sql: string, params: readonly SqlValue[]): Statement {
   let statement = translated.get(sql);
   if (statement === undefined) {
     let count = 0;
@@ -125,17 +129,19 @@ export class PostgresSession implements SqlExecutor {
    * @throws DatabaseUnavailableError if the connection is lost.
    */
   run(statement: pg.QueryConfig, maxMs = Number.POSITIVE_INFINITY): Promise<QueryResult> {
-    return this.#statements.run(async () => {
-      if (!this.isAlive) throw this.#lose();
-      const stopWatching = this.#watch(statement.text, maxMs);
-      try {
-        return await this.client.query<Record<string, unknown>>(statement);
-      } catch (error) {
-        throw !this.isAlive || hasClosed(error) ? this.#lose(error) : error;
-      } finally {
-        stopWatching();
-      }
-    });
+    return this.#exchange([statement.text], maxMs, () => this.client.query<Record<string, unknown>>(statement));
+  }
+
+  /** As {@link run}, for several statements in one round trip. If one fails, all do. */
+  runBatch(statements: readonly Statement[], maxMs = Number.POSITIVE_INFINITY): Promise<StatementResult[]> {
+    const send = (): Promise<StatementResult[]> =>
+      new Promise((resolve, reject) => {
+        this.client.query(
+          new PostgresBatch(statements, parserOf, (error, results) => (error ? reject(error) : resolve(results))),
+        );
+      });
+    const texts = statements.map(({ text }) => text);
+    return this.#exchange(texts, maxMs, send);
   }
 
   /**
@@ -174,6 +180,20 @@ export class PostgresSession implements SqlExecutor {
     return this.client.end();
   }
 
+  #exchange<T>(texts: readonly string[], maxMs: number, send: () => Promise<T>): Promise<T> {
+    return this.#statements.run(async () => {
+      if (!this.isAlive) throw this.#lose();
+      const stopWatching = this.#watch(texts, maxMs);
+      try {
+        return await send();
+      } catch (error) {
+        throw !this.isAlive || hasClosed(error) ? this.#lose(error) : error;
+      } finally {
+        stopWatching();
+      }
+    });
+  }
+
   #lose(cause?: unknown): DatabaseUnavailableError {
     this.#failure ??= new DatabaseUnavailableError(cause);
     this.client.connection.stream.destroy();
@@ -186,7 +206,7 @@ export class PostgresSession implements SqlExecutor {
   }
 
   /** Watches a statement until the returned function is called. */
-  #watch(text: string, maxMs: number): () => void {
+  #watch(texts: readonly string[], maxMs: number): () => void {
     const { silenceMs } = this.limits;
     const deadline = performance.now() + maxMs;
     let seen = this.#bytesRead;
@@ -207,7 +227,7 @@ export class PostgresSession implements SqlExecutor {
       const decide = (isWorking: boolean): void => (isWorking ? goOn() : schedule(giveUp, silenceMs / 5));
       if (this.#bytesRead !== seen) goOn();
       else if (performance.now() >= deadline) decide(false);
-      else void isWorkingOn(text, this.url, this.limits).then(decide);
+      else void isWorkingOn(texts, this.url, this.limits).then(decide);
     };
     timer = setTimeout(check, Math.min(silenceMs, maxMs));
     return () => {
@@ -217,8 +237,8 @@ export class PostgresSession implements SqlExecutor {
   }
 }
 
-/** Asks on a new connection whether the server has been running a statement for a while. False if it cannot be reached. */
-async function isWorkingOn(text: string, url: string, { silenceMs }: PostgresLimits): Promise<boolean> {
+/** Asks on a new connection whether the server has been running one of these statements for a while. False if it cannot be reached. */
+async function isWorkingOn(texts: readonly string[], url: string, { silenceMs }: PostgresLimits): Promise<boolean> {
   let client: pg.Client | undefined;
   const close = (): void => void client?.connection.stream.destroy();
   const timer = setTimeout(close, silenceMs);
@@ -227,7 +247,7 @@ async function isWorkingOn(text: string, url: string, { silenceMs }: PostgresLim
     // The pending call reports it too.
     client.on('error', () => undefined);
     await client.connect();
-    const { rows } = await client.query(FIND_WORKING, [text, `${String(silenceMs / 2)} ms`]);
+    const { rows } = await client.query(FIND_WORKING, [texts, `${String(silenceMs / 2)} ms`]);
     await client.end();
     return rows.length > 0;
   } catch (error) {

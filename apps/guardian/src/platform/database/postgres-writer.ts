@@ -4,6 +4,7 @@ import { CommitUnknownError, DatabaseUnavailableError } from './database-error.j
 import type { Lease } from './postgres-pool.js';
 import { type PostgresLimits, type QueryResult, statementOf } from './postgres-session.js';
 import type { SqlValue } from './reader.js';
+import { resultAt, StatementCollector } from './statement-collector.js';
 import type { WriteConnection } from './write-queue.js';
 
 /** Advisory lock that a guardian's single writer holds during a transaction. Migrations use a different one. */
@@ -33,6 +34,13 @@ const END_ABANDONED = `SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_st
 
 /** One write transaction on a borrowed connection. */
 export class PostgresWriter implements WriteConnection {
+  readonly #statements = new StatementCollector((statements) => {
+    const batch = this.#watch(this.lease.session.runBatch(statements, this.limits.writeMs));
+    return statements.map((_, at) => resultAt(batch, at));
+  });
+  /** The savepoint of the current write. */
+  #savepoint = 0;
+
   /** @param onUnknownCommit - Called before `commit` rejects, if the transaction may have been committed. */
   constructor(
     private readonly lease: Lease,
@@ -41,11 +49,11 @@ export class PostgresWriter implements WriteConnection {
   ) {}
 
   async execute(sql: string, params: readonly SqlValue[]): Promise<number> {
-    return (await this.#run(statementOf(sql, params))).rowCount ?? 0;
+    return (await this.#statements.add(statementOf(sql, params))).rowCount;
   }
 
   async query(sql: string, params: readonly SqlValue[]): Promise<unknown[]> {
-    return (await this.#run(statementOf(sql, params))).rows;
+    return (await this.#statements.add(statementOf(sql, params))).rows;
   }
 
   async begin(): Promise<void> {
@@ -63,15 +71,23 @@ export class PostgresWriter implements WriteConnection {
     }
   }
 
-  async nextSavepoint(isFirst: boolean): Promise<void> {
-    await this.#run({ text: isFirst ? 'SAVEPOINT unit' : 'RELEASE unit; SAVEPOINT unit' });
+  /**
+   * Does not wait, so that the savepoint is sent with the write's first statement. A failure is not lost: it aborts the transaction,
+   * and each savepoint has its own name, so the rollback to a missing one fails instead of undoing an earlier write.
+   */
+  nextSavepoint(isFirst: boolean): Promise<void> {
+    const release = isFirst ? [] : [`RELEASE unit_${String(this.#savepoint)}`];
+    for (const text of [...release, `SAVEPOINT unit_${String(++this.#savepoint)}`])
+      this.#statements.add({ text, values: [] }).catch(() => undefined);
+    return Promise.resolve();
   }
 
   async rollbackToSavepoint(): Promise<void> {
-    await this.#run({ text: 'ROLLBACK TO unit' });
+    await this.#run({ text: `ROLLBACK TO unit_${String(this.#savepoint)}` });
   }
 
   async commit(): Promise<void> {
+    this.#statements.flush();
     try {
       await this.lease.session.commit(this.limits.writeMs);
     } catch (error) {
@@ -96,9 +112,14 @@ export class PostgresWriter implements WriteConnection {
     this.lease.release();
   }
 
-  async #run(statement: pg.QueryConfig): Promise<QueryResult> {
+  #run(statement: pg.QueryConfig): Promise<QueryResult> {
+    this.#statements.flush();
+    return this.#watch(this.lease.session.run(statement, this.limits.writeMs));
+  }
+
+  async #watch<T>(running: Promise<T>): Promise<T> {
     try {
-      return await this.lease.session.run(statement, this.limits.writeMs);
+      return await running;
     } catch (error) {
       // After a switchover the address may lead to the new primary, but only for new connections.
       if (codeOf(error) === READ_ONLY) this.lease.session.abandon('the server is read-only');
