@@ -122,6 +122,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /admin/v1/logout | admin | viewer', EMPTY, 'Log out'],
   ['GET /admin/v1/mail | admin | admin', api.mailResponse, 'Get the mail settings and queues'],
   ['PUT /admin/v1/mail | admin | admin', api.mailResponse, 'Set the mail server'],
+  ['POST /admin/v1/mail/check | admin | admin', EMPTY, 'Sign in to the mail server without sending mail'],
   ['POST /admin/v1/mail/test | admin | admin', api.mailTestResponse, 'Send a test mail'],
   ['GET /admin/v1/me | admin | viewer', api.meResponse, 'Get the current operator'],
   ['PUT /admin/v1/me/mail | admin | viewer', EMPTY, 'Set the current operator’s mail address'],

@@ -98,6 +98,7 @@ export const ADMIN_ROUTES = Object.freeze({
   exportLog: route('GET', '/log/export'),
   mail: route('GET', '/mail'),
   setMail: route('PUT', '/mail'),
+  checkMail: route('POST', '/mail/check'),
   testMail: route('POST', '/mail/test'),
   webhook: route('GET', '/webhook'),
   setWebhook: route('PUT', '/webhook'),

@@ -26,6 +26,13 @@ export class MailController {
     return this.mail.set(operator, request);
   }
 
+  @Post('check')
+  @HttpCode(204)
+  @RateLimit('login')
+  check(): Promise<void> {
+    return this.mail.check();
+  }
+
   @Post('test')
   @HttpCode(200)
   @RateLimit('login')

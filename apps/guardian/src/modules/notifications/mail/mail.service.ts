@@ -78,20 +78,33 @@ export class MailService {
    * @throws ProblemError MAIL_NOT_SET, or MAIL_REFUSED with the server's reply.
    */
   async test(operator: OperatorCaller, to: string): Promise<number> {
-    const settings = await this.settings.find();
-    if (settings === null) throw mailProblem('MAIL_NOT_SET', 'configure a mail server first');
-    try {
-      const text = 'Your Wardkeep node sent this test email, so its mail settings work.\n';
-      await this.smtp.send(settings, { to, subject: 'Wardkeep: Test email', text });
-    } catch (error) {
-      if (!(error instanceof MailError)) throw error;
-      throw mailProblem('MAIL_REFUSED', `mail server: ${error.message}`);
-    }
+    const text = 'Your Wardkeep node sent this test email, so its mail settings work.\n';
+    await this.#withServer((settings) => this.smtp.send(settings, { to, subject: 'Wardkeep: Test email', text }));
     await this.database.write(async (tx) => {
       await this.queues.retry(tx);
       await this.audit.record(tx, operator, 'mail.test', to);
     });
     return this.clock.now();
+  }
+
+  /**
+   * Connects and signs in to the mail server. Sends and changes nothing.
+   *
+   * @throws ProblemError as {@link test}.
+   */
+  check(): Promise<void> {
+    return this.#withServer((settings) => this.smtp.verify(settings));
+  }
+
+  async #withServer(use: (settings: MailSettings) => Promise<void>): Promise<void> {
+    const settings = await this.settings.find();
+    if (settings === null) throw mailProblem('MAIL_NOT_SET', 'configure a mail server first');
+    try {
+      await use(settings);
+    } catch (error) {
+      if (!(error instanceof MailError)) throw error;
+      throw mailProblem('MAIL_REFUSED', `mail server: ${error.message}`);
+    }
   }
 
   /** The stored password is never sent to a different server, whose operator would learn it. */

@@ -19,6 +19,8 @@ export interface Mail {
 
 /** Timeout for each step of the SMTP session. */
 const TIMEOUT_MS = 15_000;
+/** Shorter, because an operator is waiting. Some servers delay their greeting by six seconds. */
+const VERIFY_TIMEOUT_MS = 10_000;
 
 /** A message was not accepted. The error's text is safe to store and to show to operators. */
 export class MailError extends Error {
@@ -41,9 +43,44 @@ export class SmtpClient {
 
   /** @throws MailError with the server's reply or the network error. */
   async send(settings: MailSettings, { hidden = {}, ...mail }: Mail): Promise<void> {
+    const { transport, secrets } = await this.#createTransport(settings, TIMEOUT_MS);
+    const { from } = settings;
+    try {
+      // Given as objects, so that nodemailer does not read a name or an address as a list.
+      const to = { name: '', address: mail.to };
+      const headers = { 'Auto-Submitted': 'auto-generated' };
+      await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers });
+    } catch (error) {
+      // The cause is left out because its text is not redacted.
+      const redacted = new Map([...secrets, ...spellingsOf(hidden)]);
+      const failure = describeFailure(error, redacted);
+      if (!needsSmtpUtf8(mail.to) || !isSyntaxRejection(error)) throw new MailError(failure, isMailboxRejection(error));
+      throw new MailError(`${failure} (this address needs a mail server that supports SMTPUTF8)`, false);
+    } finally {
+      transport.close();
+    }
+  }
+
+  /**
+   * Connects, negotiates TLS and signs in as {@link send} does, but sends nothing.
+   *
+   * @throws MailError with the server's reply or the network error.
+   */
+  async verify(settings: MailSettings): Promise<void> {
+    const { transport, secrets } = await this.#createTransport(settings, VERIFY_TIMEOUT_MS);
+    try {
+      await transport.verify();
+    } catch (error) {
+      throw new MailError(describeFailure(error, new Map(secrets)), false);
+    } finally {
+      transport.close();
+    }
+  }
+
+  /** Also returns each form of the password with its placeholder. AUTH PLAIN and AUTH LOGIN send it in base64. */
+  async #createTransport({ host, port, security, user, password }: MailSettings, timeoutMs: number) {
     // Loaded lazily, because most nodes send no mail.
     const { createTransport } = await import('nodemailer');
-    const { host, port, security, user, password, from } = settings;
     const pass = password === null ? '' : this.settings.open(password);
     const transport = createTransport({
       host,
@@ -54,27 +91,14 @@ export class SmtpClient {
       ignoreTLS: security === 'none',
       tls: { minVersion: 'TLSv1.2' },
       ...(user === '' ? {} : { auth: { user, pass } }),
-      connectionTimeout: TIMEOUT_MS,
-      greetingTimeout: TIMEOUT_MS,
-      socketTimeout: TIMEOUT_MS,
+      connectionTimeout: timeoutMs,
+      greetingTimeout: timeoutMs,
+      socketTimeout: timeoutMs,
       disableFileAccess: true,
       disableUrlAccess: true,
     });
-    try {
-      // Given as objects, so that nodemailer does not read a name or an address as a list.
-      const to = { name: '', address: mail.to };
-      const headers = { 'Auto-Submitted': 'auto-generated' };
-      await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers });
-    } catch (error) {
-      // The cause is left out because its text is not redacted. AUTH PLAIN and AUTH LOGIN send the password in base64.
-      const secrets = pass === '' ? [] : [base64(`\0${user}\0${pass}`), base64(pass), pass];
-      const redacted = new Map([...secrets.map((text) => [text, '[password]'] as const), ...spellingsOf(hidden)]);
-      const failure = describeFailure(error, redacted);
-      if (!needsSmtpUtf8(mail.to) || !isSyntaxRejection(error)) throw new MailError(failure, isMailboxRejection(error));
-      throw new MailError(`${failure} (this address needs a mail server that supports SMTPUTF8)`, false);
-    } finally {
-      transport.close();
-    }
+    const secrets = pass === '' ? [] : [base64(`\0${user}\0${pass}`), base64(pass), pass];
+    return { transport, secrets: secrets.map((text) => [text, '[password]'] as const) };
   }
 }
 
