@@ -5,11 +5,10 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import { isLoopback, type NodeConfig } from '../config/node-config.js';
 import { withPrivateFiles } from '../files/private-files.js';
 import { loadCertificate } from '../config/tls-files.js';
-import { StartError } from '../start-error.js';
-import { codeOf, toStartError } from '../system-fault.js';
 import { MAX_BODY_MS } from './body-stream.js';
 import type { ConnectionLimits } from './connection-limits.js';
 import { shedEarly } from './load-shedding.js';
+import { listen } from './listen.js';
 import { type ListenerName, tagRequest } from './request-context.js';
 import type { RequestQueue } from './request-queue.js';
 
@@ -102,13 +101,9 @@ export class Listeners {
     };
     const server = withTls ? this.#createTls(listener) : createServer(SERVER_OPTIONS, listener);
     if (name !== 'console') this.limits.guard(server);
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', (cause) => reject(toListenError(name, cause)));
-      server.listen(where, resolve);
-    });
+    const port = await listen(server, name, where);
     this.#servers.push(server);
-    const address = server.address();
-    return typeof address === 'object' ? (address?.port ?? 0) : 0;
+    return port;
   }
 
   #createTls(listener: RequestListener): TlsServer {
@@ -118,26 +113,5 @@ export class Listeners {
     );
     this.#tlsServers.push(server);
     return server;
-  }
-}
-
-/** Converts a listen failure into an error with advice for the operator. */
-function toListenError(name: ListenerName, cause: Error): Error {
-  switch (codeOf(cause)) {
-    case 'EADDRINUSE':
-      return new StartError('PORT_IN_USE', `port of the ${name} listener is used by another program`, { cause });
-    case 'EADDRNOTAVAIL':
-    case 'EAFNOSUPPORT':
-    case 'ENOTFOUND':
-    case 'EAI_AGAIN':
-      return new StartError('ADDRESS_UNAVAILABLE', `host of the ${name} listener is not an address of this machine`, {
-        cause,
-      });
-    case 'EACCES': {
-      const what = 'ports below 1024 need root or CAP_NET_BIND_SERVICE, and a socket needs a writable folder';
-      return new StartError('ACCESS_DENIED', `${name} listener cannot open: ${what}`, { cause });
-    }
-    default:
-      return toStartError(cause, `${name} listener cannot open`);
   }
 }
