@@ -67,8 +67,8 @@ function commandSection(command: Command): string[] {
 }
 
 function guardianUsage(): string {
-  const [main] = sourcesOf('apps/guardian/src/main.ts', /./);
-  const usage = main && findDeclaration(main, 'USAGE');
+  const [file] = sourcesOf('apps/guardian/src/usage.ts', /./);
+  const usage = file && findDeclaration(file, 'USAGE');
   return required((usage && findNodes(usage, ts.isStringLiteralLike)[0]?.text) ?? '', 'wardkeep-guardian');
 }
 

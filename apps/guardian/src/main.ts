@@ -10,56 +10,7 @@ import { removeTemporaryOnSignal } from './platform/files/temporary-files.js';
 import { StartError } from './platform/start-error.js';
 import { codeOf, toStartError } from './platform/system-fault.js';
 import { describeDatabase } from './platform/database/database-url.js';
-
-const USAGE = `usage: wardkeep-guardian COMMAND --dir DIR [options]
-
-Runs and maintains a Wardkeep guardian node.
-
-Commands:
-  init      create a node in DIR, and print its database and setup code
-  start     run the node
-  migrate   apply pending database migrations and exit
-  backup    write a share file, a backup of this guardian's keys and data
-  restore   restore a guardian from a share file into DIR
-
-Options of every command:
-  --dir DIR             the node's data folder
-  -h, --help            print this help
-
-Options of init, and of restore into a new folder:
-  --name NAME           the guardian's name (restore takes it from the share file)
-  --url URL             the URL at which clients and other guardians reach the node
-  --contact TEXT        how owners can contact the guardian (default: the URL)
-  --public-host HOST    address of the public listener (default: 127.0.0.1)
-  --public-port PORT    port of the public listener (default: the URL's port; 8420 behind a proxy)
-  --admin-host HOST     address of the admin listener (default: 127.0.0.1)
-  --admin-port PORT     port of the admin listener (default: 8421; any free port for a loopback URL)
-  --tls-cert FILE       PEM certificate chain; requires --tls-key
-  --tls-key FILE        PEM private key, unencrypted
-  --behind-proxy        a reverse proxy terminates TLS; trust its X-Forwarded-For header
-  --log-level LEVEL     silent, fatal, error, warn, info (default), debug or trace
-  --root-key FILE       init only: copy this root key, to add a process to an existing guardian
-
-Options of start:
-  --public-port PORT    override the port in node.json
-  --admin-port PORT     override the port in node.json
-
-Options of backup:
-  --out FILE_OR_FOLDER  where to write the share file; an existing file is never overwritten
-
-Options of restore:
-  --file FILE           the share file
-  --check               verify the file without restoring it
-  --replace NAME        confirm overwriting the guardian NAME in DIR, even if data would be lost
-
-backup and restore read the passphrase from standard input, as one line of text. Empty input means no encryption.
-
-Environment:
-  WARDKEEP_DIR          default for --dir
-  DATABASE_URL          PostgreSQL connection URL; without it, the node uses a SQLite file in DIR
-  WARDKEEP_PORTAL_APP   folder of the built portal
-  WARDKEEP_ADMIN_APP    folder of the built admin app
-`;
+import { USAGE } from './usage.js';
 
 const text = { type: 'string' } as const;
 const OPTIONS = {
@@ -71,6 +22,7 @@ const OPTIONS = {
   'public-port': text,
   'admin-host': text,
   'admin-port': text,
+  'metrics-port': text,
   'tls-cert': text,
   'tls-key': text,
   'root-key': text,
@@ -220,7 +172,7 @@ async function start(values: Values): Promise<void> {
   // V8 otherwise lets the heap grow to four times its live size, and long jobs such as a reshare always get there. It reads this flag
   // after each full collection.
   setFlagsFromString('--heap-growing-percent=30');
-  const config = await loadConfig(optionsOf(values));
+  const config = await loadConfig({ ...optionsOf(values), metricsPort: portOf(values['metrics-port']) });
   const { startNode } = await import('./node/start-node.js');
   const { createLog } = await import('./platform/logging/logger.js');
   const log = createLog(config.file.logLevel);
@@ -251,7 +203,21 @@ async function migrate(values: Values): Promise<void> {
   await migrateNode(config, createLog(config.file.logLevel));
 }
 
-const COMMANDS: Readonly<Record<string, (values: Values) => Promise<void>>> = { init, start, migrate, backup, restore };
+async function doctor(values: Values): Promise<void> {
+  const { diagnoseNode } = await import('./node/doctor/diagnose-node.js');
+  const diagnosis = await diagnoseNode(optionsOf(values));
+  // A check that ran out of time may still hold a connection, which would keep the process alive.
+  process.stdout.write(`${escapeControls(JSON.stringify(diagnosis))}\n`, () => process.exit(diagnosis.ok ? 0 : 1));
+}
+
+const COMMANDS: Readonly<Record<string, (values: Values) => Promise<void>>> = {
+  init,
+  start,
+  migrate,
+  doctor,
+  backup,
+  restore,
+};
 
 async function main(): Promise<void> {
   const { values, positionals } = parseCommand(process.argv.slice(2));

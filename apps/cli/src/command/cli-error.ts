@@ -16,6 +16,8 @@ export const CLI_ERROR_CODES = Object.freeze({
   NODE_NOT_RUNNING: EXIT.failed,
   /** The node process exited unexpectedly. */
   NODE_EXITED: EXIT.failed,
+  /** `guardian doctor` found a problem. */
+  NODE_UNHEALTHY: EXIT.failed,
   /** Another program uses the port. */
   PORT_IN_USE: EXIT.failed,
   /** The node's response is late, too large, or does not match its schema. */

@@ -43,6 +43,31 @@ export async function runNodeProgram(
   return output;
 }
 
+/** Above the sum of the time limits of all checks. Only a hung disk can exceed it. */
+const DOCTOR_TIMEOUT_MS = 90_000;
+
+/**
+ * Runs `wardkeep-guardian doctor`, which prints its report even when it exits with a failure.
+ *
+ * @returns the report, which is JSON
+ * @throws CliError NODE_EXITED, NodeStartError if there is no report
+ */
+export async function runNodeDoctor(folder: string, signal: AbortSignal): Promise<string> {
+  const child = spawn(process.execPath, [findProgram(), 'doctor', '--dir', folder], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: DOCTOR_TIMEOUT_MS,
+    killSignal: 'SIGKILL',
+    signal,
+  });
+  const errors = collectLines(child);
+  let output = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
+  await once(child, 'close');
+  if (output.endsWith('\n')) return output;
+  if (!child.killed) throw failureOf(await errors);
+  throw new CliError('NODE_EXITED', `the checks did not finish in time: check the disk that holds ${folder}`);
+}
+
 /** A node whose listeners are open. */
 export interface StartedNode {
   readonly pid: number;

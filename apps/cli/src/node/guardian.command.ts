@@ -24,6 +24,7 @@ import { addSealCommands } from '../seal/seal.command.js';
 import { addShareFileCommands } from '../share-files/share-file.command.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
+import { addDoctorCommand } from './doctor.command.js';
 import { runNodeProgram, startNodeProgram } from './guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './init-options.js';
 import { DIR_OPTION, dirField, nodeFolder, consoleOf } from './node-console.js';
@@ -69,8 +70,8 @@ export function addGuardianCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'start',
     summary: 'run a node in the foreground, logging to standard error',
-    options: { ...DIR_OPTION, ...PORT_OPTIONS },
-    schema: z.strictObject({ dir: dirField, publicPort: portField, adminPort: portField }),
+    options: { ...DIR_OPTION, ...PORT_OPTIONS, '--metrics-port <port>': 'serve Prometheus metrics on this port' },
+    schema: z.strictObject({ dir: dirField, publicPort: portField, adminPort: portField, metricsPort: portField }),
     async run({ options: { dir, ...ports }, terminal, signal, report }) {
       const folder = resolve(nodeFolder(dir));
       const log = (line: string): void => terminal.err(`${line}\n`);
@@ -192,6 +193,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
     },
   });
 
+  addDoctorCommand(group, session);
   addHealthCommands(group, session);
   addSealCommands(group, session);
   addKeySourceCommands(group, session);

@@ -36,6 +36,30 @@ export function parseJsonFile<T>(
   what: string,
   { allowsRepeatedKeys = false } = {},
 ): T {
+  const { content, explain } = readJsonFile(bytes, what, allowsRepeatedKeys);
+  const parsed = schema.safeParse(content);
+  if (parsed.success) return parsed.data;
+  // A misspelt key also makes the right one missing, and is the better clue.
+  const { issues } = parsed.error;
+  throw explain(issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0]);
+}
+
+/**
+ * As {@link parseJsonFile}, but lists every violation of the schema, and returns the unvalidated content.
+ *
+ * @throws ProtocolError TEXT_INVALID if the file is not JSON
+ */
+export function checkJsonFile(
+  bytes: Uint8Array,
+  schema: z.ZodType,
+  what: string,
+  { allowsRepeatedKeys = false } = {},
+): { readonly content: unknown; readonly faults: readonly string[] } {
+  const { content, explain } = readJsonFile(bytes, what, allowsRepeatedKeys);
+  return { content, faults: (schema.safeParse(content).error?.issues ?? []).map((issue) => explain(issue).message) };
+}
+
+function readJsonFile(bytes: Uint8Array, what: string, allowsRepeatedKeys: boolean) {
   // Text that is copied from a web page or an email is often indented with no-break spaces.
   const text = parseTextFile(bytes, what).replace(/^[\p{Zs}\t\ufeff]+/gmu, ' ');
   if (text.trim() === '') throw new ProtocolError('TEXT_INVALID', `${what} is empty`);
@@ -53,11 +77,8 @@ export function parseJsonFile<T>(
   const repeated = allowsRepeatedKeys ? null : findRepeatedKey(root);
   if (repeated !== null) throw invalid(repeated.offset, `${String(repeated.value)} appears twice`);
 
-  const parsed = schema.safeParse(parseChecked(text, what));
-  if (parsed.success) return parsed.data;
-  // A misspelt key also makes the right one missing, and is the better clue.
-  const { issues } = parsed.error;
-  throw invalid(...describeIssue(root, issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0]));
+  const explain = (issue: z.core.$ZodIssue | undefined): ProtocolError => invalid(...describeIssue(root, issue));
+  return { content: parseChecked(text, what), explain };
 }
 
 /** The engine has the last word on what is JSON. Its message is dropped, because it quotes the file. */

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { NodeSetup } from '@wardkeep/protocol';
 import { defaultAdminPort, defaultPublicPort } from '../../platform/config/default-ports.js';
 import { type NodeConfig, NodeFile } from '../../platform/config/node-config.js';
+import { quoted } from '../../platform/files/shell-word.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 
 /** Folder of a node that runs from `deploy/Dockerfile`. */
@@ -12,6 +13,7 @@ const HOST = '127.0.0.1';
 /** Settings in `node.json` that have no command-line option. */
 const WRITTEN = [
   'adminUrl',
+  'metrics',
   'guardianNetworks',
   'rateLimits',
   'loopbackRateFactor',
@@ -59,7 +61,3 @@ function writtenMembers(file: NodeFile): Record<string, unknown> {
     WRITTEN.filter((member) => !isDeepStrictEqual(file[member], plain[member])).map((member) => [member, file[member]]),
   );
 }
-
-/** Quotes a word for a POSIX shell. */
-const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;

@@ -12,6 +12,7 @@ import { parseDatabaseUrl } from '../database/database-url.js';
 import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';
 
+const METRICS_HOST = '127.0.0.1';
 const port = z.int().min(0).max(65535);
 const listener = z.strictObject({
   /** Address to bind. Any but a loopback address requires `tls` or `behindProxy`. */
@@ -37,6 +38,15 @@ export const NodeFile = z.strictObject({
   public: listener,
   /** The listener for this guardian's operators. */
   admin: listener,
+  /** The listener for Prometheus metrics. Without it, the node collects none. */
+  metrics: z
+    .strictObject({
+      /** Address to bind. The listener has no TLS and no sign-in, so use loopback or a private network. */
+      host: z.string().min(1).default(METRICS_HOST),
+      /** TCP port; 0 picks a free one. */
+      port,
+    })
+    .optional(),
   /** External URL of the admin listener, if operators reach it through a proxy or tunnel. */
   adminUrl: z.url({ protocol: /^https?$/ }).optional(),
   /** Private networks, in CIDR notation, in which other guardians may be contacted. Leave it empty on a public node. */
@@ -106,6 +116,8 @@ export type StartOptions = {
   readonly databaseUrl?: string | undefined;
   readonly publicPort?: number | undefined;
   readonly adminPort?: number | undefined;
+  /** Turns the metrics listener on, if `node.json` does not. */
+  readonly metricsPort?: number | undefined;
   /** Folders of the built web apps, if they are not next to this package. */
   readonly portalApp?: string | undefined;
   readonly adminApp?: string | undefined;
@@ -115,6 +127,7 @@ export type StartOptions = {
 const builtApp = (name: string): string => fileURLToPath(new URL(`../../../../${name}/dist`, import.meta.url));
 
 export const CONFIG_FILE = 'node.json';
+export const CONSOLE_SOCKET = 'node.sock';
 
 export function isLoopback(host: string): boolean {
   const bare = host.replace(/^\[|\]$/g, '').toLowerCase();
@@ -146,10 +159,9 @@ export class NodeConfig {
     this.portalApp = resolve(options.portalApp ?? builtApp('portal'));
     this.adminApp = resolve(options.adminApp ?? builtApp('admin'));
     this.emergencyPage = join(builtApp('portal/emergency'), 'index.html');
-    this.database = options.databaseUrl
-      ? { provider: 'postgresql', url: parseDatabaseUrl(options.databaseUrl) }
-      : { provider: 'sqlite', path: join(this.folder, 'guardian.db') };
-    assertEncrypted(file);
+    this.database = locateDatabase(options);
+    const [insecure] = listInsecureSettings(file);
+    if (insecure !== undefined) throw insecure;
     assertSameEngine(file, this.database);
     assertSocketFits(this.consoleSocket);
   }
@@ -186,7 +198,7 @@ export class NodeConfig {
 
   /** Unix socket of the console. */
   get consoleSocket(): string {
-    return join(this.folder, 'node.sock');
+    return join(this.folder, CONSOLE_SOCKET);
   }
 
   /** Makes a path from `node.json`, which is relative to the data folder, absolute. */
@@ -195,19 +207,27 @@ export class NodeConfig {
   }
 }
 
-function assertEncrypted(file: NodeFile): void {
-  if (!isNodeUrl(file.publicUrl)) {
-    throw new StartError('TLS_REQUIRED', 'publicUrl must be https unless its host is 127.0.0.1, localhost or [::1]');
-  }
-  if (file.tls !== undefined || file.behindProxy) return;
-  for (const name of ['public', 'admin'] as const) {
-    if (!isLoopback(file[name].host)) {
-      throw new StartError('TLS_REQUIRED', `${name} listener on a non-loopback address needs tls files or behindProxy`);
-    }
-  }
+/** @throws StartError `DATABASE_URL_INVALID`. */
+export function locateDatabase({ folder, databaseUrl }: StartOptions): DatabaseLocation {
+  return databaseUrl
+    ? { provider: 'postgresql', url: parseDatabaseUrl(databaseUrl) }
+    : { provider: 'sqlite', path: resolve(folder, 'guardian.db') };
 }
 
-function assertSameEngine({ database }: NodeFile, { provider }: DatabaseLocation): void {
+/** Lists the settings that would let a password or a claim cross a network unencrypted. Absent ones are not judged. */
+export function listInsecureSettings(file: Partial<NodeFile>): StartError[] {
+  const faults: string[] = [];
+  if (file.publicUrl !== undefined && !isNodeUrl(file.publicUrl))
+    faults.push('publicUrl must be https unless its host is 127.0.0.1, localhost or [::1]');
+  for (const name of ['public', 'admin'] as const) {
+    const host = file[name]?.host;
+    if (file.tls === undefined && file.behindProxy === false && host !== undefined && !isLoopback(host))
+      faults.push(`${name} listener on a non-loopback address needs tls files or behindProxy`);
+  }
+  return faults.map((fault) => new StartError('TLS_REQUIRED', fault));
+}
+
+export function assertSameEngine({ database }: Pick<NodeFile, 'database'>, { provider }: DatabaseLocation): void {
   if (database === undefined || database === provider) return;
   const todo =
     database === 'postgresql'
@@ -219,7 +239,7 @@ function assertSameEngine({ database }: NodeFile, { provider }: DatabaseLocation
 /** `sun_path` without its terminator. The system would truncate a longer path and create the socket elsewhere. */
 const SOCKET_PATH_BYTES = process.platform === 'linux' ? 107 : 103;
 
-function assertSocketFits(path: string): void {
+export function assertSocketFits(path: string): void {
   const excess = Buffer.byteLength(path) - SOCKET_PATH_BYTES;
   if (excess <= 0) return;
   throw new StartError('PATH_INVALID', `path of the folder is ${excess} bytes too long for the socket in it: ${path}`);
@@ -227,22 +247,30 @@ function assertSocketFits(path: string): void {
 
 /** @throws StartError `NOT_INITIALISED` without a `node.json`, `CONFIG_INVALID`, `TLS_REQUIRED`. */
 export async function loadConfig(options: StartOptions): Promise<NodeConfig> {
-  const path = join(options.folder, CONFIG_FILE);
-  const bytes = await readFile(path).catch((cause: unknown) => {
-    if (codeOf(cause) !== 'ENOENT') throw toStartError(cause, 'configuration cannot be read');
-    const isBegun = existsSync(join(options.folder, 'root.key'));
-    const what = isBegun ? 'init was interrupted: run the same init again' : 'run init first';
-    throw new StartError('NOT_INITIALISED', `${path} does not exist: ${what}`, { cause });
-  });
-  const file = parseNodeFile(bytes, path);
+  const file = parseNodeFile(await readConfigFile(options.folder), join(options.folder, CONFIG_FILE));
+  const { metricsPort } = options;
   return new NodeConfig(
     {
       ...file,
       public: { ...file.public, port: options.publicPort ?? file.public.port },
       admin: { ...file.admin, port: options.adminPort ?? file.admin.port },
+      ...(metricsPort === undefined
+        ? {}
+        : { metrics: { host: file.metrics?.host ?? METRICS_HOST, port: metricsPort } }),
     },
     options,
   );
+}
+
+/** @throws StartError `NOT_INITIALISED`, or a file system error. */
+export function readConfigFile(folder: string): Promise<Buffer> {
+  const path = join(folder, CONFIG_FILE);
+  return readFile(path).catch((cause: unknown) => {
+    if (codeOf(cause) !== 'ENOENT') throw toStartError(cause, 'configuration cannot be read');
+    const isBegun = existsSync(join(folder, 'root.key'));
+    const what = isBegun ? 'init was interrupted: run the same init again' : 'run init first';
+    throw new StartError('NOT_INITIALISED', `${path} does not exist: ${what}`, { cause });
+  });
 }
 
 function parseNodeFile(bytes: Uint8Array, path: string): NodeFile {

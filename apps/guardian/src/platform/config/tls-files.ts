@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls';
 import { findText } from '@wardkeep/protocol';
 import { StartError } from '../start-error.js';
 import { toStartError } from '../system-fault.js';
-import type { NodeConfig } from './node-config.js';
+import type { NodeConfig, NodeFile } from './node-config.js';
 
 type Certificate = { readonly cert: Buffer; readonly key: Buffer; readonly minVersion: 'TLSv1.2' };
 
@@ -14,7 +14,9 @@ type Certificate = { readonly cert: Buffer; readonly key: Buffer; readonly minVe
  * @returns Null if the node does not terminate TLS itself.
  * @throws StartError `TLS_INVALID`, or a file system error.
  */
-export function loadCertificate(config: NodeConfig): Certificate | null {
+export function loadCertificate(
+  config: Pick<NodeConfig, 'resolve'> & { readonly file: Pick<NodeFile, 'tls'> },
+): Certificate | null {
   const { tls } = config.file;
   if (tls === undefined) return null;
   const cert = read(config.resolve(tls.certFile));

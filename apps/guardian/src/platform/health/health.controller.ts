@@ -1,16 +1,21 @@
+import { randomUUID } from 'node:crypto';
 import { Controller, Get, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import { Access } from '../http/access.js';
+import { PROCESS_HEADER } from './process-header.js';
 import { ReadinessService } from './readiness.service.js';
 
 /** Liveness and readiness endpoints for load balancers and supervisors. */
 @Controller('health')
 @Access({ listener: 'every', who: 'anyone' })
 export class HealthController {
+  readonly #processId = randomUUID();
+
   constructor(private readonly readiness: ReadinessService) {}
 
   @Get('live')
-  live(): { status: string } {
+  live(@Res({ passthrough: true }) response: Response): { status: string } {
+    response.setHeader(PROCESS_HEADER, this.#processId);
     return { status: 'live' };
   }
 

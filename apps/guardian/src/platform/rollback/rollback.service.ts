@@ -19,6 +19,11 @@ const StartFile = z.strictObject({
   count: z.int().positive(),
 });
 
+const START_FILE = 'starts.json';
+
+/** @throws StartError `CONFIG_INVALID` if the file is damaged. */
+export const findStartFile = (folder: string) => findJsonFile(join(folder, START_FILE), StartFile);
+
 const ROLLBACK_SETTING = 'database-put-back';
 /** The stored marker of a rollback or restore. */
 const RollbackNote = z.strictObject({
@@ -148,7 +153,7 @@ export class RollbackService implements OnModuleInit, BeforeApplicationShutdown 
 
   /** Compares the two counters without writing anything. */
   async #compare(): Promise<void> {
-    const known = await findJsonFile(this.#file, StartFile);
+    const known = await findStartFile(this.config.folder);
     this.#isNoted = (await this.settings.find(ROLLBACK_SETTING)) !== null;
     const inDatabase = known === null ? 0 : Number((await this.settings.find(`starts/${known.folder}`)) ?? 0);
     this.#isRolledBack = this.#isNoted || inDatabase < (known?.count ?? 0);
@@ -156,7 +161,7 @@ export class RollbackService implements OnModuleInit, BeforeApplicationShutdown 
 
   /** Compares the two counters, then increments both. */
   async raise(): Promise<void> {
-    const known = await findJsonFile(this.#file, StartFile);
+    const known = await findStartFile(this.config.folder);
     const folder = known?.folder ?? encodeBase64url(this.rng.bytes(16));
     const inFile = known?.count ?? 0;
     const count = await this.database.write((tx) => this.#raiseWithin(tx, folder, inFile));
@@ -165,7 +170,7 @@ export class RollbackService implements OnModuleInit, BeforeApplicationShutdown 
 
   /** Several processes may share it. */
   get #file(): string {
-    return join(this.config.folder, 'starts.json');
+    return join(this.config.folder, START_FILE);
   }
 
   async #raiseWithin(tx: Tx, folder: string, inFile: number): Promise<number> {

@@ -33,7 +33,7 @@ function keyOf(encrypted: Uint8Array): { readonly key: Uint8Array; readonly name
 }
 
 /** The file has a line `NAME COPY` for each secret. */
-function readCopies(config: NodeConfig): ReadonlyMap<string, string> {
+function readCopies(config: Pick<NodeConfig, 'resolve'>): ReadonlyMap<string, string> {
   try {
     const lines = readFileSync(config.resolve(FILE), 'utf8').matchAll(/^(\S+) (\S+)$/gm);
     return new Map([...lines].map(([, name = '', copy = '']) => [name, copy]));
@@ -60,7 +60,7 @@ export async function saveAlertSecrets(config: NodeConfig, secrets: readonly Ale
 @Injectable()
 export class AlertKeystore extends Keystore {
   constructor(
-    private readonly config: NodeConfig,
+    @Inject(NodeConfig) private readonly config: Pick<NodeConfig, 'resolve'>,
     database: Database,
     @Inject(RNG) rng: Rng,
   ) {

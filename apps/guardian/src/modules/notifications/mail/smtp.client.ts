@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { domainToASCII, domainToUnicode } from 'node:url';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { parseMailSender } from '@wardkeep/protocol';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
@@ -37,7 +37,7 @@ export class MailError extends Error {
 @Injectable()
 export class SmtpClient {
   constructor(
-    private readonly config: NodeConfig,
+    @Inject(NodeConfig) private readonly config: { readonly file: Pick<NodeConfig['file'], 'publicUrl'> },
     private readonly settings: MailSettingsRepository,
   ) {}
 

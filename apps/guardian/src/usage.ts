@@ -1,0 +1,52 @@
+/** The help of `wardkeep-guardian`. */
+export const USAGE = `usage: wardkeep-guardian COMMAND --dir DIR [options]
+
+Runs and maintains a Wardkeep guardian node.
+
+Commands:
+  init      create a node in DIR, and print its database and setup code
+  start     run the node
+  migrate   apply pending database migrations and exit
+  doctor    check the node, running or not, and print the findings as JSON
+  backup    write a share file, a backup of this guardian's keys and data
+  restore   restore a guardian from a share file into DIR
+
+Options of every command:
+  --dir DIR             the node's data folder
+  -h, --help            print this help
+
+Options of init, and of restore into a new folder:
+  --name NAME           the guardian's name (restore takes it from the share file)
+  --url URL             the URL at which clients and other guardians reach the node
+  --contact TEXT        how owners can contact the guardian (default: the URL)
+  --public-host HOST    address of the public listener (default: 127.0.0.1)
+  --public-port PORT    port of the public listener (default: the URL's port; 8420 behind a proxy)
+  --admin-host HOST     address of the admin listener (default: 127.0.0.1)
+  --admin-port PORT     port of the admin listener (default: 8421; any free port for a loopback URL)
+  --tls-cert FILE       PEM certificate chain; requires --tls-key
+  --tls-key FILE        PEM private key, unencrypted
+  --behind-proxy        a reverse proxy terminates TLS; trust its X-Forwarded-For header
+  --log-level LEVEL     silent, fatal, error, warn, info (default), debug or trace
+  --root-key FILE       init only: copy this root key, to add a process to an existing guardian
+
+Options of start:
+  --public-port PORT    override the port in node.json
+  --admin-port PORT     override the port in node.json
+  --metrics-port PORT   serve Prometheus metrics on this port, on loopback unless node.json names a host
+
+Options of backup:
+  --out FILE_OR_FOLDER  where to write the share file; an existing file is never overwritten
+
+Options of restore:
+  --file FILE           the share file
+  --check               verify the file without restoring it
+  --replace NAME        confirm overwriting the guardian NAME in DIR, even if data would be lost
+
+backup and restore read the passphrase from standard input, as one line of text. Empty input means no encryption.
+
+Environment:
+  WARDKEEP_DIR          default for --dir
+  DATABASE_URL          PostgreSQL connection URL; without it, the node uses a SQLite file in DIR
+  WARDKEEP_PORTAL_APP   folder of the built portal
+  WARDKEEP_ADMIN_APP    folder of the built admin app
+`;
