@@ -18,6 +18,7 @@ const JOINS = new Map([
   // These are the early format's tables of the same names.
   ['early-format/early-rows.repository.ts', ['backups', 'federation_configs', 'node_keys']],
   ['backups/health/shared-id.repository.ts', ['statements']],
+  ['monitoring/metrics/stored-counts.repository.ts', ['backups', 'claims', 'outbox']],
   ['monitoring/usage.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
   ['backups/storage/backup.repository.ts', ['owners']],
   [

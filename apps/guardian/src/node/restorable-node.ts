@@ -44,6 +44,11 @@ export class RestorableNode {
     return this.#restoring ?? this.#current.node.app;
   }
 
+  /** Null during a restore, which closes it and opens another. */
+  get database(): Database | null {
+    return this.#restoring === null ? this.#current.database : null;
+  }
+
   get isSealed(): boolean {
     return this.#current.node.isSealed;
   }

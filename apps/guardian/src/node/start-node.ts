@@ -1,5 +1,6 @@
 import type { INestApplication } from '@nestjs/common';
 import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto';
+import type { MetricsResources, NodeMetrics } from '../modules/monitoring/metrics/node-metrics.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
@@ -29,7 +30,7 @@ export type StartOverrides = {
 export type RunningNode = {
   /** The current application. It is replaced when the node is sealed, unsealed or restored. */
   readonly app: INestApplication;
-  readonly ports: Ports;
+  readonly ports: Ports & { readonly metrics?: number };
   /** The queue of the public listener. */
   readonly requests: RequestQueue;
   /** Reloads the TLS files and the reloadable settings of `node.json`. Bad files are logged and ignored. */
@@ -60,15 +61,23 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
     await cryptoReady();
     const requests = new RequestQueue(warnOfShedding(log));
     await node.start();
-    const listeners = new Listeners(config, node.handler, connections, requests);
-    const ports = await listeners.open(lock !== null);
+    const metrics = await createMetrics(config, node, { requests, log });
+    const listeners = new Listeners(config, metrics?.handler ?? node.handler, connections, requests);
+    const closeListeners = async (): Promise<void> => {
+      await listeners.close();
+      await metrics?.close();
+    };
+    const ports = await openListeners(listeners, metrics, lock !== null).catch(async (error: unknown) => {
+      await closeListeners();
+      throw error;
+    });
     const { name, publicUrl } = config.file;
     log.info({ name, publicUrl, ports, sealed: node.isSealed, pid: process.pid }, 'listening');
     const snapshotExpiry = startSnapshotExpiry(config.database, clock, log);
     let stopping: Promise<void> | undefined;
     const stop = async (): Promise<void> => {
       node.announceStop();
-      await listeners.close();
+      await closeListeners();
       await node.stop();
       await snapshotExpiry.stop();
       lock?.release();
@@ -88,6 +97,27 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
     lock?.release();
     throw toStartError(cause, 'node cannot start');
   }
+}
+
+/** With metrics off, their code is not loaded and requests do not pass through it. */
+async function createMetrics(
+  { file }: NodeConfig,
+  node: RestorableNode,
+  resources: MetricsResources,
+): Promise<NodeMetrics | null> {
+  if (file.metrics === undefined) return null;
+  const metrics = await import('../modules/monitoring/metrics/node-metrics.js');
+  return new metrics.NodeMetrics(file.metrics, node, resources);
+}
+
+async function openListeners(
+  listeners: Listeners,
+  metrics: NodeMetrics | null,
+  withConsole: boolean,
+): Promise<RunningNode['ports']> {
+  // First, because the console socket tells other programs that the node has started.
+  const optional = metrics === null ? {} : { metrics: await metrics.open() };
+  return { ...(await listeners.open(withConsole)), ...optional };
 }
 
 async function prepareDatabase(config: NodeConfig, lock: FolderLock | null, log: Log, clock: Clock): Promise<Database> {
