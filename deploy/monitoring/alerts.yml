@@ -1,0 +1,159 @@
+# Prometheus alert rules for Wardkeep nodes (docs/operations/monitoring.md). They expect the scrape job "wardkeep".
+groups:
+  - name: wardkeep-node
+    rules:
+      - alert: WardkeepNodeDown
+        expr: up{job="wardkeep"} == 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The node does not respond
+          description: Run "wardkeep guardian doctor" on its machine.
+
+      - alert: WardkeepNotScraped
+        expr: absent(up{job="wardkeep"})
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Prometheus scrapes no Wardkeep node
+          description: Name the scrape job "wardkeep", and check its targets.
+
+      - alert: WardkeepNodeNotReady
+        expr: wardkeep_ready == 0 unless wardkeep_sealed == 1
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: The node is not ready
+          description: Run "wardkeep guardian doctor". The node lacks its database or its peers, or was restored.
+
+      - alert: WardkeepRestarting
+        expr: changes(process_start_time_seconds{job="wardkeep"}[1h]) > 3
+        labels: { severity: warning }
+        annotations:
+          summary: The node keeps restarting
+          description: Read the node's log, and look for out-of-memory kills in the system log.
+
+      - alert: WardkeepMetricsIncomplete
+        expr: min by (job, instance) (wardkeep_collector_success) == 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: The node cannot read its own state
+          description: Check its database. Other alerts may be missing meanwhile.
+
+      - alert: WardkeepInternalErrors
+        expr: sum by (job, instance) (increase(wardkeep_http_requests_total{status="500"}[15m])) > 5
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Requests fail with internal errors
+          description: Search the node's log for "request failed".
+
+      - alert: WardkeepOverloaded
+        expr: rate(wardkeep_http_requests_shed_total[5m]) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The node is rejecting requests under load
+          description: Find the source of the traffic, or give the node more processor time.
+
+  # The node raises a condition only after its cause has lasted, so these rules need no "for".
+  - name: wardkeep-conditions
+    rules:
+      - alert: WardkeepNodeSealed
+        expr: wardkeep_condition{condition="node-sealed"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: This node is sealed
+          description: Unseal it in the admin app, or with "wardkeep guardian unseal". Until then it serves no one.
+
+      - alert: WardkeepQuorumLost
+        expr: wardkeep_condition{condition="quorum-lost"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: Too few guardians are available for a recovery
+          description: Check this node's network, then contact the operators of the unavailable guardians. Restore a lost node from its share file.
+
+      - alert: WardkeepQuorumAtRisk
+        expr: wardkeep_condition{condition="quorum-at-risk"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: The federation has no guardian to spare
+          description: Bring the unavailable guardians back, or replace them in a reshare while a quorum remains.
+
+      - alert: WardkeepDamagedBackups
+        expr: wardkeep_condition{condition="damaged-backups"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: Stored data is damaged
+          description: Check the disk. The node repairs what it can from other guardians; a damaged share needs a repair refresh.
+
+      - alert: WardkeepDiskSpace
+        expr: wardkeep_condition{condition="disk-space"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: The disk is nearly full
+          description: Free some space or enlarge the disk. When it is full, the node rejects new backups and claims.
+
+      - alert: WardkeepCertificateExpiry
+        expr: wardkeep_condition{condition="certificate-expiry"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: The TLS certificate expires soon or has expired
+          description: Renew the certificate, then reload the proxy or the node that serves it. Check why automatic renewal failed.
+
+      - alert: WardkeepPeerDown
+        expr: wardkeep_condition{condition="peer-down"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Another guardian is unavailable
+          description: Contact its operator. If the guardian is gone for good, replace it in a reshare.
+
+      - alert: WardkeepUnderReplicatedBackups
+        expr: wardkeep_condition{condition="under-replicated-backups"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Some backups are under-replicated
+          description: Agree to the repair refresh, and ask the other operators to do the same.
+
+      - alert: WardkeepIncompleteRecords
+        expr: wardkeep_condition{condition="incomplete-records"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Some records are incomplete
+          description: The node fetches them from the other guardians. Check that those are available and run the current release.
+
+      - alert: WardkeepStalledReshare
+        expr: wardkeep_condition{condition="stalled-reshare"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: A reshare has stalled
+          description: See what the reshare is waiting for. Answer its question, contact the guardians that it names, or abort it.
+
+      - alert: WardkeepStaleShareFile
+        expr: wardkeep_condition{condition="stale-share-file"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: This node has no current share file
+          description: Make a share file and keep it away from this machine. Schedule share files, or fix the folder of the schedule.
+
+      - alert: WardkeepUndeliveredNotifications
+        expr: wardkeep_condition{condition="undelivered-notifications"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Notifications are not being delivered
+          description: Read the last error, correct the mail or webhook settings, and send a test email. Owners may be missing warnings.
+
+      - alert: WardkeepClockSkew
+        expr: wardkeep_condition{condition="clock-skew"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: The guardians' clocks differ
+          description: Turn on time synchronisation (NTP) on the machine whose clock is wrong.
+
+      - alert: WardkeepVersionSkew
+        expr: wardkeep_condition{condition="version-skew"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: The guardians run different releases
+          description: Upgrade the nodes that run the older release, one at a time.
