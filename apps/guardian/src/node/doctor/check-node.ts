@@ -60,6 +60,8 @@ function describeReadiness(checks: Readonly<Record<string, boolean>>): Finding {
       ...failed('The node is running, but sealed.', CONDITIONS['node-sealed'].remedy),
       condition: 'node-sealed',
     };
+  if (checks.restored === false)
+    return failed('The node is restoring a share file.', 'Run doctor again once the restore has ended.');
   if (checks.running === false) return failed('The node is shutting down.', 'Start it again once it has stopped.');
   if (checks.database === false)
     return failed('The node is running, but cannot use its database.', "See the database check and the node's log.");
