@@ -39,6 +39,7 @@ describe('when deploy/ is listed', () => {
       'Caddyfile',
       'Dockerfile',
       'compose.yaml',
+      'monitoring',
       'nginx-first-certificate.conf',
       'nginx.conf',
       'wardkeep-guardian.service',
