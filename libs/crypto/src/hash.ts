@@ -1,8 +1,7 @@
 /** SHA-2, HMAC and HKDF. */
 import { hkdf } from '@noble/hashes/hkdf.js';
-import { hmac } from '@noble/hashes/hmac.js';
-import { sha256 as nobleSha256, sha512 as nobleSha512 } from '@noble/hashes/sha2.js';
-import { sha256 as hashSha256, sha512 as hashSha512 } from '#sha2';
+import { sha512 as nobleSha512 } from '@noble/hashes/sha2.js';
+import { hmacSha256 as macSha256, sha256 as hashSha256, sha512 as hashSha512 } from '#sha2';
 import { concatBytes, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 
@@ -26,7 +25,7 @@ function joined(parts: readonly Uint8Array[]): Uint8Array {
 
 /** HMAC-SHA-256 (RFC 2104). Compare results with `equalBytes`. */
 export function hmacSha256(key: Uint8Array, message: Uint8Array): Bytes {
-  return hmac(nobleSha256, key, message);
+  return macSha256(key, message);
 }
 
 /**

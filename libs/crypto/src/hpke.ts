@@ -3,6 +3,7 @@ import { Chacha20Poly1305 } from '@hpke/chacha20poly1305';
 import { CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
 import { concatBytes, requireLength, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
+import { hmacSha256 } from './hash.js';
 import { drawBytes, type Rng } from './rng.js';
 import { SecretBytes } from './secret-bytes.js';
 import { readyCurve } from './ready.js';
@@ -10,10 +11,33 @@ import { readyCurve } from './ready.js';
 const KEY_BYTES = 32;
 const TAG_BYTES = 16;
 
+type KdfInput = Parameters<HkdfSha256['extract']>[0];
+
+const bytesOf = (input: KdfInput): Uint8Array =>
+  ArrayBuffer.isView(input) ? new Uint8Array(input.buffer, input.byteOffset, input.byteLength) : new Uint8Array(input);
+
+/** HKDF (RFC 5869) for the key schedule. WebCrypto would import a key and wait for another thread at each of five steps. */
+class InlineHkdfSha256 extends HkdfSha256 {
+  /** An empty salt needs no special case, because HMAC pads its key with zeros. */
+  override async extract(salt: KdfInput, ikm: KdfInput): Promise<ArrayBuffer> {
+    return hmacSha256(bytesOf(salt), bytesOf(ikm)).buffer;
+  }
+
+  override async extractAndExpand(salt: KdfInput, ikm: KdfInput, info: KdfInput, length: number): Promise<ArrayBuffer> {
+    // The suite derives nothing longer than one block.
+    if (length > this.hashSize) return super.extractAndExpand(salt, ikm, info, length);
+    const key = hmacSha256(bytesOf(salt), bytesOf(ikm));
+    const block = hmacSha256(key, concatBytes(bytesOf(info), Uint8Array.of(1)));
+    const output = block.slice(0, length);
+    for (const used of [key, block]) used.fill(0);
+    return output.buffer;
+  }
+}
+
 /** HPKE base mode, single shot (RFC 9180): DHKEM(X25519, HKDF-SHA256), HKDF-SHA256, ChaCha20-Poly1305. */
 const suite = new CipherSuite({
   kem: new DhkemX25519HkdfSha256(),
-  kdf: new HkdfSha256(),
+  kdf: new InlineHkdfSha256(),
   aead: new Chacha20Poly1305(),
 });
 

@@ -72,6 +72,9 @@ describe('parseCanonical', () => {
     '{"a":1,"a":1}',
     '{"a":1,"a":2}',
     '{"b":1,"a":1}',
+    '[{"a":{"c":1,"b":1}}]',
+    '{"9":1,"10":1}',
+    '{"\uffff":1,"\ud83d\ude00":1}',
     '{ "a":1}',
     '[1, 2]',
     '1.0',
@@ -87,6 +90,10 @@ describe('parseCanonical', () => {
 
   it.each(['-0', '0.5', '9007199254740993', '1e400', '"\\ud800"'])('throws JSON_UNSUPPORTED for %j', (given) => {
     expect(() => parseCanonical(given)).toThrow(coded('JSON_UNSUPPORTED'));
+  });
+
+  it.each(['{"10":1,"9":1}', '{"":1,"1":{"!":1,"0":1}}', '{"toJSON":1}'])('accepts %s', (given) => {
+    expect(parseCanonical(given)).toEqual(JSON.parse(given));
   });
 
   it('keeps a key named __proto__ a key', () => {

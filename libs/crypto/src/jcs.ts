@@ -32,8 +32,18 @@ export function parseCanonical(text: string): unknown {
   } catch {
     throw new CryptoError('JSON_NOT_CANONICAL', 'text is not json');
   }
-  if (canonicalize(value) !== text) throw new CryptoError('JSON_NOT_CANONICAL', 'json text is not in canonical form');
+  requireSupported(value, 0);
+  // With its keys in order, the built-in serialiser gives the canonical form several times faster (RFC 8785 §3.2.2).
+  const canonical = hasSortedKeys(value) ? JSON.stringify(value) : serialize(value);
+  if (canonical !== text) throw new CryptoError('JSON_NOT_CANONICAL', 'json text is not in canonical form');
   return value;
+}
+
+/** False also for some canonical texts, because JavaScript lists integer-like keys first. */
+function hasSortedKeys(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  const keys = Array.isArray(value) ? [] : Object.keys(value);
+  return keys.every((key, at) => at === 0 || (keys[at - 1] ?? '') < key) && Object.values(value).every(hasSortedKeys);
 }
 
 function requireSupported(value: unknown, depth: number): void {

@@ -4,6 +4,9 @@ import type { Bytes } from '../bytes.js';
 /** A hash function of FIPS 180-4. */
 export type Sha2 = (message: Uint8Array) => Bytes;
 
+/** HMAC (RFC 2104). */
+export type Hmac = (key: Uint8Array, message: Uint8Array) => Bytes;
+
 /** An incremental hash. */
 export interface RunningHash {
   update(bytes: Uint8Array): void;

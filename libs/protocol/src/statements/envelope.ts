@@ -105,7 +105,8 @@ export function assembleEnvelope<T extends StatementType>(
   if (utf8(text).length > LIMITS.statementBytes) {
     throw new ProtocolError('STATEMENT_TOO_LARGE', `statement must be at most ${LIMITS.statementBytes} bytes`);
   }
-  return { id: statementId(body), body, signatures, text } as unknown as ParsedStatement<T>;
+  const id = encodeBase64url(sha256(signingBytesIn(text, body.type)));
+  return { id, body, signatures, text } as unknown as ParsedStatement<T>;
 }
 
 /**
@@ -131,7 +132,7 @@ export function parseEnvelope(text: string): ParsedStatement {
   const { body } = raw as { body: { type: string; version: unknown } };
   if (body.version !== 1) throw new ProtocolError('UNSUPPORTED_VERSION', 'statement version must be 1');
   const checked = checkBody(body);
-  const bytes = utf8(`wardkeep/1/${checked.type}\n${bodyTextOf(text)}`);
+  const bytes = signingBytesIn(text, checked.type);
   const id = encodeBase64url(sha256(bytes)) as StatementId;
   return memoizeSigningBytes({ id, body: checked, signatures, text }, bytes);
 }
@@ -177,9 +178,9 @@ function memoizeSigningBytes(statement: ParsedStatement, bytes: Uint8Array): Par
   return statement;
 }
 
-/** Slices the body out of a canonical envelope. `body` sorts first, and no signature can contain the delimiter. */
-function bodyTextOf(canonical: string): string {
-  return canonical.slice('{"body":'.length, canonical.lastIndexOf(',"signatures":['));
+/** Slices {@link signingBytes} out of a canonical envelope. `body` sorts first, and no signature can contain the delimiter. */
+function signingBytesIn(canonical: string, type: StatementType): Uint8Array {
+  return utf8(`wardkeep/1/${type}\n${canonical.slice('{"body":'.length, canonical.lastIndexOf(',"signatures":['))}`);
 }
 
 function checkBody(body: { type: string }): AnyBody {

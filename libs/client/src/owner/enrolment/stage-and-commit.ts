@@ -16,7 +16,7 @@ import {
   type JoinedFederation,
 } from '../../internal/index.js';
 import { stage } from './stage.js';
-import { saveBackup, saveCommit, versionOf } from './stored-enrolment.js';
+import { saveBackup, saveCommit } from './stored-enrolment.js';
 
 /** Result of an enrolment or rotation. */
 export interface EnrolmentResult {
@@ -78,7 +78,7 @@ export async function stageAndCommit(
   const { guardians } = federation.config;
   const need = receiptsNeeded(federation, options);
   const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need));
-  const entry = await saveCommit(context, federation, stored, staging.receipts);
+  const entry = await saveCommit(context, federation, stored, staging);
   const committing = await withProgress(context, 'commit', () => commit(context, federation, entry));
   await saveBackup(context, entry);
   const holders = entry.receipts.map(({ index }) => index);
@@ -86,7 +86,7 @@ export async function stageAndCommit(
   return {
     backupId: entry.backupId,
     backupVersion: entry.backupVersion,
-    manifestId: versionOf(entry).manifestId,
+    manifestId: staging.version.manifestId,
     holders,
     missing,
     isUnderHeld: missing.length > 0,

@@ -1,6 +1,13 @@
 /** The first phase of an enrolment: each guardian verifies and stores its parts and signs a receipt. */
 import { decodeBase64url } from '@wardkeep/crypto';
-import { parseEnvelopeOf, ProtocolError, signInviteUse, verifyReceipt, type Receipt } from '@wardkeep/protocol';
+import {
+  parseEnvelopeOf,
+  ProtocolError,
+  signInviteUse,
+  verifyReceipt,
+  type BackupVersion,
+  type Receipt,
+} from '@wardkeep/protocol';
 import {
   collect,
   getFederationState,
@@ -21,6 +28,7 @@ const GRACE_MS = 3000;
 export const LATEST_NUMBER_FIELDS = ['latestVersion', 'latestPolicy'] as const;
 
 interface Staging {
+  readonly version: BackupVersion;
   readonly receipts: readonly Receipt[];
   readonly outcomes: readonly Outcome<unknown>[];
 }
@@ -43,7 +51,7 @@ export async function stage(
     verifyReceipt(receipt, membership, version, { ...inForce, index }),
   );
   // A signed commit fixes its set of receipts. A second commit would be an equivocation.
-  if (stored.commit !== null) return { receipts: known, outcomes: [] };
+  if (stored.commit !== null) return { version, receipts: known, outcomes: [] };
   const held = new Set(stored.receipts.map(({ index }) => index));
   const { token } = getFederationState(await readState(context), federation.federationId);
   const common = {
@@ -106,7 +114,7 @@ export async function stage(
     await saveReceipts(context, stored, receipts);
     throw failureOf(need, receipts.length, outcomes);
   }
-  return { receipts, outcomes };
+  return { version, receipts, outcomes };
 }
 
 const needsOwnerProof = (outcome: Outcome<unknown>): boolean =>

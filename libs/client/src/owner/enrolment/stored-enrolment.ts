@@ -25,14 +25,14 @@ export async function saveCommit(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredEnrolment,
-  receipts: readonly Receipt[],
+  { version, receipts }: { readonly version: BackupVersion; readonly receipts: readonly Receipt[] },
 ): Promise<StoredEnrolment> {
   if (stored.commit !== null) return stored;
   const { config } = federation;
   const owner = getOwnerKey(await readState(context), stored);
   const common = { config, ownerKey: owner.key, issuedAt: context.clock.now() };
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
-  const signed = signCommit(versionOf(stored), receipts, parcels, common);
+  const signed = signCommit(version, receipts, parcels, common);
   const entry = { ...withReceipts(stored, receipts), commit: signed.text as string };
   await replace(context, entry);
   return entry;
