@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
@@ -52,6 +53,23 @@ describe('when a request is sent to another node', () => {
     });
     const unended = transport.send({ method: 'POST', url, body: encodeBodyWhole({}), ...LIMITS, timeoutMs: 300 });
     await expect(unended).rejects.toMatchObject({ code: 'PEER_TIMEOUT' });
+  });
+
+  it('throws PEER_TIMEOUT for every request under a signal that aborts, also those that wait for a socket', async () => {
+    const stop = new AbortController();
+    const url = await serve(() => stop.abort());
+    const send = () => transport.send({ method: 'GET', url, ...LIMITS, signal: stop.signal });
+    const results = await Promise.allSettled(Array.from({ length: 12 }, send));
+    expect(results).toMatchObject(Array(12).fill({ reason: { code: 'PEER_TIMEOUT' } }));
+    await expect(send()).rejects.toMatchObject({ code: 'PEER_TIMEOUT' });
+    expect(getEventListeners(stop.signal, 'abort')).toEqual([]);
+  });
+
+  it('throws CONNECTION_FAILED when the connection closes within the body', async () => {
+    const url = await serve((_, response) => response.write('{', () => response.destroy()));
+    await expect(transport.send({ method: 'GET', url, ...LIMITS })).rejects.toMatchObject({
+      code: 'CONNECTION_FAILED',
+    });
   });
 
   it('throws ANSWER_TOO_LARGE', async () => {

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { performance } from 'node:perf_hooks';
@@ -28,11 +29,9 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
 
   override async send(request: PeerRequest): Promise<PeerResponse> {
     const started = performance.now();
-    const signals = [AbortSignal.timeout(request.timeoutMs), ...(request.signal === undefined ? [] : [request.signal])];
-    const signal = AbortSignal.any(signals);
+    const limit = new ExchangeLimit(request);
     try {
-      const response = await this.#start(request, signal);
-      const bytes = await readBody(response, request.maxResponseBytes);
+      const { response, bytes } = await this.#exchange(request, limit);
       const elapsedMs = Math.round(performance.now() - started);
       const isJson = /^application\/([a-z]+\+)?json\b/.test(response.headers['content-type'] ?? '');
       const body = isJson ? parseJson(bytes) : undefined;
@@ -42,9 +41,11 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
       const { host } = new URL(request.url);
       if (cause instanceof AddressForbiddenError)
         throw new PeerUnreachableError('ADDRESS_REFUSED', `${host} resolves to ${cause.message}`, { cause });
-      const code = signal.aborted ? 'PEER_TIMEOUT' : 'CONNECTION_FAILED';
+      const code = limit.isReached ? 'PEER_TIMEOUT' : 'CONNECTION_FAILED';
       const why = cause instanceof Error ? cause.message : 'unknown error';
       throw new PeerUnreachableError(code, `${host} does not respond: ${why}`, { cause });
+    } finally {
+      limit.clear();
     }
   }
 
@@ -53,37 +54,86 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
     this.#https.destroy();
   }
 
-  #start(request: PeerRequest, signal: AbortSignal): Promise<IncomingMessage> {
+  #exchange(request: PeerRequest, limit: ExchangeLimit): Promise<{ response: IncomingMessage; bytes: Buffer }> {
     const { method, url, headers = {}, body } = request;
     const isTls = url.startsWith('https:');
     const content =
       body === undefined ? {} : { 'content-type': body.type, 'content-length': String(body.bytes.length) };
-    this.#addresses.requireLiteral(new URL(url).hostname);
+    const target = new URL(url);
+    this.#addresses.requireLiteral(target.hostname);
+    request.signal?.throwIfAborted();
     const options: RequestOptions = {
       method,
-      signal,
       lookup: this.#addresses.lookup,
       agent: isTls ? this.#https : this.#http,
       headers: { accept: 'application/json', ...headers, ...content },
     };
     return new Promise((resolve, reject) => {
-      const sent = (isTls ? httpsRequest : httpRequest)(url, options, resolve);
+      const sent = (isTls ? httpsRequest : httpRequest)(target, options, (response) => {
+        readBody(response, request.maxResponseBytes).then((bytes) => resolve({ response, bytes }), reject);
+      });
       sent.on('error', reject);
+      // Rejected directly, because a request that still waits for a socket reports no error until it gets one.
+      limit.onReached((error) => {
+        reject(error);
+        sent.destroy(error);
+      });
       sent.end(body?.bytes);
     });
   }
 }
 
-async function readBody(response: IncomingMessage, maxBytes: number): Promise<Buffer> {
-  const gathered = new GrowingBuffer(maxBytes);
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    if (gathered.bytes.length + chunk.length > maxBytes) {
-      response.destroy();
-      throw new PeerUnreachableError('ANSWER_TOO_LARGE', `peer response must be at most ${maxBytes} bytes`);
-    }
-    gathered.add(chunk);
+/** The timeout and abort signal of one request. `AbortSignal.timeout` and `any` would cost more than its signature. */
+class ExchangeLimit {
+  readonly #signal: AbortSignal | undefined;
+  readonly #timer: NodeJS.Timeout;
+  readonly #onAbort = (): void => this.#reach('the request was aborted');
+  #listener: (error: Error) => void = () => undefined;
+  #isTimedOut = false;
+
+  constructor({ timeoutMs, signal }: PeerRequest) {
+    this.#signal = signal;
+    this.#timer = setTimeout(() => {
+      this.#isTimedOut = true;
+      this.#reach(`no response within ${timeoutMs} ms`);
+    }, timeoutMs).unref();
+    // One signal may cover a request to each of fifty peers, which Node.js would report as a leak.
+    if (signal !== undefined) setMaxListeners(0, signal);
+    signal?.addEventListener('abort', this.#onAbort);
   }
-  return gathered.bytes;
+
+  get isReached(): boolean {
+    return this.#isTimedOut || this.#signal?.aborted === true;
+  }
+
+  onReached(listener: (error: Error) => void): void {
+    this.#listener = listener;
+  }
+
+  clear(): void {
+    clearTimeout(this.#timer);
+    this.#signal?.removeEventListener('abort', this.#onAbort);
+  }
+
+  #reach(why: string): void {
+    this.#listener(new Error(why));
+  }
+}
+
+function readBody(response: IncomingMessage, maxBytes: number): Promise<Buffer> {
+  const gathered = new GrowingBuffer(maxBytes);
+  return new Promise((resolve, reject) => {
+    response.on('data', (chunk: Buffer) => {
+      if (gathered.bytes.length + chunk.length <= maxBytes) gathered.add(chunk);
+      else {
+        reject(new PeerUnreachableError('ANSWER_TOO_LARGE', `peer response must be at most ${maxBytes} bytes`));
+        response.destroy();
+      }
+    });
+    response.on('end', () => resolve(gathered.bytes));
+    // Node.js also emits this when the connection closes before the body is complete.
+    response.on('error', reject);
+  });
 }
 
 function parseJson(bytes: Buffer): unknown {

@@ -112,9 +112,10 @@ export class QuorumReadService {
   /** Waits for all peers, but only briefly once enough have responded. Late responses are still processed. */
   async #readFromAll(peers: readonly number[], query: Query, needed: number): Promise<number> {
     let responded = 0;
+    const signal = AbortSignal.timeout(PEER_TIMEOUT_MS);
     await new Promise<void>((resolve) => {
       const reads = peers.map(async (peer) => {
-        if (!(await this.#readFrom(peer, query))) return;
+        if (!(await this.#readFrom(peer, query, signal))) return;
         responded += 1;
         if (responded === needed) setTimeout(resolve, GRACE_MS).unref();
       });
@@ -124,9 +125,8 @@ export class QuorumReadService {
   }
 
   /** Fetches and accepts all statements that one peer has and this node lacks. Returns whether it reached the end. */
-  async #readFrom(peer: number, { body, taking }: Query): Promise<boolean> {
+  async #readFrom(peer: number, { body, taking }: Query, signal: AbortSignal): Promise<boolean> {
     try {
-      const signal = AbortSignal.timeout(PEER_TIMEOUT_MS);
       let after = 0;
       for (let page = 0; page < MAX_PAGES; page += 1) {
         const response = await this.peers.post(peer, '/peer/v1/bearing', { ...body, after }, { signal });
