@@ -9,14 +9,16 @@ export type OverrideRow = RowOf<typeof OVERRIDE>;
 const overridesOf = (backupId: string, ownerKey: string) =>
   selectRows('owner_key_overrides').where('backup_id', '=', backupId).where('owner_key', '=', ownerKey);
 const selectOfKey = precompile(overridesOf);
+const selectOfBackups = precompile((backupIds: readonly string[], kind: ClaimKind) =>
+  selectRows('owner_key_overrides').where('backup_id', 'in', backupIds).where('kind', '=', kind),
+);
 
 /** Owner keys that q guardians have overridden, and from when. One row per key, backup and kind of claim. */
 @Injectable()
 export class OwnerKeyOverrideRepository {
   async list(reader: Reads, backupIds: readonly string[], kind: ClaimKind): Promise<OverrideRow[]> {
     if (backupIds.length === 0) return [];
-    const query = selectRows('owner_key_overrides').where('backup_id', 'in', backupIds).where('kind', '=', kind);
-    return reader.all(query, OVERRIDE);
+    return reader.all(selectOfBackups(backupIds, kind), OVERRIDE);
   }
 
   find(reader: Reads, backupId: string, ownerKey: string, kind: ClaimKind): Promise<OverrideRow | null> {

@@ -7,7 +7,7 @@ import {
   retirementDueAt,
   type StatementId,
 } from '@wardkeep/protocol';
-import { columnsOf, countRows, kysely, selectRows } from '../../../platform/database/index.js';
+import { columnsOf, countRows, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 import { liveVersions, queries, UNINDEXED_STATUS } from './backup-queries.js';
 import {
@@ -35,6 +35,9 @@ const MAX_OWNED = 64;
 const IDS_PER_PAGE = 2000;
 
 const committed = kysely.selectFrom('backups').where('status', '=', 'committed');
+const selectCommitted = precompile((backupIds: readonly string[]) =>
+  committed.select(columnsOf(COMMITTED)).where('backup_id', 'in', backupIds),
+);
 const committedByKey = kysely.selectFrom('backups').where(UNINDEXED_STATUS, '=', 'committed');
 
 /** Backup versions with their statements and status. A row outlives its content, so that no version number is reused. */
@@ -87,7 +90,7 @@ export class BackupRepository {
 
   /** Committed versions of some backups, under any identity. */
   listCommitted(reader: Reads, backupIds: readonly string[]): Promise<RowOf<typeof COMMITTED>[]> {
-    return reader.all(committed.select(columnsOf(COMMITTED)).where('backup_id', 'in', backupIds));
+    return reader.all(selectCommitted(backupIds));
   }
 
   /** Sorted ids of all committed versions. Paged, because a row costs several times the memory of its id. */

@@ -2,7 +2,7 @@
 // (`spend`). That is what enforces the guess limit.
 import { Injectable } from '@nestjs/common';
 import { type AttemptFields, type Path, PATHS, statementIdField } from '@wardkeep/protocol';
-import { countRows, insertIfAbsent, kysely, selectRows, TABLES } from '../../../platform/database/index.js';
+import { countRows, insertIfAbsent, kysely, precompile, selectRows, TABLES } from '../../../platform/database/index.js';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 
 const ATTEMPT = { ...TABLES.attempts.columns, path: PATHS } as const;
@@ -16,8 +16,15 @@ interface CounterRow {
   readonly ticketId: string | null;
 }
 
-const insertCounter = (manifestId: string, path: Path, limit: number) =>
-  insertIfAbsent('attempts', { manifest_id: manifestId, path, last: 0, guess_limit: limit });
+const selectCounter = precompile((manifestId: string, path: Path) =>
+  selectRows('attempts').where('manifest_id', '=', manifestId).where('path', '=', path),
+);
+const countSuccesses = precompile((manifestId: string, path: Path) =>
+  countRows('attempt_successes').where('manifest_id', '=', manifestId).where('path', '=', path),
+);
+const insertCounter = precompile((manifestId: string, path: Path, limit: number) =>
+  insertIfAbsent('attempts', { manifest_id: manifestId, path, last: 0, guess_limit: limit }),
+);
 const updateCounter = (manifestId: string, path: Path) =>
   kysely.updateTable('attempts').where('manifest_id', '=', manifestId).where('path', '=', path);
 /** Updates a counter only if this attempt is its last. */
@@ -26,14 +33,29 @@ const updateLast = ({ manifestId, path, attempt, claimId, alphaDigest }: Attempt
     .where('last', '=', attempt)
     .where('claim_id', '=', claimId)
     .where('alpha_digest', '=', alphaDigest);
+const spendAttempt = precompile((fields: AttemptFields, ticketId: string | null) => {
+  const { manifestId, path, attempt, claimId, alphaDigest, configId } = fields;
+  return updateCounter(manifestId, path)
+    .set({ last: attempt, alpha_digest: alphaDigest, config_id: configId, claim_id: claimId, ticket_id: ticketId })
+    .where('last', '<', attempt);
+});
+const insertSuccess = precompile((manifestId: string, path: Path, attempt: number) => {
+  const spent = kysely
+    .selectFrom('attempts')
+    .select((eb) => ['manifest_id', 'path', eb.cast(eb.val(attempt), 'integer').as('attempt')])
+    .where('manifest_id', '=', manifestId)
+    .where('path', '=', path)
+    .where('last', '>=', attempt);
+  const insert = kysely.insertInto('attempt_successes').columns(['manifest_id', 'path', 'attempt']).expression(spent);
+  return insert.onConflict((oc) => oc.doNothing());
+});
 
 /** One counter for each path of a version, across claims and epochs. */
 @Injectable()
 export class GuessCounterRepository {
   /** @returns Null before the first attempt and the first unlock. */
   async find(reader: Reads, manifestId: string, path: Path): Promise<CounterRow | null> {
-    const query = selectRows('attempts').where('manifest_id', '=', manifestId).where('path', '=', path);
-    const row = await reader.first(query, ATTEMPT);
+    const row = await reader.first(selectCounter(manifestId, path), ATTEMPT);
     if (row === null) return null;
     const { last, guess_limit: limit, ticket_id: ticketId, alpha_digest: alphaDigest } = row;
     if (row.config_id === null || row.claim_id === null || alphaDigest === null)
@@ -45,7 +67,7 @@ export class GuessCounterRepository {
 
   /** Counts the attempts that a release proved correct. */
   countSuccesses(reader: Reads, manifestId: string, path: Path): Promise<number> {
-    return reader.scalar(countRows('attempt_successes').where('manifest_id', '=', manifestId).where('path', '=', path));
+    return reader.scalar(countSuccesses(manifestId, path));
   }
 
   /**
@@ -56,16 +78,8 @@ export class GuessCounterRepository {
    * @returns Whether the number was still unspent on this node.
    */
   async spend(tx: Tx, attempt: AttemptFields, limit: number, ticketId: string | null): Promise<boolean> {
-    const { manifestId, path, claimId, alphaDigest, configId } = attempt;
-    await tx.run(insertCounter(manifestId, path, limit));
-    const changes = {
-      last: attempt.attempt,
-      alpha_digest: alphaDigest,
-      config_id: configId,
-      claim_id: claimId,
-      ticket_id: ticketId,
-    };
-    return (await tx.run(updateCounter(manifestId, path).set(changes).where('last', '<', attempt.attempt))) === 1;
+    await tx.run(insertCounter(attempt.manifestId, attempt.path, limit));
+    return (await tx.run(spendAttempt(attempt, ticketId))) === 1;
   }
 
   /** Adds this node's ticket to an attempt that a quorum has spent. True if it was the last and had no ticket. */
@@ -93,13 +107,6 @@ export class GuessCounterRepository {
 
   /** Records a spent attempt as successful: a signature by the claim key proves knowledge of the memorable information. */
   async addSuccess(tx: Tx, manifestId: string, path: Path, attempt: number): Promise<void> {
-    const spent = kysely
-      .selectFrom('attempts')
-      .select((eb) => ['manifest_id', 'path', eb.cast(eb.val(attempt), 'integer').as('attempt')])
-      .where('manifest_id', '=', manifestId)
-      .where('path', '=', path)
-      .where('last', '>=', attempt);
-    const insert = kysely.insertInto('attempt_successes').columns(['manifest_id', 'path', 'attempt']).expression(spent);
-    await tx.run(insert.onConflict((oc) => oc.doNothing()));
+    await tx.run(insertSuccess(manifestId, path, attempt));
   }
 }
