@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
-import { enrolment, largeFederation } from './enrolment/section.js';
+import { enrolment, fifteenGuardians, fiftyGuardians, headlineLatency } from './enrolment/section.js';
 import { runSections } from './frame/run-sections.js';
+import type { Section } from './frame/section.js';
 import { formatTable } from './frame/table.js';
 import { antiEntropy, scrub } from './health/section.js';
 import { hostile } from './hostile/section.js';
@@ -24,14 +25,14 @@ import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
 import { throughput } from './throughput/section.js';
 
+/** The goals of docs/benchmarks.md, in about five minutes. */
+const HEADLINE = [headlineLatency, fifteenGuardians, loadHeadline];
 const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, stored, shares, reshare, peers, hostile];
-/** Many nodes on a small machine take longer than a quick look may. */
-const SECTIONS = [...QUICK_SECTIONS, largeFederation(15), largeFederation(50)];
-/** Run only when they are named. */
+/** Every group that takes minutes rather than hours. */
+const STANDARD_SECTIONS = [...QUICK_SECTIONS, fifteenGuardians, fiftyGuardians];
 const ALL_SECTIONS = [
-  ...SECTIONS,
+  ...new Set([...HEADLINE, ...STANDARD_SECTIONS]),
   load,
-  loadHeadline,
   scrub,
   antiEntropy,
   reshareOfNodes,
@@ -43,16 +44,20 @@ const ALL_SECTIONS = [
   millionShares,
   slowLine,
 ];
-const NAMES = ALL_SECTIONS.map(({ name }) => name).join(', ');
-const USAGE = `usage: npm run bench -- [NAME]… [--quick] [--check] [--json FILE]
+const namesOf = (sections: readonly Section[]): string => sections.map(({ name }) => name).join(', ');
+const NAMES = namesOf(ALL_SECTIONS);
+const USAGE = `usage: npm run bench -- [NAME]… [--standard] [--quick] [--check] [--json FILE]
+
+Without a name, it measures the headline figures in about five minutes: ${namesOf(HEADLINE)}
 
   NAME          one group of figures: ${NAMES}
-  --quick       fewer samples and smaller sizes
+  --standard    these groups, in about half an hour: ${namesOf(STANDARD_SECTIONS)}
+  --quick       fewer samples and smaller sizes; without a name, the standard groups except guardians-*
   --check       exit 1 when a goal is not met
   --json FILE   write every figure to FILE
 `;
-const FULL_MS = 25 * 60_000;
-const QUICK_MS = 8 * 60_000;
+/** These limits only end a run that hangs. */
+const SHORT_MS = 25 * 60_000;
 const LONG_MS = 6 * 3_600_000;
 
 const say = (line: string): void => {
@@ -63,6 +68,7 @@ function readOptions() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
+      standard: { type: 'boolean', default: false },
       quick: { type: 'boolean', default: false },
       check: { type: 'boolean', default: false },
       json: { type: 'string' },
@@ -86,12 +92,14 @@ async function main(): Promise<number> {
     process.stdout.write(USAGE);
     return 0;
   }
-  const named = ALL_SECTIONS.filter(({ name }) => values.names.includes(name));
-  const chosen = named.length > 0 ? named : values.quick ? QUICK_SECTIONS : SECTIONS;
+  const asked = ALL_SECTIONS.filter(
+    (section) => values.names.includes(section.name) || (values.standard && STANDARD_SECTIONS.includes(section)),
+  );
+  const chosen = asked.length > 0 ? asked : values.quick ? QUICK_SECTIONS : HEADLINE;
   const { rows, failures } = await runSections(chosen, {
     quick: values.quick,
     say,
-    limitMs: values.quick ? QUICK_MS : chosen.some((section) => !SECTIONS.includes(section)) ? LONG_MS : FULL_MS,
+    limitMs: asked.length > 0 ? LONG_MS : SHORT_MS,
   });
   process.stdout.write(`${formatTable(rows)}\n`);
   if (values.json !== undefined) await writeFile(values.json, `${JSON.stringify(rows, null, 2)}\n`);

@@ -5,16 +5,19 @@ import { argonOfMemorable, Person } from './person.js';
 import { Samples } from './samples.js';
 
 /**
- * Nodes tell each other of what happened: some of it they gather for 400 ms first, and the more pairs there are the longer it
- * takes. None of it belongs to what is measured next.
+ * Waits until nodes have pushed and relayed the statements of the previous step, which takes longer with more peers. Fifty
+ * nodes spread their relaying over minutes, so there it stays in the background of the measurement.
  */
-export const settle = (guardians: number): Promise<void> => sleep(Math.max(1500, 4 * guardians ** 2));
+export const settle = (guardians: number): Promise<void> =>
+  sleep(Math.min(Math.max(1500, 16 * guardians ** 2), 10_000));
+
+const WITH_JOINING = { atMost: 1.8 };
 
 /** What is measured of one size. */
 interface SizePlan {
   readonly guardians: number;
   readonly rounds: number;
-  readonly goal: Goal | null;
+  readonly goals: { readonly enrolment?: Goal; readonly recovery?: Goal };
   /** Whether to measure joining and rotating too. */
   readonly isFull: boolean;
 }
@@ -29,7 +32,7 @@ export async function measureSize(plan: SizePlan): Promise<Row[]> {
   const federation = await BenchFederation.found(plan.guardians);
   try {
     const names = namesOf(plan.guardians);
-    const samples = new Samples();
+    const samples = new Samples(federation.nodes.map(({ pid }) => pid));
     for (let round = 0; round <= plan.rounds; round++) await runRound(federation, samples, names, round, plan);
     return judge(samples, names, plan);
   } finally {
@@ -85,9 +88,9 @@ async function runRound(
 
 function judge(samples: Samples, names: Names, plan: SizePlan): Row[] {
   const pairs = [
-    [names.enrolment, names.two, plan.goal],
-    [names.joining, names.two, plan.goal],
-    [names.recovery, names.one, plan.goal],
+    [names.enrolment, names.two, plan.goals.enrolment],
+    [names.joining, names.two, WITH_JOINING],
+    [names.recovery, names.one, plan.goals.recovery],
     // The secrets are there before it; what follows is an enrolment of its own.
     [names.rotation, names.oneThenOne, null],
   ] as const;
@@ -99,9 +102,12 @@ function judge(samples: Samples, names: Names, plan: SizePlan): Row[] {
       throw new Error(`${name} makes ${String(made)} Argon2id calls, not ${String(expected)}`);
     }
     const reference = rowOf(samples.figure(against));
-    const row = rowOf(samples.figure(name), reference, goal);
-    if (shown.has(against)) return [row];
+    const rows = [
+      rowOf(samples.figure(name), reference, goal),
+      ...samples.cpuFigures(name, against).map((each) => rowOf(each)),
+    ];
+    if (shown.has(against)) return rows;
     shown.add(against);
-    return [reference, row];
+    return [reference, ...rows];
   });
 }

@@ -1,26 +1,29 @@
 import type { Section } from '../frame/section.js';
 import { measureSize } from './measure-size.js';
 
-const MOST_RATIO = 1.8;
-/** With more guardians than this a round takes so long that one must do. */
-const FEW = 20;
+const FIVE = { guardians: 5, goals: { enrolment: { atMost: 1.2 }, recovery: { atMost: 1.35 } } };
 
-/** How long an enrolment and a recovery take beside the Argon2id calls that nobody can do without. */
-export const enrolment: Section = {
-  name: 'enrolment',
-  measure: ({ quick }) =>
-    measureSize({ guardians: 5, rounds: quick ? 2 : 7, goal: { atMost: MOST_RATIO }, isFull: true }),
+/** Latency of enrolment and recovery at 3-of-5, relative to their Argon2id calls. */
+export const headlineLatency: Section = {
+  name: 'latency',
+  measure: ({ quick }) => measureSize({ ...FIVE, rounds: quick ? 2 : 7, isFull: false }),
 };
 
-/**
- * The same with many guardians, for information: all of them share the processor cores of one machine here.
- *
- * @param guardians - how many
- */
-export function largeFederation(guardians: number): Section {
-  return {
-    name: `guardians-${String(guardians)}`,
-    measure: ({ quick }) =>
-      measureSize({ guardians, rounds: quick || guardians > FEW ? 1 : 2, goal: null, isFull: false }),
-  };
-}
+/** The same, and also with joining before the enrolment and rotation after the recovery. */
+export const enrolment: Section = {
+  name: 'enrolment',
+  measure: ({ quick }) => measureSize({ ...FIVE, rounds: quick ? 2 : 7, isFull: true }),
+};
+
+/** Latency at 8-of-15. All nodes share the cores of one machine. */
+export const fifteenGuardians: Section = {
+  name: 'guardians-15',
+  measure: ({ quick }) =>
+    measureSize({ guardians: 15, rounds: quick ? 1 : 3, goals: { recovery: { atMost: 2.5 } }, isFull: false }),
+};
+
+/** Latency in the largest federation, 26-of-50. */
+export const fiftyGuardians: Section = {
+  name: 'guardians-50',
+  measure: () => measureSize({ guardians: 50, rounds: 1, goals: {}, isFull: false }),
+};

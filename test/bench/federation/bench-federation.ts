@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import { ROOT } from '#scripts/processes.mjs';
 import { clientContext, memoryStore, type ClientContext } from '@wardkeep/client';
 import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
 import { encodeInvite } from '@wardkeep/protocol';
@@ -12,6 +14,11 @@ const MOST_IN_CEREMONY = 5;
 
 /** Turns off the harness's fault injection, which reads a file at every clock read, commit and write to a socket. */
 const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '', WARDKEEP_TEST_CUT_FILE: '' };
+/**
+ * A node checks each peer's portal hourly, but one a minute just after it starts, which is when it is measured. A portal of
+ * one page keeps those downloads out of the figures.
+ */
+const ENVIRONMENT = { ...WITHOUT_FAULTS, WARDKEEP_PORTAL_APP: join(ROOT, 'test/e2e/harness/small-portal') };
 
 const POLICIES = { openEnrolment: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, trial: true } as const;
 
@@ -29,7 +36,7 @@ export class BenchFederation {
     const world = new World();
     try {
       const names = Array.from({ length: guardians }, (_, at) => `Guardian ${String(at + 1)}`);
-      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: WITHOUT_FAULTS }));
+      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: ENVIRONMENT }));
       const plan = { name: 'Bench', policies: POLICIES };
       const isCeremony = guardians <= MOST_IN_CEREMONY;
       const sealed = isCeremony ? null : await sealOffline(nodes, plan);
