@@ -26,8 +26,8 @@ interface PeerSighting {
 
 /** Minimum interval between immediate retries of a peer that sends requests but is itself unreachable. */
 const RETURNED_EVERY_MS = 15_000;
-/** Minimum interval between database writes for routine requests. */
-const STORE_EVERY_MS = 30_000;
+/** Minimum interval between database writes for routine requests. Probes write more often, so a quorum read seldom has to. */
+const STORE_EVERY_MS = 60_000;
 /** Covers several pull intervals, even in a large federation. */
 const OUTDATED_FOR_MS = 5 * 60_000;
 
