@@ -4,7 +4,7 @@ import { open } from './commands/claim.js';
 import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';
 import type { Terms } from './commands/owner-key.js';
-import { checkClaimantMail } from './invariants/cases.js';
+import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
@@ -159,6 +159,23 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     checkConditions,
     replace(1),
     checkConditions,
+  ),
+  'mail-bounced': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.die),
+    inheritWithMail('Ada', 'eva@claimant.example'),
+    wait(1),
+    on('Ada', the.bounce, { first: 0, count: 2 }),
+    wait(1),
+    on('G1', the.saveShareFile),
+    on('G1', the.restore),
+    wait(35),
+    async (life) => checkExtendedWait(life, 'eva@claimant.example'),
+    wait(25),
+    wait(1),
+    async (life) => checkClaimantMail(life, 'eva@claimant.example'),
+    concludeClaims,
   ),
   'plan-changed-during-dealing': script(
     '2-of-3',

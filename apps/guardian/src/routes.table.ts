@@ -77,6 +77,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['GET /admin/v1/cases/:claimId | admin | viewer', api.caseView, 'Get a case'],
   ['POST /admin/v1/cases/:claimId/admission | admin | case-officer', api.caseView, 'Admit a claim'],
   ['PUT /admin/v1/cases/:claimId/assignee | admin | case-officer', EMPTY, 'Assign a case to an operator'],
+  ['POST /admin/v1/cases/:claimId/bounce | admin | case-officer', api.caseView, 'Record that mail to an owner bounced'],
   ['GET /admin/v1/cases/:claimId/evidence/:digest | admin | viewer', api.openedEvidence, 'Get an evidence file'],
   ['GET /admin/v1/cases/:claimId/evidence/:digest/file | admin | viewer', EVIDENCE_FILE, 'Download an evidence file'],
   ['POST /admin/v1/cases/:claimId/hold | admin | case-officer', api.caseView, 'Delay a release by two weeks'],

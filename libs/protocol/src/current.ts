@@ -453,7 +453,7 @@ export type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from '.
 export { heirsTermsOn, looserForHeirs, policiesForHeirs, type HeirsTerms } from './inheritance/heirs-terms.js';
 export { buildJoin, verifyJoin, type BuiltJoin } from './inheritance/join.js';
 export { isOverrideDateValid, overriddenSince } from './inheritance/override-for-heirs.js';
-export { effectiveHolds, type Certified, type KnownHold } from './inheritance/waiting.js';
+export { bounceInForce, effectiveHolds, type Certified, type KnownHold } from './inheritance/waiting.js';
 
 // Release
 export {
@@ -584,6 +584,8 @@ export {
   admissionCodeResponse,
   CASE_NOTES,
   caseNoteRequest,
+  bounceRequest,
+  type BounceRequest,
   holdRequest,
   matchRequest,
   noteIdParam,

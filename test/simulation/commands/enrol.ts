@@ -22,6 +22,7 @@ export const enrol = command({
       policies: [],
       deletions: [],
       checkIns: [],
+      bounces: [],
       claims: [],
       backupId: null,
       device: life.federation.site.network.device(),

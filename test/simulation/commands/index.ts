@@ -1,4 +1,5 @@
 export { approve } from './approve.js';
+export { bounce } from './bounce.js';
 export { changePlan } from './change-plan.js';
 export { checkIn } from './check-in.js';
 export { checkUp } from './check-up.js';

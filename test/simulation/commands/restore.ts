@@ -33,6 +33,11 @@ export const restore = command({
     await life.reshare?.callOff();
     guardian.downSince = null;
     await guardian.restore();
+    // Tolerance: a bounce is local, so it is lost unless the share file has it (docs/protocol/inheritance.md).
+    for (const owner of life.owners)
+      owner.bounces = owner.bounces.filter(
+        (each) => each.guardian !== guardian.name || each.at < guardian.shareFile!.at,
+      );
     const holdingOf = await readHoldings(life, guardian);
     for (const version of life.owners.flatMap(({ versions }) => versions))
       if (holdingOf(version) !== 'intact' && !version.isErased) version.damagedOn.set(guardian, Date.now());

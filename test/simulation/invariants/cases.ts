@@ -36,6 +36,12 @@ export function checkClaimantMail(life: Life, address: string): void {
     life.fail('notice', `${address} got: ${subjects.join('; ')}`);
 }
 
+/** Call it between the shorter and the longer wait, once bounces have left no quorum on the shorter one. */
+export function checkExtendedWait(life: Life, address: string): void {
+  const last = life.federation.site.network.mail.findLast(({ to }) => to === address)?.subject ?? 'nothing';
+  if (!last.includes('waiting period now ends')) life.fail('notice', `${address} last got: ${last}`);
+}
+
 /** Call it for an open claim of heirs. */
 export async function checkAttachments(life: Life, claim: RealClaim): Promise<void> {
   for (const guardian of informedGuardians(life, claim)) {

@@ -22,7 +22,13 @@ export async function checkReleases(life: Life, claim: RealClaim): Promise<void>
     for (const guardian of life.federation.up) {
       const response = await guardian.serve('public', { method: 'POST', path: '/v1/attempts/ticket', body });
       const code = response?.body.code ?? 'no error';
-      const expected = expectation(life.situationOf(owner), claim, version);
+      // A bounce does not close a backup that was already released.
+      const expected = expectation(
+        life.situationOf(owner),
+        claim,
+        version,
+        claim.isReleased ? undefined : guardian.name,
+      );
       const subject = `${version.name} to ${claim.name}`;
       life.options.coverage.countVerdict(expected.verdict);
       if (code === 'PATH_LOCKED' || response?.status === 200) {

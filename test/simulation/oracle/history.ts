@@ -76,6 +76,8 @@ export interface Backup {
   readonly deletions: Act[];
   readonly checkIns: Act[];
   readonly claims: Claim[];
+  /** Operators' records that mail to the owner bounced. */
+  bounces: Decision[];
 }
 
 export interface Config {

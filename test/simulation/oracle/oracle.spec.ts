@@ -39,6 +39,7 @@ function stolenWill(claimant: string, isOverridden: boolean): (today: number) =>
     policies,
     deletions: [],
     checkIns: [],
+    bounces: [],
     claims: [claim],
   };
   const federation = { n: 3, q: 2, configs: [{ epoch: 1, guardians: ['G1', 'G2', 'G3'], at: 0 }], outages: [] };
@@ -80,7 +81,14 @@ describe('when a guardian lacks a share of a version that has to be kept', () =>
     ['deleted', { deletions }, false],
     ['recovered after a deletion', { deletions, key: { at: day(11), key: 2 } }, true],
   ])('decides whether a %s version has to be repaired', (_, changes, expected) => {
-    const history = { versions: [version], policies: [version.policy], deletions: [], checkIns: [], claims: [] };
+    const history = {
+      versions: [version],
+      policies: [version.policy],
+      deletions: [],
+      checkIns: [],
+      bounces: [],
+      claims: [],
+    };
     const backup: Backup = { key: { at: 0, key: 1 }, ...history, ...changes };
     const situation = { federation: { n: 3, q: 2, configs: [], outages: [] }, backup, now: day(12) };
     expect([mustBeKept(situation, version), mustBeRepaired(situation, version)]).toEqual([true, expected]);
@@ -98,7 +106,7 @@ describe('when a backup with a delay of 20 days is deleted on day 100', () => {
     };
     const backup: Backup = {
       ...{ key: { at: 0, key: 1 }, versions: [{ at: 0, key: 1, policy: own, wrongGuesses, isErased: false }] },
-      ...{ policies: [own], deletions: [{ at: day(100), key: 1 }], checkIns: [], claims: [claim] },
+      ...{ policies: [own], deletions: [{ at: day(100), key: 1 }], checkIns: [], bounces: [], claims: [claim] },
     };
     const federation = { n: 3, q: 2, configs: [{ epoch: 1, guardians: ['G1', 'G2', 'G3'], at: 0 }], outages: [] };
     return isSurelyOpen({ federation, backup, now: day(openedOn + days) }, claim);

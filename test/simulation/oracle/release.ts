@@ -18,10 +18,10 @@ export interface Expectation {
 }
 
 /** Whether a guardian serves a claimant who knows the memorable information and has guesses left. */
-export function expectation(situation: Situation, claim: Claim, version: Version): Expectation {
+export function expectation(situation: Situation, claim: Claim, version: Version, guardian?: string): Expectation {
   // An override can both open and close a version, so it is judged as in effect and as pending while guardians can differ.
   const [one, other] = BOUNDS.map((bound) =>
-    judge(situation, { claim, version, stands: standsFor(situation, claim.kind, bound) }),
+    judge(situation, { claim, version, guardian, stands: standsFor(situation, claim.kind, bound) }),
   ) as [Expectation, Expectation];
   return one.verdict === other.verdict ? one : { verdict: 'may', reason: 'an override is taking effect' };
 }

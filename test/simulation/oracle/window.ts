@@ -26,6 +26,8 @@ export interface Reading {
   readonly version: Version;
   readonly bound: Bound;
   readonly stands: Stands;
+  /** Set to apply the bounces that this guardian has recorded. */
+  readonly guardian?: string | undefined;
 }
 
 export type Window = { readonly from: number; readonly until: number };
@@ -83,11 +85,18 @@ function windowOfHeirs(situation: Situation, reading: Reading, approvedAt: numbe
     (at) => at <= claim.openedAt && at + MARGIN >= claim.openedAt - LONG_SILENCE_DAYS * DAY,
   );
   // Tolerance: a guardian whose own notice did not reach the owner waits twice as long, and notice outcomes stay local.
-  const waiting = wasSilent || bound === 'latest' ? twice : once;
+  const waiting = wasSilent || hasBounced(situation, reading) || bound === 'latest' ? twice : once;
   return {
     from: Math.max(certifiedAt + waiting * DAY, others),
     until: Math.max(certifiedAt + twice * DAY, others, overriddenAt) + DAYS.inheritance.toFetch * DAY,
   };
+}
+
+/** A bounce holds for every claim that was open, and for later ones unless the guardian may have got a policy since. */
+function hasBounced(situation: Situation, { claim, guardian }: Reading): boolean {
+  const { bounces, policies } = situation.backup;
+  const lastPolicyAt = Math.max(...policies.map(({ at }) => learnedAt(situation, at, 'latest')));
+  return bounces.some((each) => each.guardian === guardian && (claim.openedAt <= each.at || lastPolicyAt < each.at));
 }
 
 const isNamed = (situation: Situation, reading: Reading): boolean =>

@@ -16,6 +16,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
 import { defineDeathCommands } from '../inheritance/death-notice.command.js';
 import { dateField, DEATH_OPTIONS, deathFields, defineHeirsCommands, readDeath } from '../inheritance/match.command.js';
+import { defineBounceCommand } from '../inheritance/bounce.command.js';
 import { toFileError } from '../input/file-error.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
@@ -115,6 +116,7 @@ export function addCaseCommands(program: Command, session: Session): void {
   });
 
   defineHeirsCommands(group, session);
+  defineBounceCommand(group, session);
   defineDeathCommands(group, session);
 
   defineCommand(group, session, {

@@ -46,6 +46,9 @@ export function heirsBackupLines(
   ];
   return [
     ...(isOver || isSuperseded || status === 'released' ? [] : progress),
+    ...(heirs.bouncedAt === null
+      ? []
+      : [`email to the owner bounced, recorded on this node ${formatTime(heirs.bouncedAt)}`]),
     numbers.length === 0
       ? 'for anyone with the phrase'
       : `for ${numbers.join(', ')}; ${String(together)} must take part; a stand-in ${standIn ? 'may' : 'may not'} replace one`,

@@ -41,7 +41,7 @@ const COVERED = {
   ],
   shareFiles: ['makeShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
-  decisions: ['vote', 'unlock', 'override', 'hold', 'match'],
+  decisions: ['vote', 'unlock', 'override', 'hold', 'match', 'bounce'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance'],
   reshare: [
@@ -301,6 +301,8 @@ describeOnPostgres('when requests alternate between two processes of one guardia
         matches: [{}],
         holds: [{ reason: 'a second will' }],
       });
+      await ada.act('bounce', { backupId }, { params: [heirs] });
+      expect((await ada.read(`/cases/${heirs}`)).backups[0].heirs.bouncedAt).toEqual(expect.any(Number));
     }),
   );
 

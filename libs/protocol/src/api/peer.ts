@@ -176,7 +176,15 @@ export const claimMailResponse = z.object({
   sent: z.array(z.string().max(64)).max(64),
   /** The backups that the guardian shows the claimant, with the end of its own wait for each. */
   items: z
-    .array(z.object({ backupId: z.string().max(64), opensAt: timestampField.nullable(), isOpened: z.boolean() }))
+    .array(
+      z.object({
+        backupId: z.string().max(64),
+        opensAt: timestampField.nullable(),
+        /** Present if a bounce has lengthened that wait. */
+        opensAtBeforeBounce: timestampField.optional(),
+        isOpened: z.boolean(),
+      }),
+    )
     .max(LIMITS.backupsPerClaim),
 });
 export type ClaimMailResponse = z.infer<typeof claimMailResponse>;

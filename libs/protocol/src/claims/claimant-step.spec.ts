@@ -56,6 +56,8 @@ describe('the step that is mailed to a claimant', () => {
     ['waiting/0', { ...APPROVED, items: [item()], hasOverride: true }, 29],
     ['extended/1', { ...APPROVED, items: [item()], holds: 1 }, 29],
     ['ready/1', { ...APPROVED, items: [item()] }, 30],
+    ['extended/0/longer', { ...APPROVED, items: [item({ opensAtBeforeBounce: 15 * DAY })] }, 29],
+    ['ready/1/longer', { ...APPROVED, items: [item({ opensAtBeforeBounce: 15 * DAY })] }, 30],
     ['expiring', { ...APPROVED, items: [item()] }, 113],
     ['waiting/2', { ...APPROVED, items: two }, 0],
     ['ready/1', { ...APPROVED, items: two }, 30],
@@ -96,6 +98,20 @@ describe('the end of a wait across the federation', () => {
 
   it('is when q nodes have ended it, counting silent ones like this node', () => {
     expect([agreed(), agreed(60, 60), agreed(60, 60, 60), agreed(1, 1), agreed(1, 1, 1)]).toEqual([30, 30, 60, 30, 1]);
+  });
+
+  it.each([0, 1, 2, 3, 4, 5])('moves only once no quorum is left without a bounce, with %i of 5', (bounces) => {
+    const [own, ...peers] = [0, 1, 2, 3, 4].map((at) => [
+      item(at < bounces ? { opensAt: 60 * DAY + at, opensAtBeforeBounce: 30 * DAY + at } : { opensAt: 30 * DAY + at }),
+    ]);
+    const [{ opensAt, opensAtBeforeBounce } = item()] = withPeerProgress(own!, peers, size);
+    const isLonger = bounces >= 3;
+    expect([Math.floor(opensAt! / DAY), opensAtBeforeBounce !== undefined]).toEqual([isLonger ? 60 : 30, isLonger]);
+  });
+
+  it('does not assume that silent guardians have recorded the bounce that this one has', () => {
+    const own = item({ opensAt: 60 * DAY, opensAtBeforeBounce: 30 * DAY });
+    expect(withPeerProgress([own], [], size)).toEqual([item()]);
   });
 
   it('no longer matters once a peer has released the backup', () => {

@@ -40,6 +40,8 @@ export interface ClaimantItem {
   readonly missing: string | null;
   /** The end of its wait; null without a certificate. */
   readonly opensAt: number | null;
+  /** The end of its wait before a bounce; absent unless a bounce has lengthened the wait. */
+  readonly opensAtBeforeBounce?: number | undefined;
   readonly expiresAt: number;
   readonly isOpened: boolean;
 }
@@ -128,7 +130,17 @@ function uncertifiedStep({ items, delayEndsAt }: ClaimantFacts, now: number): Cl
   return now < delayEndsAt ? step('waiting', { date: delayEndsAt }) : step('missing-backup');
 }
 
-function findCertifiedStep({ kind, items, holds, hasOverride }: ClaimantFacts, now: number): ClaimantStep | null {
+/** A bounce outdates the earlier mail, so `extended` and `ready` get new keys even if they were sent before. */
+function findCertifiedStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
+  const isLengthened = facts.items.some(({ opensAtBeforeBounce }) => opensAtBeforeBounce !== undefined);
+  const found = findWaitingStep(facts, isLengthened, now);
+  return found !== null && isLengthened && found.event !== 'expiring'
+    ? { ...found, key: `${found.key}/longer` }
+    : found;
+}
+
+function findWaitingStep(facts: ClaimantFacts, isLengthened: boolean, now: number): ClaimantStep | null {
+  const { kind, items, holds, hasOverride } = facts;
   const certified = items.flatMap(({ opensAt, ...item }) =>
     opensAt === null || item.missing === 'CLAIM_VETOED' || item.missing === 'CLAIM_EXPIRED'
       ? []
@@ -148,32 +160,48 @@ function findCertifiedStep({ kind, items, holds, hasOverride }: ClaimantFacts, n
   if (waiting.length === 0) return null;
   const date = Math.min(...waiting.map(({ opensAt }) => opensAt));
   // A recovery shows a waiting backup only if the owner's delay outlasts the federation's, which was reported first.
-  if (kind === 'recovery' || holds > 0) return step('extended', { repeat: holds, date });
+  if (kind === 'recovery' || holds > 0 || isLengthened) return step('extended', { repeat: holds, date });
   return step('waiting', { repeat: hasOverride ? 0 : total, date });
 }
 
 /** One node's view of a backup's wait. */
-export type ItemProgress = Pick<ClaimantItem, 'backupId' | 'opensAt' | 'isOpened'>;
+export type ItemProgress = Pick<ClaimantItem, 'backupId' | 'opensAt' | 'opensAtBeforeBounce' | 'isOpened'>;
 
 /**
  * Replaces this node's view of each backup by the federation's. Nodes end a wait at different times, since each doubles it
  * unless it reached the owner, and the claimant needs q of them.
  *
- * @param peers - the reports of the peers that responded. Any other guardian is assumed to agree with this node.
+ * @param peers - the reports of the peers that responded. Any other guardian is assumed to agree with this node,
+ *   but to have recorded no bounce.
  */
 export function withPeerProgress(
   items: readonly ClaimantItem[],
   peers: readonly (readonly ItemProgress[])[],
   size: FederationSize,
 ): readonly ClaimantItem[] {
-  return items.map((item) => {
+  return items.map(({ opensAtBeforeBounce, ...item }) => {
     const reports = peers.flatMap((peer) => peer.find(({ backupId }) => backupId === item.backupId) ?? []);
     const isOpened = item.isOpened || reports.some((report) => report.isOpened);
-    const own = item.opensAt;
-    if (own === null) return { ...item, isOpened };
-    const times = Array.from({ length: size.guardians }, (_, at) => reports[at]?.opensAt ?? own).sort((a, b) => a - b);
-    return { ...item, isOpened, opensAt: times[size.approvalThreshold - 1] ?? own };
+    if (item.opensAt === null) return { ...item, isOpened };
+    const assumed = opensAtBeforeBounce ?? item.opensAt;
+    const views = [{ ...item, opensAtBeforeBounce }, ...reports];
+    const quorumTime = (timeOf: (view?: ItemProgress) => number | null | undefined): number => {
+      const times = Array.from({ length: size.guardians }, (_, at) => timeOf(views[at]) ?? assumed);
+      return times.sort((a, b) => a - b)[size.approvalThreshold - 1] ?? assumed;
+    };
+    const opensAt = quorumTime((view) => view?.opensAt);
+    const before = quorumTime((view) => view?.opensAtBeforeBounce ?? view?.opensAt);
+    const isLengthened = views.some((view) => isMovedLike(view, opensAt - before));
+    return { ...item, isOpened, opensAt, ...(isLengthened ? { opensAtBeforeBounce: before } : {}) };
   });
+}
+
+/**
+ * Whether the federation's date moved by more than half of what a bounce added on one node. Too few bounces also move it
+ * slightly, to the next node's clock, which is not worth a mail.
+ */
+function isMovedLike({ opensAt, opensAtBeforeBounce: before }: ItemProgress, movedMs: number): boolean {
+  return opensAt !== null && before !== undefined && opensAt > before && 2 * movedMs > opensAt - before;
 }
 
 /** Orders the guardians that can mail a claimant. The claim id picks the first, which spreads the work. */

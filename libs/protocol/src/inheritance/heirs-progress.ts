@@ -26,8 +26,10 @@ export interface Waiting {
   readonly reason: 'DELAY_NOT_OVER' | 'OWNER_NOT_SILENT' | 'HELD';
   /** Time at which every waiting condition is met. */
   readonly until: number;
-  /** The value that `until` takes once a notification reaches the owner. */
+  /** The value that `until` has on a node whose notification reached the owner. */
   readonly untilIfTold: number;
+  /** The value that `until` had before a bounce; absent unless a bounce has lengthened the wait. */
+  readonly untilBeforeBounce?: number;
   /** Time at which the claim expires for this backup. */
   readonly expiresAt: number;
   readonly isDoubled: boolean;

@@ -54,7 +54,9 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
   const isInTime = certifiedAt !== null && certifiedAt <= facts.decidedBy && !facts.vetoed;
   const isKept = known !== null && isInTime && isContinued(known, heir, certifiedAt);
   const earlier = isKept ? known : null;
-  const waited = waitingOf({ ...facts, earlier, hasStandIn, since: certifiedAt ?? now });
+  // Once this node's share is out, a longer wait protects nothing and would only block the heir's retry.
+  const bouncedAt = facts.released ? null : (facts.bouncedAt ?? null);
+  const waited = waitingOf({ ...facts, earlier, bouncedAt, hasStandIn, since: certifiedAt ?? now });
   // Heirs who had to wait for an override get the full release window after it.
   const overriddenUntil = (facts.overriddenAt ?? 0) + LIMITS.readySeconds * 1000;
   const waiting = { ...waited, expiresAt: Math.max(waited.expiresAt, overriddenUntil) };

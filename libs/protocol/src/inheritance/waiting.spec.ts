@@ -4,7 +4,7 @@ import { NOW } from '../claims/claims.fixture.js';
 import { FIRST } from '../membership/members.fixture.js';
 import { parseGuardianIndex } from '../membership/federation-size.js';
 import { approvalBy, certifiedBy, DAY, TERMS } from './heirs.fixture.js';
-import { waitingOf, waitingSince, type Certified, type WaitingFacts } from './waiting.js';
+import { bounceInForce, waitingOf, waitingSince, type Certified, type WaitingFacts } from './waiting.js';
 
 const { size } = FIRST.config;
 const q = size.approvalThreshold;
@@ -118,5 +118,38 @@ describe('when heirs wait', () => {
         expect(told!.expiresAt).toBeGreaterThanOrEqual(untold!.until + 90 * DAY);
       }),
     );
+  });
+});
+
+describe('when mail to the owner has bounced', () => {
+  const bouncedAt = NOW + DAY;
+
+  it('restores the longer wait, whichever notifications were accepted', () => {
+    const earlier = { since: NOW, expiresAt: NOW, heir: null, isSamePerson: true, isOwnerTold: true, holds: [] };
+    for (const changes of [{}, { earlier }]) {
+      expect(waitingOf(facts({ ...changes, bouncedAt }))).toEqual({
+        ...waitingOf(facts({ isOwnerTold: false })),
+        untilBeforeBounce: NOW + 30 * DAY,
+      });
+    }
+  });
+
+  it('adds nothing to a wait that is already doubled or over', () => {
+    const untold = { isOwnerTold: false };
+    expect(waitingOf(facts({ ...untold, bouncedAt }))).toEqual(waitingOf(facts(untold)));
+    expect(waitingOf(facts({ hasStandIn: true, bouncedAt })).until).toBe(NOW + 60 * DAY);
+    expect(waitingOf(facts({ bouncedAt: NOW + 60 * DAY - 1 })).until).toBe(NOW + 60 * DAY);
+    expect(waitingOf(facts({ bouncedAt: NOW + 60 * DAY }))).toEqual(waitingOf(facts()));
+  });
+
+  it('applies to a claim unless a policy arrived between the bounce and its opening', () => {
+    const withPolicyAt = (receivedAt: number, openedAt: number) => bounceInForce(10, [{ receivedAt }], openedAt);
+    expect([withPolicyAt(5, 20), withPolicyAt(15, 8), withPolicyAt(25, 20), withPolicyAt(15, 20)]).toEqual([
+      10,
+      10,
+      10,
+      null,
+    ]);
+    expect(bounceInForce(null, [], 20)).toBeNull();
   });
 });

@@ -52,6 +52,22 @@ export function effectiveHolds(holds: readonly KnownHold[]): readonly number[] {
   return [...new Map(holds.toReversed().map(({ hold, knownAt }) => [hold.by.index, knownAt])).values()];
 }
 
+/**
+ * Returns the time of a backup's bounce if it applies to a claim, and otherwise null. It applies to every claim, so that
+ * opening another gains nothing, unless the owner signed a policy, which can correct the address, before that claim opened.
+ *
+ * @param bouncedAt - when this node's operator recorded that mail to the owner bounced; null if none did
+ * @param policies - the backup's policies whose owner key still has rights
+ */
+export function bounceInForce(
+  bouncedAt: number | null,
+  policies: readonly { readonly receivedAt: number }[],
+  openedAt: number,
+): number | null {
+  if (bouncedAt === null) return null;
+  return policies.some(({ receivedAt }) => receivedAt > bouncedAt && receivedAt <= openedAt) ? null : bouncedAt;
+}
+
 /** Input to {@link waitingOf}. Times are milliseconds since 1970. */
 export interface WaitingFacts {
   /** From {@link waitingSince}. */
@@ -60,6 +76,8 @@ export interface WaitingFacts {
   readonly hasStandIn: boolean;
   /** Whether a notification of the certificate has reached one of the owner's channels. */
   readonly isOwnerTold: boolean;
+  /** From {@link bounceInForce}. A bounce outweighs every accepted notification, earlier or later. */
+  readonly bouncedAt?: number | null;
   /** Time of the owner's last signature before the claim opened; null if there is none. */
   readonly signedBefore: number | null;
   /** Time at which the claim opened. */
@@ -79,9 +97,19 @@ export interface WaitingFacts {
  * A continuing claim keeps the earlier start, but waits up to another week so that the owner learns of the new device.
  *
  * The waiting period is doubled, at most once, if a stand-in takes part, heirs use the recovery path, no notification
- * reached the owner, or the owner had long been silent and may have lost the device.
+ * reached the owner, mail to the owner bounced, or the owner had long been silent and may have lost the device.
  */
 export function waitingOf(facts: WaitingFacts): Waiting {
+  const { bouncedAt = null, earlier = null } = facts;
+  const before = waitingWith(facts, facts.isOwnerTold || earlier?.isOwnerTold === true);
+  if (bouncedAt === null) return before;
+  const after = waitingWith(facts, false);
+  // A bounce after the longer wait must not be reported as an extension.
+  if (bouncedAt >= after.until) return before;
+  return after.until > before.until ? { ...after, untilBeforeBounce: before.until } : after;
+}
+
+function waitingWith(facts: WaitingFacts, isOwnerTold: boolean): Waiting {
   const { terms, openedAt, signedBefore, signedLast, earlier = null } = facts;
   const since = Math.min(facts.since, earlier?.since ?? Infinity);
   const holds = [...facts.holds, ...(earlier?.holds ?? [])];
@@ -89,7 +117,7 @@ export function waitingOf(facts: WaitingFacts): Waiting {
   const reasons: Readonly<Record<DoublingReason, boolean>> = {
     'stand-in': facts.hasStandIn,
     'recovery-path': terms.isThroughRecovery,
-    'owner-not-told': !facts.isOwnerTold && earlier?.isOwnerTold !== true,
+    'owner-not-told': !isOwnerTold,
     'owner-silent': signedBefore === null || signedBefore < longAgo,
   };
   const doubledBy = DOUBLING_REASONS.filter((reason) => reasons[reason]);

@@ -17,6 +17,7 @@ import { CaseStatus } from './case-status.js';
 import { CosignForms, TaskNotice } from './case-tasks.js';
 import { CaseTimeline } from './case-timeline.js';
 import { CaseVotes } from './case-votes.js';
+import { BouncePanel } from './inheritance/bounce-panel.js';
 import { Checklist } from './inheritance/checklist.js';
 import { HeirsSteps } from './inheritance/heirs-steps.js';
 import { HoldPanel } from './inheritance/hold-panel.js';
@@ -53,6 +54,7 @@ function CasePanels({ one, mayAct }: { readonly one: CaseView; readonly mayAct: 
     rivals: <RivalClaims one={one} />,
     match: <MatchPanel one={one} mayDecide={mayContinue} />,
     hold: <HoldPanel one={one} mayDecide={mayContinue} />,
+    bounce: <BouncePanel one={one} mayDecide={mayContinue} />,
     evidence: <CaseEvidence one={one} mayAsk={mayDecide && stage !== 'unadmitted'} />,
     desk: <CaseDesk one={one} mayChange={mayContinue} />,
     appointment: mayContinue && <CaseAppointment one={one} />,

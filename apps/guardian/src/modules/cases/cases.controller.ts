@@ -1,5 +1,7 @@
 import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
 import {
+  type BounceRequest,
+  bounceRequest,
   type CasesResponse,
   type CaseView,
   type CasesQuery,
@@ -37,6 +39,7 @@ import { IntakeLimitService } from '../claims/intake/intake-limit.service.js';
 import { PracticeService } from '../claims/intake/practice.service.js';
 import { OverrideService } from '../claims/voting/override.service.js';
 import { VoteService } from '../claims/voting/vote.service.js';
+import { BounceService } from '../inheritance/bounce.service.js';
 import { MatchService } from '../inheritance/match.service.js';
 import { UnlockService } from '../release/attempts/unlock.service.js';
 import { CasesService } from './cases.service.js';
@@ -54,6 +57,7 @@ export class CasesController {
     private readonly admissions: ClaimAdmissionService,
     private readonly practice: PracticeService,
     private readonly overrides: OverrideService,
+    private readonly bounces: BounceService,
   ) {}
 
   @Access({ listener: 'admin', role: 'viewer' })
@@ -144,6 +148,19 @@ export class CasesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.matches.hold(claimId, body, operator);
+    return this.cases.get(claimId);
+  }
+
+  @Access({ listener: 'admin', role: 'case-officer' })
+  @HttpCode(200)
+  @StepUp()
+  @Post('cases/:claimId/bounce')
+  async bounce(
+    @ZodParam('claimId', statementIdField) claimId: StatementId,
+    @ZodBody(bounceRequest) body: BounceRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.bounces.record(claimId, body, operator);
     return this.cases.get(claimId);
   }
 

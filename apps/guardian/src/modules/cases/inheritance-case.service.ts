@@ -19,6 +19,7 @@ import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import type { ClaimSnapshot, BackupSnapshot } from '../claims/status/claim-snapshot.js';
 import { InvitesRepository } from '../federation/invites/invites.repository.js';
+import { BounceService } from '../inheritance/bounce.service.js';
 import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { signerOf } from './decision-views.js';
@@ -41,6 +42,7 @@ export class InheritanceCaseService {
     private readonly invites: InvitesRepository,
     private readonly plans: PlanService,
     private readonly people: InheritanceIdentityService,
+    private readonly bounces: BounceService,
   ) {}
 
   /** Decrypts the heirs' details once for the whole view. Unreadable ones are omitted. */
@@ -100,6 +102,7 @@ export class InheritanceCaseService {
       waitsUntil: waiting?.until ?? null,
       isDoubled: waiting?.isDoubled ?? false,
       doubledBy: [...(waiting?.doubledBy ?? [])],
+      ...(await this.bounces.describe(this.db, claim, backup)),
       together: terms.together,
       standIn: terms.standIn,
       papers: [...terms.papers],

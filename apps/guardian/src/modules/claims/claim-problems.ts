@@ -18,7 +18,7 @@ export const claimProblem = defineProblems({
   CLAIM_IS_PRACTICE: 403,
   /** The node has no claim with this id. */
   CLAIM_NOT_FOUND: 404,
-  /** Only an inheritance claim can be joined, matched or held. */
+  /** Only an inheritance claim can be joined, matched or held, or have a bounce. */
   CLAIM_NOT_JOINED: 409,
   /** The guardians rejected the claim. */
   CLAIM_REJECTED: 403,

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   agreedNames,
   ballotsOf,
+  bounceInForce,
   claimRules,
   decisionDeadline,
   earlierClaim,
@@ -69,6 +70,7 @@ export class InheritanceStatusService {
     const { claim_id: claimId, kind, opened_at: openedAt } = claim;
     const signs = groupByBackup(await this.statements.list(reader, { backup_id: backupIds }, SIGNS_OF_LIFE));
     const notified = await this.notices.listTold(reader, claimId);
+    const bounces = await this.notices.listBounces(reader, backupIds);
     const own = this.federation.findSelf(membership.current);
     const self = own === null ? null : parseGuardianIndex(own.index);
     const now = this.clock.now();
@@ -90,6 +92,7 @@ export class InheritanceStatusService {
         self,
         terms,
         isOwnerTold: notified.has(backupId),
+        bouncedAt: bounceInForce(bounces.get(backupId) ?? null, policies, openedAt),
         signedBefore: latest(signed.filter((at) => at <= openedAt)),
         signedLast: latest(signed),
         openedAt,
@@ -120,6 +123,7 @@ export class InheritanceStatusService {
     if (found.size === 0) return null;
     const evaluate = await this.prepare(reader, about, backupIds);
     const notified = await this.notices.listTold(reader, claimId);
+    const bounces = await this.notices.listBounces(reader, backupIds);
     const vetoes = groupByBackup(facts.vetoes);
     const known = {
       isRejected: isClosedByRejections(ballots, claimId),
@@ -132,7 +136,10 @@ export class InheritanceStatusService {
       if (!found.has(backupId)) return null;
       const vetoed = version.isVetoed(vetoes.get(backupId) ?? []);
       const state = evaluate({ ...version, vetoed, released: false });
-      return state === null ? null : earlierClaim(state, { ...known, isOwnerTold: notified.has(backupId) });
+      const progress = state === null ? null : earlierClaim(state, { ...known, isOwnerTold: notified.has(backupId) });
+      // Even if a new policy ends the bounce for the later claim, the earlier claim's mail did not arrive.
+      const hasBounced = bounceInForce(bounces.get(backupId) ?? null, version.policies, openedAt) !== null;
+      return progress !== null && hasBounced ? { ...progress, isOwnerTold: false } : progress;
     };
   }
 }

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
+import { BounceService } from './bounce.service.js';
 import { CertifiedHandler } from './certified.handler.js';
 import { DeathNoticeRetentionService } from './death-notices/death-notice-retention.service.js';
 import { DeathNoticeHandler } from './death-notices/death-notice.handler.js';
@@ -18,6 +19,7 @@ import { MatchService } from './match.service.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
 
 const EXPORTED = [
+  BounceService,
   DeathNoticeRepository,
   DeathNoticeService,
   DeathQuestionService,

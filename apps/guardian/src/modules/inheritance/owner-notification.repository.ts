@@ -1,16 +1,36 @@
 import { Injectable } from '@nestjs/common';
 import { insertIfAbsent, kysely, type Reads, type Tx } from '../../platform/database/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 
-/** Owners notified of an heirs' certificate: one row per claim and backup, once any channel accepted the message. */
+/**
+ * Whether owners were notified of an heirs' certificate: one row per claim and backup once any channel accepted the
+ * message, and one setting per backup whose owner's mail bounced. Times are Unix milliseconds.
+ */
 @Injectable()
 export class OwnerNotificationRepository {
-  /** Ids of the backups whose owners were notified. */
-  async listTold(reader: Reads, claimId: string): Promise<ReadonlySet<string>> {
-    const query = kysely.selectFrom('owner_notices').select('backup_id').where('claim_id', '=', claimId);
-    return new Set((await reader.all(query)).map((row) => row.backup_id));
+  constructor(private readonly settings: SettingsRepository) {}
+
+  /** When each owner was first notified, by backup id. */
+  async listTold(reader: Reads, claimId: string): Promise<ReadonlyMap<string, number>> {
+    const query = kysely.selectFrom('owner_notices').select(['backup_id', 'told_at']).where('claim_id', '=', claimId);
+    return new Map((await reader.all(query)).map((row) => [row.backup_id, row.told_at]));
   }
 
   async insert(tx: Tx, claimId: string, backupId: string, notifiedAt: number): Promise<void> {
     await tx.run(insertIfAbsent('owner_notices', { claim_id: claimId, backup_id: backupId, told_at: notifiedAt }));
+  }
+
+  /** When the last bounce was recorded, by backup id. */
+  async listBounces(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
+    if (backupIds.length === 0) return new Map();
+    const times = await this.settings.findEach(
+      backupIds.map((id) => `bounced/${id}` as const),
+      reader,
+    );
+    return new Map(backupIds.flatMap((id, at) => (times[at] === null ? [] : [[id, Number(times[at])] as const])));
+  }
+
+  saveBounce(tx: Tx, backupId: string, recordedAt: number): Promise<void> {
+    return this.settings.save(tx, `bounced/${backupId}`, String(recordedAt));
   }
 }

@@ -65,6 +65,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'announced-url': 'not needed: the machine announces its own',
   'automatic-repair': 'in the file',
   'backups-of': 'not needed: peers report it again',
+  bounced: 'in the file',
   'called-off': 'in the file',
   'damaged-evidence': 'not needed: a restored node scrubs at once',
   'damaged-version': 'not needed: a restored node scrubs at once',

@@ -12,6 +12,8 @@ export type SettingName =
   | 'automatic-repair'
   /** How many backups another guardian holds, by its index. */
   | `backups-of/${string}`
+  /** When an operator recorded that mail to the owner of a backup, by its id, bounced. */
+  | `bounced/${string}`
   /** Set when this guardian's operator has aborted a reshare, by its id. */
   | `called-off/${string}`
   /** The damage found in an evidence file or a version, by its id. */

@@ -56,6 +56,10 @@ export type MatchRequest = z.infer<typeof matchRequest>;
 export const holdRequest = z.strictObject({ reason: hold.shape.reason });
 export type HoldRequest = z.infer<typeof holdRequest>;
 
+/** POST /admin/v1/cases/:claimId/bounce: records that mail to a backup's owner bounced, which restores the longer wait. */
+export const bounceRequest = z.strictObject({ backupId: backupIdField });
+export type BounceRequest = z.infer<typeof bounceRequest>;
+
 /** POST /admin/v1/cases/:claimId/override, after the guardian met the claimant again. */
 export const overrideRequest = z.strictObject({
   backupId: backupIdField,

@@ -151,6 +151,10 @@ const caseBackup = z.object({
       isDoubled: z.boolean(),
       /** Reasons that the waiting period is doubled; empty if it is not. */
       doubledBy: z.array(z.enum(DOUBLING_REASONS)),
+      /** When a mail server or push service accepted this node's notification of the certificate; null if none has. */
+      notifiedAt: timestampField.nullable().default(null),
+      /** When an operator of this node recorded that mail to the owner bounced; null if no bounce applies to this claim. */
+      bouncedAt: timestampField.nullable().default(null),
       together: z.int(),
       standIn: z.boolean(),
       papers: z.array(z.string()),

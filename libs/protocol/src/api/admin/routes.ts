@@ -81,6 +81,7 @@ export const ADMIN_ROUTES = Object.freeze({
   admit: route('POST', '/cases/:claimId/admission'),
   vote: route('POST', '/cases/:claimId/vote'),
   match: route('POST', '/cases/:claimId/match'),
+  bounce: route('POST', '/cases/:claimId/bounce'),
   hold: route('POST', '/cases/:claimId/hold'),
   assign: route('PUT', '/cases/:claimId/assignee'),
   addNote: route('POST', '/cases/:claimId/notes'),

@@ -10,6 +10,9 @@ import { TopicService, type Topic } from '../queue/topic.service.js';
 import { MailQueueService } from './mail-queue.service.js';
 import { type MailContext, renderNotification } from './templates.js';
 
+/** As much of a backup's id as the admin app shows. */
+const SHOWN_ID_LENGTH = 8;
+
 /** Delivers notifications by mail. Drops those that became obsolete while they were queued. */
 @Injectable()
 export class NotificationMailService {
@@ -35,7 +38,17 @@ export class NotificationMailService {
     const written = renderNotification({ ...(await this.describe(message, topic)), language });
     // Deterministic, so that a server can detect a duplicate sent after a crash.
     const messageId = `<${encodeBase64url(sha256(payload))}@wardkeep.invalid>`;
-    const rejection = await this.queues.send('notices', { to, messageId, ...written, hidden: { [to]: '[recipient]' } });
+    // A bounce quotes the headers, and the text names nobody, so operators need this to find the backup.
+    const backups = message.backupIds.map((id) => id.slice(0, SHOWN_ID_LENGTH)).join(', ');
+    const headers =
+      message.place.role === 'owner' && topic.kind === 'inheritance' ? { 'Wardkeep-Backup': backups } : {};
+    const rejection = await this.queues.send('notices', {
+      to,
+      messageId,
+      headers,
+      ...written,
+      hidden: { [to]: '[recipient]' },
+    });
     if (rejection !== null) {
       await this.results.recordRejected(message, rejection);
       return;

@@ -13,6 +13,7 @@ export interface Mail {
   readonly text: string;
   /** In angle brackets. Generated if omitted. */
   readonly messageId?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   /** Parts of the message that must not appear in an error, each with its placeholder. */
   readonly hidden?: Readonly<Record<string, string>>;
 }
@@ -48,7 +49,7 @@ export class SmtpClient {
     try {
       // Given as objects, so that nodemailer does not read a name or an address as a list.
       const to = { name: '', address: mail.to };
-      const headers = { 'Auto-Submitted': 'auto-generated' };
+      const headers = { ...mail.headers, 'Auto-Submitted': 'auto-generated' };
       await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers });
     } catch (error) {
       // The cause is left out because its text is not redacted.

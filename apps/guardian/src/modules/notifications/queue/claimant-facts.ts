@@ -41,6 +41,7 @@ function itemOf({ row, state }: BackupSnapshot, claimExpiresAt: number): Claiman
     backupId: row.backup_id,
     missing: state.heirs === undefined ? ofRecovery : (state.heirs.refusal?.code ?? null),
     opensAt: state.releasableAt,
+    opensAtBeforeBounce: state.heirs?.waiting?.untilBeforeBounce,
     expiresAt: state.heirs?.expiresAt ?? claimExpiresAt,
     isOpened: state.status === 'released',
   };

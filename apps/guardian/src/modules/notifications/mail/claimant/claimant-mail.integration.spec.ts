@@ -1,12 +1,13 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto';
 import { buildClaim, type BuiltClaim, claimantMailTurns, type ClaimMailResponse, EMPTY_PLAN } from '@wardkeep/protocol';
-import { IDENTITY } from '../../../../testing/claimants.fixture.js';
+import { IDENTITY, OPERATOR } from '../../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../../testing/databases.js';
 import { ASKS, DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
 import type { MailServer } from '../../../../testing/mail-server.js';
 import { OWN } from '../../../../testing/node-under-test.js';
 import { eventually } from '../../../../testing/test-federation.js';
+import { BounceService } from '../../../inheritance/bounce.service.js';
 import { PeerUnreachableError } from '../../../peers/transport.js';
 import { headerOf, type Notified, startNotified } from '../../notified.fixture.js';
 import { ClaimantTurnService } from './claimant-turn.service.js';
@@ -148,6 +149,21 @@ describeOnBothEngines('mail to a claimant', (databases) => {
     expect(await after(MINUTE)).toEqual([WAITING]);
     expect(texts[0]?.replaceAll('=\r\n', '')).toContain('end on 29 January 2031');
     expect(await after(14 * DAY)).toEqual([]);
+    expect(await after(14 * DAY)).toEqual([READY]);
+  });
+
+  it('takes back "ready" only once enough guardians have recorded a bounce, and says it again in time', async () => {
+    const { backupId } = notified.sealed.manifest.body.header;
+    const short = node.clock.now() + 14 * DAY;
+    const { claim } = await certified();
+    expect(await after(14 * DAY)).toEqual([READY]);
+    await node.get(BounceService).record(claim.id, { backupId }, OPERATOR);
+    expect(await after()).toEqual([]);
+    const own = { backupId, opensAt: short + 14 * DAY, opensAtBeforeBounce: short, isOpened: false };
+    expect((await node.get(ClaimantTurnService).report(claim.id)).items).toEqual([own]);
+    peersSay = { items: [own] };
+    await node.takeAs(node.others[0]!, 'hold', { claimId: claim.id, reason: 'mail bounced' });
+    expect(await after()).toEqual([expect.stringContaining('Your waiting period now ends on 29 January 2031')]);
     expect(await after(14 * DAY)).toEqual([READY]);
   });
 

@@ -63,7 +63,12 @@ export class ClaimantTurnService {
     return {
       canSend: this.readiness.isReady && (await this.#findSender(snapshot)) !== null,
       sent: await this.notifications.listSentSteps(this.database, claimId),
-      items: items.map(({ backupId, opensAt, isOpened }) => ({ backupId, opensAt, isOpened })),
+      items: items.map(({ backupId, opensAt, opensAtBeforeBounce, isOpened }) => ({
+        backupId,
+        opensAt,
+        opensAtBeforeBounce,
+        isOpened,
+      })),
     };
   }
 

@@ -48,7 +48,7 @@ export const claimantEn = {
   'recovery.waiting':
     'The guardians have approved your recovery, and the waiting period has started. It ends on {date}, unless you chose a different waiting period for your backup. You will get another email when it is over.',
   extended:
-    'A guardian has asked for more time to check your claim. The waiting period is now expected to end on {date}. You will get another email when it is over.',
+    'The waiting period for your claim has been extended. It is now expected to end on {date}, and this replaces any earlier date. You will get another email when it is over.',
   'recovery.extended':
     'Your backup has a longer waiting period than usual. It ends on {date}. You will get another email when it is over.',
   ready:

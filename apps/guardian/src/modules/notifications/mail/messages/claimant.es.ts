@@ -50,7 +50,7 @@ export const claimantEs: ClaimantMessages = {
   'recovery.waiting':
     'Los guardianes han aprobado su recuperación y ha comenzado el plazo de espera. Termina el {date}, salvo que usted eligiera otro plazo para su copia. Recibirá otro correo cuando termine.',
   extended:
-    'Un guardián ha pedido más tiempo para revisar su solicitud. Ahora está previsto que el plazo de espera termine el {date}. Recibirá otro correo cuando termine.',
+    'El plazo de espera de su solicitud se ha ampliado. Ahora está previsto que termine el {date}, y esta fecha sustituye a cualquier otra anterior. Recibirá otro correo cuando termine.',
   'recovery.extended':
     'Su copia de seguridad tiene un plazo de espera más largo de lo habitual, hasta el {date}. Recibirá otro correo cuando termine.',
   ready:

@@ -1,0 +1,86 @@
+import { Button, Group, Stack, Text } from '@mantine/core';
+import type { CaseBackup, CaseView } from '@wardkeep/protocol';
+import { ConfirmByHold, ErrorNotice, Hint, SectionCard, useFormat } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { nothing } from '../../../api/request.js';
+import { useAction } from '../../../api/use-action.js';
+
+interface Props {
+  readonly one: CaseView;
+  readonly mayDecide: boolean;
+}
+
+function BounceForm(props: { readonly claimId: string; readonly backupId: string }): React.JSX.Element {
+  const { claimId, backupId } = props;
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  const bounce = useAction('bounce', nothing, { refetch: ['case', 'cases'], done: t('bounce.done') });
+  if (!isOpen) {
+    return (
+      <Group>
+        <Button size="sm" variant="default" onClick={() => setOpen(true)}>
+          {t('bounce.open')}
+        </Button>
+      </Group>
+    );
+  }
+  return (
+    <>
+      <Text size="sm">{t('bounce.check', { id: backupId.slice(0, 8) })}</Text>
+      <ErrorNotice error={bounce.error} />
+      <ConfirmByHold
+        label={t('bounce.submit')}
+        loading={bounce.isPending}
+        onConfirm={() => bounce.mutate({ params: { claimId }, body: { backupId } })}
+      />
+      <Group>
+        <Button size="sm" variant="subtle" onClick={() => setOpen(false)}>
+          {t('common.cancel')}
+        </Button>
+      </Group>
+    </>
+  );
+}
+
+function Warning({ one, backup, mayDecide }: Props & { readonly backup: CaseBackup }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { backupId, heirs } = backup;
+  const { notifiedAt = null, bouncedAt = null } = heirs ?? {};
+  const isReleased = one.backups.some((each) => each.backupId === backupId && each.status === 'released');
+  const mayRecord = mayDecide && !isReleased;
+  return (
+    <li className="admin-row">
+      <Stack gap="xs">
+        <Text fw={650}>{t('bounce.backup', { id: backupId.slice(0, 8) })}</Text>
+        {bouncedAt === null ? (
+          <Text size="sm">
+            {notifiedAt === null ? t('bounce.notSent') : t('bounce.accepted', { time: format.time(notifiedAt) })}
+          </Text>
+        ) : (
+          <Text size="sm">{t('bounce.recorded', { time: format.time(bouncedAt) })}</Text>
+        )}
+        {mayRecord && bouncedAt === null ? <BounceForm claimId={one.claimId} backupId={backupId} /> : null}
+        {mayRecord && bouncedAt !== null ? <Hint>{t('bounce.others')}</Hint> : null}
+      </Stack>
+    </li>
+  );
+}
+
+/** Shows whether each owner was warned of the certificate, and records mail that bounced. */
+export function BouncePanel({ one, mayDecide }: Props): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const claimable = one.backups.filter(({ heirs, isSuperseded }) => heirs !== null && !isSuperseded);
+  const backups = [...new Map(claimable.map((backup) => [backup.backupId, backup])).values()];
+  if (backups.length === 0) return null;
+  return (
+    <SectionCard title={t('bounce.title')} text={t('bounce.text')}>
+      <ul className="admin-list">
+        {backups.map((backup) => (
+          <Warning key={backup.backupId} one={one} backup={backup} mayDecide={mayDecide} />
+        ))}
+      </ul>
+    </SectionCard>
+  );
+}

@@ -1,0 +1,27 @@
+import { describe, expect, it } from '@jest/globals';
+import type { CaseView } from '@wardkeep/protocol';
+import { chooseBounced } from './bounce.command.js';
+
+const caseOf = (...ids: string[]) =>
+  ({ backups: ids.map((backupId) => ({ backupId, manifestId: 'm', backupVersion: 1 })) }) as unknown as CaseView;
+
+describe('the backup whose mail bounced', () => {
+  const view = caseOf('aaaaaaaa-1', 'aaaaaaaa-2', 'bbbbbbbb-1');
+
+  it('is named by its id or by the start that the header quotes, unless it is the only one', () => {
+    const chosen = [
+      chooseBounced(view, 'aaaaaaaa-2'),
+      chooseBounced(view, 'bbbbbbbb'),
+      chooseBounced(caseOf('c'), undefined),
+    ];
+    expect(chosen).toEqual(['aaaaaaaa-2', 'bbbbbbbb-1', 'c']);
+  });
+
+  it.each([
+    [undefined, 'AMBIGUOUS'],
+    ['aaaaaaaa', 'AMBIGUOUS'],
+    ['b', 'USAGE'],
+  ])('is not guessed from %s', (named, code) => {
+    expect(() => chooseBounced(view, named)).toThrow(expect.objectContaining({ code }));
+  });
+});
