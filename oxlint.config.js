@@ -85,7 +85,7 @@ export default {
       rules: JAVASCRIPT_RULES,
     },
     {
-      files: ['apps/portal/public/worker.js'],
+      files: ['apps/portal/public/worker*.js'],
       globals: globals('Headers', 'Response', 'caches', 'clients', 'crypto', 'navigator', 'self'),
     },
     {

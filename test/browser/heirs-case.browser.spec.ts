@@ -180,6 +180,14 @@ describe('when a quorum has approved', () => {
     await reviewer.look(page, 'heirs-waiting');
   });
 
+  it('records that the mail to the owner bounced', async () => {
+    await page.getByRole('button', { name: 'Record a bounce' }).click();
+    await reviewer.look(page, 'heirs-bounce');
+    await hold(page, 'Hold to record the bounce');
+    await says('An email to the owner bounced.');
+    await says('This affects only your node');
+  });
+
   it('gives two more weeks, once, to whoever says why', async () => {
     await page.getByLabel('Reason for the hold').fill('The sister is away until Monday');
     await signed('hold', () => hold(page, 'Hold to pause for two weeks'));

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { portalDigest, type PortalResponse } from '@wardkeep/protocol';
-import type { Browser, Page } from 'playwright-core';
+import { parseEnvelopeOf, portalDigest, type PortalResponse } from '@wardkeep/protocol';
+import type { Browser, Page, Worker } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
@@ -32,6 +32,22 @@ const says = (text: string | RegExp): Promise<void> => expect(page.getByText(tex
 /** A page that is not the one that was built, and can be told from it. */
 const changedPage = (page: string, mark: string): string => page.replace('<head>', `<head><meta name="${mark}" />`);
 const marksOf = (page: Page, mark: string): Promise<number> => page.locator(`meta[name=${mark}]`).count();
+
+/** Activates the waiting worker, as closing every tab would, and opens the start page again. */
+async function reopenUnder(file: string): Promise<Worker> {
+  const isWaiting = async (name: string) =>
+    (await navigator.serviceWorker.ready).waiting?.scriptURL.endsWith(name) === true;
+  await waitFor(`${file} to be installed`, () => page.evaluate(isWaiting, file));
+  const devTools = await owner.context.newCDPSession(page);
+  await devTools.send('ServiceWorker.enable');
+  // The active worker keeps itself busy for a minute.
+  await devTools.send('ServiceWorker.stopAllWorkers');
+  await devTools.send('ServiceWorker.skipWaiting', { scopeURL: start() });
+  await waitFor(`${file} to take over`, async () => !(await page.evaluate(isWaiting, file)));
+  await page.goto(start());
+  await page.reload();
+  return owner.context.serviceWorkers().findLast((worker) => worker.url().endsWith(file))!;
+}
 
 /** From now on the guardian lists one page and serves another, or the same. */
 async function serveChanged(listed: string, mark = listed): Promise<string> {
@@ -138,6 +154,44 @@ describe('when the guardian serves other bytes', () => {
     federation.proxyAt(1).reset();
     await page.reload();
     await expect(newVersion().getByText('Also offered by Guardian 2 and Guardian 3.')).toBeVisible();
+  });
+});
+
+describe('when the owner has allowed notifications', () => {
+  const subscriptions = (): string[] =>
+    federation
+      .proxyAt(1)
+      .seen.filter(({ path }) => path === '/v1/owner/check-up')
+      .flatMap(({ body }) => parseEnvelopeOf(JSON.parse(body.toString()).request, 'check-up-request').body.push ?? []);
+
+  it('renews the subscription at a check-up, and replaces the first worker without an alarm', async () => {
+    // A real subscription needs the browser vendor's push service.
+    await owner.context.addInitScript((endpoint) => {
+      PushManager.prototype.getSubscription = async () => null;
+      PushManager.prototype.subscribe = async () => ({ endpoint }) as PushSubscription;
+    }, `${start()}push`);
+    // An offline copy of an earlier release.
+    await page.evaluate(async () => void (await navigator.serviceWorker.register('./worker.js')));
+    await reopenUnder('/worker.js');
+    await owner.context.grantPermissions(['notifications']);
+    await page.reload();
+    await waitFor('the subscription', async () => subscriptions().includes(`${start()}push`));
+    await page.getByRole('link', { name: /^My backup/ }).click();
+    await says('Notifications are on for this device.');
+    await waitFor('the new worker', () =>
+      page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null),
+    );
+    await reviewer.look(page, 'push-on');
+    expect(await page.getByRole('alert', { name: /is changing how your offline copy works/ }).count()).toBe(0);
+  });
+
+  it('alerts again for a second warning', async () => {
+    const worker = await reopenUnder('/worker-2.js');
+    await worker.evaluate(`self.shown = [];
+      self.registration.showNotification = async (_, { renotify }) => void self.shown.push(renotify);
+      for (const warning of [1, 2]) self.dispatchEvent(Object.assign(new PushEvent('push'), { waitUntil() {} }));`);
+    await waitFor('two notifications', () => worker.evaluate<boolean>('self.shown.length >= 2'));
+    expect(await worker.evaluate('self.shown')).toEqual([true, true]);
   });
 });
 

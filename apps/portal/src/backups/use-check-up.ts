@@ -3,6 +3,7 @@ import type { CheckUpResult, EpochTransition } from '@wardkeep/client';
 import type { FederationView } from '@wardkeep/client/browser';
 import { useCallback, useId } from 'react';
 import { portalClient } from '../device/client.js';
+import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
 
 const FRESH_MS = 60_000;
 
@@ -29,6 +30,7 @@ export function useCheckUp(federationId: FederationView['federationId']): CheckU
     queryFn: async () => {
       const found = await portalClient().checkUp(federationId);
       if (found.moved !== null) queries.setQueryData(['moved', federationId], found.moved);
+      renewPushAfterCheckUp(queries, found.moved !== null);
       return found;
     },
     gcTime: 0,

@@ -1,4 +1,4 @@
-/** The portal's offline copy, which `public/worker.js` serves. */
+/** The portal's offline copy, which `public/worker-2.js` serves. */
 import { queryOptions } from '@tanstack/react-query';
 import { encodeHex, sha256, utf8 } from '@wardkeep/crypto';
 import {
@@ -17,6 +17,15 @@ import { servedDigest } from './portal-digest.js';
 const TAKEN = 'taken';
 const DIGEST = 'Portal-Digest';
 const POLICY = pagePolicy({ nonce: NONCE_MARK, origins: ANY_GUARDIAN });
+
+const FIRST_WORKER = '/worker.js';
+const WORKER = '/worker-2.js';
+
+const runs = (worker: ServiceWorker | null | undefined, file: string): boolean =>
+  worker?.scriptURL.endsWith(file) === true;
+
+/** The HTTP cache must not delay the warning about a changed `worker.js`, which the worker imports. */
+const registerWorker = () => navigator.serviceWorker.register(`.${WORKER}`, { updateViaCache: 'none' });
 
 const keptDigest = async (): Promise<string | null> => (await caches.match('./'))?.headers.get(DIGEST) ?? null;
 
@@ -46,7 +55,7 @@ export async function takePortal(digest: string): Promise<void> {
   for (const file of loaded) await version.put(`./${file.path}`, toResponse(file, digest));
   const page = loaded.find(({ path }) => path === 'index.html');
   if (page === undefined) throw new ProtocolError('PORTAL_INVALID', 'portal has no page');
-  await navigator.serviceWorker.register('./worker.js');
+  if (!(await navigator.serviceWorker.getRegistration())?.active) await registerWorker();
   await (await caches.open(TAKEN)).put('./', toResponse(page, digest));
 }
 
@@ -56,10 +65,22 @@ export async function dropPortal(): Promise<void> {
   for (const name of await caches.keys()) await caches.delete(name);
 }
 
+/**
+ * Replaces the first worker, under which only one warning alerts. Browsers cannot verify a worker's script, so this is done
+ * only for owners who use push. The new worker takes over once every tab is closed, and keeps the subscription.
+ */
+export async function upgradeWorker({ active }: ServiceWorkerRegistration): Promise<void> {
+  if (runs(active, FIRST_WORKER)) await registerWorker();
+}
+
 /** Whether the guardian is about to replace the service worker that serves the offline copy. */
 export async function isWorkerReplaced(): Promise<boolean> {
   const registration = await navigator.serviceWorker.getRegistration();
-  return Boolean(registration?.active) && Boolean(registration?.waiting ?? registration?.installing);
+  if (!registration?.active) return false;
+  const next = [registration.waiting, registration.installing].filter((worker) => worker !== null);
+  // Only the page can register another file, so that step is not the guardian's doing.
+  const isUpgrade = next.length === 1 && runs(registration.active, FIRST_WORKER) && runs(next[0], WORKER);
+  return next.length > 0 && !isUpgrade;
 }
 
 interface LoadedFile {

@@ -33,6 +33,12 @@ describe('when a browser can be woken', () => {
     expect(asked).toEqual([`${new URL(url).origin} ${String(index)} ${endpoint}`]);
   });
 
+  it('throws NOT_ENROLLED if the guardian holds no backup, and so keeps no subscription', async () => {
+    const device = deviceOf(memoryStore(enrolled), holdingNodes(federation).transport);
+    const asked = subscribeToPush(device, { endpoint, page: federation.guardians[1]!.url });
+    await expect(asked).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
+  });
+
   it('throws NOT_ENROLLED for a page of somebody else', async () => {
     const device = deviceOf(memoryStore(enrolled), nodes.transport);
     const asked = subscribeToPush(device, { endpoint, page: 'https://elsewhere.example/' });

@@ -8,7 +8,7 @@ import {
   type ClientContext,
   type JoinedFederation,
 } from '../internal/index.js';
-import { signCheckUp } from './check-up/request.js';
+import { requestHealth } from './check-up/request.js';
 import { getOwnerKey } from './owner-key.js';
 
 /** Input to {@link subscribeToPush}. */
@@ -21,6 +21,9 @@ export interface PushInput {
 
 /**
  * Registers a push endpoint with the guardian that serves the portal, once per owner key. Idempotent.
+ *
+ * Call it again with each `checkUp`: the browser can replace the endpoint, a recovery changes the owner key, and a
+ * guardian that was restored, or left and joined again, may have lost the subscription.
  *
  * @example
  * ```ts
@@ -35,32 +38,35 @@ export async function subscribeToPush(context: ClientContext, input: PushInput):
   let watched = 0;
   for (const federationId of new Set(backups.map((backup) => backup.federationId))) {
     // The portal's guardian may have joined since the last refresh.
-    const isSubscribed = await acrossEpochs(
+    watched += await acrossEpochs(
       context,
       await openFederation(context, federationId),
       (federation) => subscribe(context, federation, input),
-      (isDone) => !isDone,
+      (covered) => covered === 0,
     );
-    if (!isSubscribed) continue;
-    watched += backups.filter((backup) => backup.federationId === federationId).length;
   }
   if (watched === 0) throw new InputError('NOT_ENROLLED', 'this device has no backup with the guardian of this page');
   return watched;
 }
 
-/** @returns false if no guardian of the federation serves the page */
+/** @returns the number of backups that the page's guardian holds. It stores no subscription for a key without any. */
 async function subscribe(
   context: ClientContext,
   federation: JoinedFederation,
   { endpoint, page }: PushInput,
-): Promise<boolean> {
+): Promise<number> {
   const guardian = federation.guardians.find(({ urls }) => urls.some((url) => `${page}/`.startsWith(`${url}/`)));
-  if (guardian === undefined) return false;
+  if (guardian === undefined) return 0;
+  const held = new Set<string>();
   for (const owner of await ownerKeysOf(context, federation)) {
-    const { request } = signCheckUp(context, federation.config, owner, guardian.index, { push: endpoint });
-    await withProgress(context, 'check-up', () => guardian.checkUp({ request }));
+    const { body } = await withProgress(context, 'check-up', () =>
+      requestHealth(context, federation, owner, guardian, {}, { push: endpoint }),
+    );
+    for (const { backupId } of body.backups) held.add(backupId);
   }
-  return true;
+  const { backups } = await readState(context);
+  return backups.filter(({ federationId, backupId }) => federationId === federation.federationId && held.has(backupId))
+    .length;
 }
 
 async function ownerKeysOf(context: ClientContext, { federationId }: JoinedFederation) {

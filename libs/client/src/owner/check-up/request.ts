@@ -39,8 +39,9 @@ export async function requestHealth(
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
+  more: Pick<Body<'check-up-request'>, 'push'> = {},
 ) {
-  const { request, nonce } = signCheckUp(context, config, owner, guardian.index);
+  const { request, nonce } = signCheckUp(context, config, owner, guardian.index, more);
   const response = await guardian.checkUp({ request }, options);
   const expected = { index: guardian.index, configId: config.id };
   const { body } = verifyGuardianStatement(response.health, 'health', membership, expected);

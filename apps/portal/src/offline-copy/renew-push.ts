@@ -1,0 +1,30 @@
+import { decodeBase64url } from '@wardkeep/crypto';
+import { pushKeyResponse } from '@wardkeep/protocol';
+import { portalClient } from '../device/client.js';
+import { upgradeWorker } from './kept-portal.js';
+import { freshEndpoint } from './push-subscription.js';
+
+/** `unavailable` without the offline copy's service worker; `noGuardian` if this address's guardian holds none of the backups. */
+export type PushState = 'unavailable' | 'off' | 'on' | 'noGuardian';
+
+/** Subscribes again with the guardian that serves this page. The browser's permission records that the owner wants this. */
+export async function renewPush(): Promise<PushState> {
+  const registration = 'PushManager' in window ? await navigator.serviceWorker.getRegistration() : undefined;
+  if (registration === undefined) return 'unavailable';
+  if (Notification.permission !== 'granted') return 'off';
+  const page = window.location.href;
+  // A guardian that has left may be offline, so it is not asked.
+  const { federations } = await portalClient().overview();
+  const urls = federations.flatMap(({ guardians }) => guardians.flatMap((guardian) => guardian.urls));
+  if (!urls.some((url) => page.startsWith(`${url}/`))) return 'noGuardian';
+  const { key } = pushKeyResponse.parse(await (await fetch('v1/push-key')).json());
+  const endpoint = await freshEndpoint(registration.pushManager, Uint8Array.from(decodeBase64url(key)), Date.now());
+  try {
+    await portalClient().takePushes({ endpoint, page });
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'NOT_ENROLLED') return 'noGuardian';
+    throw error;
+  }
+  await upgradeWorker(registration);
+  return 'on';
+}
