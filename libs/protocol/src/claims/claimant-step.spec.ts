@@ -56,6 +56,7 @@ describe('the step that is mailed to a claimant', () => {
     ['waiting/0', { ...APPROVED, items: [item()], hasOverride: true }, 29],
     ['extended/1', { ...APPROVED, items: [item()], holds: 1 }, 29],
     ['ready/1', { ...APPROVED, items: [item()] }, 30],
+    ['ready/1/held/1', { ...APPROVED, items: [item()], holds: 1 }, 30],
     ['extended/0/longer', { ...APPROVED, items: [item({ opensAtBeforeBounce: 15 * DAY })] }, 29],
     ['ready/1/longer', { ...APPROVED, items: [item({ opensAtBeforeBounce: 15 * DAY })] }, 30],
     ['expiring', { ...APPROVED, items: [item()] }, 113],

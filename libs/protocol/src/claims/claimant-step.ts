@@ -130,13 +130,13 @@ function uncertifiedStep({ items, delayEndsAt }: ClaimantFacts, now: number): Cl
   return now < delayEndsAt ? step('waiting', { date: delayEndsAt }) : step('missing-backup');
 }
 
-/** A bounce outdates the earlier mail, so `extended` and `ready` get new keys even if they were sent before. */
+/** A hold or a bounce outdates earlier mail, so `extended` and `ready` get new keys even if they were sent before. */
 function findCertifiedStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const isLengthened = facts.items.some(({ opensAtBeforeBounce }) => opensAtBeforeBounce !== undefined);
   const found = findWaitingStep(facts, isLengthened, now);
-  return found !== null && isLengthened && found.event !== 'expiring'
-    ? { ...found, key: `${found.key}/longer` }
-    : found;
+  if (found === null || found.event === 'expiring') return found;
+  const held = found.event === 'ready' && facts.holds > 0 ? `/held/${String(Math.min(facts.holds, MAX_REPEATS))}` : '';
+  return { ...found, key: `${found.key}${held}${isLengthened ? '/longer' : ''}` };
 }
 
 function findWaitingStep(facts: ClaimantFacts, isLengthened: boolean, now: number): ClaimantStep | null {
