@@ -296,7 +296,19 @@ describe('when a program is to hear of claims', () => {
     await address.fill('https://hooks.example.org/wardkeep');
     await page.getByRole('button', { name: 'Save webhook' }).click();
     await expect(page.getByText(/^whsec_/)).toBeVisible();
+    const disabled = {
+      url: 'https://hooks.example.org/wardkeep',
+      waiting: 2,
+      lastError: null,
+      stopped: 2,
+      disabledAt: Date.now(),
+    };
+    await page.route('**/admin/v1/webhook', (route) => route.fulfill({ json: disabled }));
+    await says('2 messages are waiting and will not be retried.');
     await reviewer.look(page, 'webhook');
+    await page.unroute('**/admin/v1/webhook');
+    await page.getByRole('button', { name: 'Resume delivery' }).click();
+    await expect(page.getByText('The webhook is disabled')).toBeDetached();
   });
 });
 
