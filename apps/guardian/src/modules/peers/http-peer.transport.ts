@@ -10,7 +10,7 @@ import { AddressForbiddenError, AllowedAddresses } from './allowed-addresses.js'
 import { type PeerResponse, type PeerRequest, PeerTransport, PeerUnreachableError } from './transport.js';
 
 /** The timeout is below the 30 s after which nodes close idle connections, so none is reused while it closes. */
-const AGENT_OPTIONS = { keepAlive: true, keepAliveMsecs: 10_000, maxSockets: 8, maxFreeSockets: 2, timeout: 20_000 };
+const AGENT_OPTIONS = { keepAlive: true, keepAliveMsecs: 10_000, maxSockets: 8, maxFreeSockets: 4, timeout: 20_000 };
 
 /** Maximum JSON values in a response. In a page of claims, each can have parcels for fifty guardians. */
 const MAX_VALUES = 60_000;
