@@ -20,13 +20,13 @@ import {
   reshareOfNodes,
   wideReshare,
 } from './reshare/section.js';
-import { millionShares, shares } from './shares/section.js';
+import { headlineShares, millionShares, shares } from './shares/section.js';
 import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
-import { throughput } from './throughput/section.js';
+import { headlineThroughput, throughput } from './throughput/section.js';
 
 /** The goals of docs/benchmarks.md, in about five minutes. */
-const HEADLINE = [headlineLatency, fifteenGuardians, loadHeadline];
+const HEADLINE = [headlineLatency, fifteenGuardians, headlineThroughput, headlineShares, loadHeadline];
 const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, stored, shares, reshare, peers, hostile];
 /** Every group that takes minutes rather than hours. */
 const STANDARD_SECTIONS = [...QUICK_SECTIONS, fifteenGuardians, fiftyGuardians];
