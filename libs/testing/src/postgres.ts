@@ -34,7 +34,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   const bin = process.env[BIN];
   if (!bin) throw new Error(`no PostgreSQL for the tests: install it, or name the folder of its programs in ${BIN}`);
   const server = await servePostgres(bin, await findFreePort());
-  const { createDatabase, disconnect } = await connect(server.url);
+  const { createDatabase, disconnect } = connect(server.url);
   return {
     url: server.url,
     createDatabase,
@@ -53,7 +53,7 @@ export async function startPostgres(): Promise<PostgresServer> {
 export async function sharePostgres(): Promise<PostgresServer> {
   const url = process.env[SHARED_POSTGRES];
   if (url === undefined) throw new Error(`${SHARED_POSTGRES} is not set: only the integration suite shares a server`);
-  const { createDatabase, dropDatabases, disconnect } = await connect(url);
+  const { createDatabase, dropDatabases, disconnect } = connect(url);
   return {
     url,
     createDatabase,
@@ -64,21 +64,23 @@ export async function sharePostgres(): Promise<PostgresServer> {
   };
 }
 
-async function connect(url: string) {
-  const client = new pg.Client({ connectionString: url });
-  await client.connect();
+function connect(url: string) {
+  // Tests create databases concurrently, and a client takes only one query at a time.
+  const pool = new pg.Pool({ connectionString: url, max: 1 });
+  // The pool ends before its connection has closed, so a server that stops next can still report an error on it.
+  pool.on('error', () => undefined);
   const prefix = `t${randomBytes(6).toString('hex')}_`;
   const made: string[] = [];
   return {
     async createDatabase(name: string, template?: string): Promise<string> {
       const copied = template === undefined ? 'template1' : prefix + template;
-      await client.query(`CREATE DATABASE ${prefix}${name} TEMPLATE ${copied} STRATEGY FILE_COPY`);
+      await pool.query(`CREATE DATABASE ${prefix}${name} TEMPLATE ${copied} STRATEGY FILE_COPY`);
       made.push(prefix + name);
       return new URL(prefix + name, url).href;
     },
     async dropDatabases(): Promise<void> {
-      for (const name of made) await client.query(`DROP DATABASE ${name} WITH (FORCE)`);
+      for (const name of made) await pool.query(`DROP DATABASE ${name} WITH (FORCE)`);
     },
-    disconnect: () => client.end(),
+    disconnect: () => pool.end(),
   };
 }

@@ -58,7 +58,9 @@ export class BlackHole {
     ] as const) {
       this.#sockets.add(from);
       if (this.isDown) this.#silent.add(from);
-      const hangUp = (): void => void (this.#silent.has(from) || to.end());
+      const hangUp = (): void => {
+        if (!this.#silent.has(from)) to.end();
+      };
       from.on('error', hangUp).on('end', hangUp);
     }
     let isArmed = false;

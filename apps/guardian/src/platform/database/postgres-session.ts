@@ -187,7 +187,7 @@ export class PostgresSession implements SqlExecutor {
       try {
         return await send();
       } catch (error) {
-        throw !this.isAlive || hasClosed(error) ? this.#lose(error) : error;
+        throw this.#failure !== undefined || hasClosed(error) ? this.#lose(error) : error;
       } finally {
         stopWatching();
       }

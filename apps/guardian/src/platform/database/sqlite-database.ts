@@ -84,8 +84,10 @@ export class SqliteDatabase extends Database {
   /** Truncates the log between two transactions. */
   #emptyLog(): Promise<Error | null> {
     return new Promise((resolve, reject) => {
-      const emptyLog = (): void => resolve(this.#getWriter().emptyLog());
-      this.write((tx) => Promise.resolve(tx.afterCommit(emptyLog))).catch(reject);
+      this.write((tx) => {
+        tx.afterCommit(() => resolve(this.#getWriter().emptyLog()));
+        return Promise.resolve();
+      }).catch(reject);
     });
   }
 
