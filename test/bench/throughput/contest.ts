@@ -29,14 +29,19 @@ export interface Turns {
   readonly timed: number;
 }
 
+/** The databases to measure on. Without `fsync`, group commit saves nothing and only CPU time counts. */
+const ENGINES = {
+  sqlite: { database: 'sqlite', durable: '', goal: { atLeast: LEAST_RATIO } },
+  postgresql: { database: 'postgresql', durable: '1', goal: { atLeast: LEAST_RATIO } },
+  'postgresql without fsync': { database: 'postgresql', durable: '', goal: null },
+} as const;
+export type Engine = keyof typeof ENGINES;
+
 type Contestant = { readonly name: string; readonly worker: Worker; readonly rates: number[] };
 
 /** Compares a node with the bare loop on one engine. */
-export async function measureEngine(
-  database: 'sqlite' | 'postgresql',
-  turns: Turns,
-  say: BenchOptions['say'],
-): Promise<Row[]> {
+export async function measureEngine(engine: Engine, turns: Turns, say: BenchOptions['say']): Promise<Row[]> {
+  const { database, durable, goal } = ENGINES[engine];
   const count = turns.chunk * (turns.warmUp + turns.timed);
   await cryptoReady();
   const world = new World();
@@ -44,10 +49,11 @@ export async function measureEngine(
   const start = async (name: string, script: string, args: string[]): Promise<Contestant> => {
     const worker = await Worker.start(new URL(script, import.meta.url), args);
     workers.push(worker);
-    return { name: `committed enrolments, ${database}, ${name}`, worker, rates: [] };
+    return { name: `committed enrolments, ${engine}, ${name}`, worker, rates: [] };
   };
   try {
-    say(`  ${database}: preparing ${String(count)} enrolments`);
+    say(`  ${engine}: preparing ${String(count)} enrolments`);
+    process.env.WARDKEEP_POSTGRES_DURABLE = durable;
     const solo = await foundSolo(world, database);
     await solo.node.stop();
     const floorDatabase = await copyDatabase(world, solo.node, 'floor_a');
@@ -60,8 +66,9 @@ export async function measureEngine(
     await runTurns([floor, node], turns, say);
     await sleep(LOG_SETTLES_MS);
     await requireSameRows({ node: databaseOf(solo.node), 'floor A': floorDatabase });
-    return [rowOf(figureOf(floor)), rowOf(figureOf(node), figureOf(floor), { atLeast: LEAST_RATIO })];
+    return [rowOf(figureOf(floor)), rowOf(figureOf(node), figureOf(floor), goal)];
   } finally {
+    delete process.env.WARDKEEP_POSTGRES_DURABLE;
     await Promise.all(workers.map((worker) => worker.stop()));
     await world.close();
   }

@@ -1,18 +1,27 @@
-import type { BenchOptions, Section } from '../frame/section.js';
-import { measureEngine, type Turns } from './contest.js';
+import type { Row } from '../frame/row.js';
+import type { Section } from '../frame/section.js';
+import { type Engine, measureEngine, type Turns } from './contest.js';
 
-const FULL: Turns = { chunk: 200, warmUp: 3, timed: 11 };
-const HEADLINE: Turns = { chunk: 120, warmUp: 3, timed: 5 };
+/** A node gets faster over its first thousand enrolments, while the JIT compiler optimises it. */
+const FULL: Turns = { chunk: 200, warmUp: 6, timed: 7 };
+const HEADLINE: Turns = { chunk: 120, warmUp: 5, timed: 5 };
 const QUICK: Turns = { chunk: 60, warmUp: 1, timed: 3 };
 
-const measureWith =
-  (turns: Turns) =>
-  async ({ quick, say }: BenchOptions) => [
-    ...(await measureEngine('sqlite', quick ? QUICK : turns, say)),
-    ...(await measureEngine('postgresql', quick ? QUICK : turns, say)),
-  ];
+function measureWith(turns: Turns, engines: readonly Engine[]): Section['measure'] {
+  return async ({ quick, say }) => {
+    const rows: Row[] = [];
+    for (const engine of engines) rows.push(...(await measureEngine(engine, quick ? QUICK : turns, say)));
+    return rows;
+  };
+}
 
 /** How many enrolments one node commits in a second, beside a bare loop that does the same checks and writes. */
-export const throughput: Section = { name: 'throughput', measure: measureWith(FULL) };
+export const throughput: Section = {
+  name: 'throughput',
+  measure: measureWith(FULL, ['sqlite', 'postgresql', 'postgresql without fsync']),
+};
 /** The same with fewer samples. */
-export const headlineThroughput: Section = { name: 'throughput-short', measure: measureWith(HEADLINE) };
+export const headlineThroughput: Section = {
+  name: 'throughput-short',
+  measure: measureWith(HEADLINE, ['sqlite', 'postgresql']),
+};

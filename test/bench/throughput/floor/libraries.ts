@@ -1,11 +1,10 @@
 import { Buffer } from 'node:buffer';
-import { Chacha20Poly1305 } from '@hpke/chacha20poly1305';
-import { CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
+import { hpkeOpen, sealingKeyPairFromSeed } from '@wardkeep/crypto';
 import sodiumNative from 'sodium-native';
 
 /* The cryptographic libraries that a node uses to check an enrolment, called directly. */
 
-const ENC_BYTES = 32;
+const NO_AAD = new Uint8Array();
 const TAG_BYTES = 16;
 
 /** Seeds of a guardian's keys. */
@@ -23,7 +22,8 @@ export interface Libraries {
 }
 
 /** Binds the libraries to a guardian's keys. */
-export async function openLibraries(keys: SeatKeys): Promise<Libraries> {
+export function openLibraries(keys: SeatKeys): Libraries {
+  const sealingKey = sealingKeyPairFromSeed(keys.sealing);
   const [publicKey, secretKey] = [Buffer.alloc(32), Buffer.alloc(64)];
   sodiumNative.crypto_sign_seed_keypair(publicKey, secretKey, Buffer.from(keys.signing));
   return {
@@ -33,28 +33,11 @@ export async function openLibraries(keys: SeatKeys): Promise<Libraries> {
       return signature;
     },
     verify: (key, message, signature) => sodiumNative.crypto_sign_verify_detached(signature, Buffer.from(message), key),
-    openSealed: await hpkeOpener(keys.sealing),
+    openSealed: (sealed, info) => hpkeOpen(sealingKey, info, NO_AAD, sealed),
     encrypt: (key, nonce, plaintext, aad) => {
       const out = Buffer.alloc(plaintext.length + TAG_BYTES);
       sodiumNative.crypto_aead_xchacha20poly1305_ietf_encrypt(out, plaintext, aad, null, nonce, key);
       return out;
     },
   };
-}
-
-async function hpkeOpener(seed: Uint8Array): Promise<Libraries['openSealed']> {
-  const suite = new CipherSuite({
-    kem: new DhkemX25519HkdfSha256(),
-    kdf: new HkdfSha256(),
-    aead: new Chacha20Poly1305(),
-  });
-  const recipientKey = await suite.kem.importKey('raw', new Uint8Array(seed).buffer, false);
-  return async (sealed, info) => {
-    const params = { recipientKey, enc: copy(sealed.subarray(0, ENC_BYTES)), info: copy(info) };
-    return new Uint8Array(await suite.open(params, copy(sealed.subarray(ENC_BYTES))));
-  };
-}
-
-function copy(bytes: Uint8Array): ArrayBuffer {
-  return new Uint8Array(bytes).buffer;
 }

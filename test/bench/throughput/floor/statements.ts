@@ -1,5 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
+import { parseCanonical } from '@wardkeep/crypto';
 import { STATEMENT_SCHEMAS, type Body, type StatementType } from '@wardkeep/protocol';
 import canonicalize from 'canonicalize';
 import type { Libraries } from './libraries.js';
@@ -32,8 +33,7 @@ export function checkStatement<T extends StatementType>(
   key: string,
   libraries: Libraries,
 ): Checked<T> {
-  const envelope = JSON.parse(text) as { body: unknown; signatures: { key: string; signature: string }[] };
-  if (canonicalize(envelope) !== text) throw new Error(`${type} is not canonical`);
+  const envelope = parseCanonical(text) as { body: unknown; signatures: { key: string; signature: string }[] };
   const body = STATEMENT_SCHEMAS[type].parse(envelope.body) as Body<T>;
   if (body.signer.key !== key) throw new Error(`${type} has another signer`);
   const signed = text.slice('{"body":'.length, text.lastIndexOf(',"signatures":['));

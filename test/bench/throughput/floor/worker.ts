@@ -25,7 +25,7 @@ await cryptoReady();
 const lines = readFileSync(plan.requestFile, 'utf8').trim().split('\n');
 const requests = lines.map((line) => JSON.parse(line) as PreparedRequest);
 const seeds = { signing: decodeBase64url(plan.signing), sealing: decodeBase64url(plan.sealing) };
-const libraries = await openLibraries(seeds);
+const libraries = openLibraries(seeds);
 const driver = await openDriver(plan.databaseUrl);
 const keys = { storage: randomBytes(32), lookup: randomBytes(32) };
 const guardian = new FloorGuardian(plan.seat, keys, libraries, driver);
