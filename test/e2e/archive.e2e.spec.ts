@@ -64,6 +64,9 @@ describe('when the archive is installed by npm where nothing else is', () => {
       expect(await answer.text()).toContain('<script');
     }
     expect(await wardkeep('guardian', 'status', '--dir', dir)).toContain('Running');
+    // A node that cannot find the addon only runs slower, so nothing else would show a packaging error.
+    if (process.platform === 'linux')
+      expect(await readFile(`/proc/${String(node.pid)}/maps`, 'utf8')).toContain('sodium-native.node');
   });
 
   it('gives the emergency page with the digest that packing told for the notes of a release', async () => {

@@ -115,6 +115,7 @@ export async function mustDo(...args: readonly string[]): Promise<Json> {
 export interface Background {
   /** The JSON object that it printed when it was up. */
   readonly json: Json;
+  readonly pid: number | undefined;
   /** Resolves to its exit code. */
   readonly ended: Promise<number | null>;
   stop(signal?: NodeJS.Signals): Promise<number | null>;
@@ -135,6 +136,7 @@ export async function background(script: string, args: readonly string[]): Promi
   if (line === null) throw new Error(`${script} ended: ${errors}`);
   return {
     json: JSON.parse(line),
+    pid: child.pid,
     ended: ended.then(([code]) => code),
     stop: (signal = 'SIGTERM') => stop(child, ended, signal),
   };
