@@ -39,7 +39,7 @@ const COVERED = {
     'setWebhook',
     'resumeWebhook',
   ],
-  shareFiles: ['makeShareFile', 'scheduleShareFiles'],
+  shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
   decisions: ['vote', 'unlock', 'override', 'hold', 'match', 'bounce'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
@@ -217,6 +217,8 @@ describeOnPostgres('when requests alternate between two processes of one guardia
     covering('shareFiles', async () => {
       await ada.act('makeShareFile', { passphrase: null });
       await eventually(async () => (await ada.read('/share-file')).last !== null);
+      await ada.act('recordShareFile', { at: 1, to: '/elsewhere', epoch: 1 });
+      expect((await ada.read('/share-file')).last).toMatchObject({ to: '/elsewhere' });
       const schedule = { folder, everyHours: 24, keep: 1 };
       await ada.act('scheduleShareFiles', { schedule: { ...schedule, passphrase: password } });
       expect(await ada.read('/share-file')).toMatchObject({ schedule });

@@ -106,6 +106,7 @@ export const ADMIN_ROUTES = Object.freeze({
   resumeWebhook: route('POST', '/webhook/resume'),
   shareFiles: route('GET', '/share-file'),
   makeShareFile: route('POST', '/share-file'),
+  recordShareFile: route('PUT', '/share-file/last'),
   scheduleShareFiles: route('PUT', '/share-file/schedule'),
   emergencyPage: route('GET', '/share-file/emergency-page'),
 });
