@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import type { PrismaClient } from '../../generated/postgresql/client.js';
+import { SettingsRepository } from '../settings/settings.repository.js';
 import { DatabaseUnavailableError, toDatabaseError } from './database-error.js';
 import { Database, type ReadClient, type Tx } from './database.js';
 import type { Statement, StatementResult } from './postgres-batch.js';
 import { type Lease, PostgresPool } from './postgres-pool.js';
 import { POSTGRES_LIMITS, type PostgresLimits, statementOf } from './postgres-session.js';
 import { PostgresWriter } from './postgres-writer.js';
-import { upsert } from './query.js';
 import type { SqlValue } from './reader.js';
 import { resultAt, StatementCollector } from './statement-collector.js';
 import { Transaction } from './transaction.js';
@@ -68,7 +68,7 @@ export class PostgresDatabase extends Database {
     try {
       await writer.begin();
       // Only a commit that changes a row waits for standbys.
-      await new Transaction(writer).run(upsert('settings', { key: 'last-write-check', value: randomUUID() }));
+      await SettingsRepository.saveIn(new Transaction(writer), 'last-write-check', randomUUID());
       await writer.commit();
     } catch (error) {
       await writer.rollback();
