@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { encodeBodyWhole, LIMITS, RESTORE_PIECE_BYTES } from '@wardkeep/protocol';
+import { encodeBodyWhole, RESTORE_PIECE_BYTES } from '@wardkeep/protocol';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { join } from 'node:path';
@@ -65,10 +65,11 @@ describeWith(['nginx', 'caddy'], 'when guardians run behind the nginx and Caddy 
     return node;
   }
 
-  it('enrols and recovers a backup of nearly the largest size', async () => {
+  it('enrols and recovers a backup of the largest size', async () => {
     const nodes = [await guardianBehind('nginx'), await guardianBehind('caddy'), await guardianBehind(null)];
     await holdCeremony(nodes, { policies: { openEnrolment: true } });
-    const secret = randomBytes(LIMITS.payloadBytes - 1024 * 1024);
+    // Encoding and padding make this a payload of 16 MiB.
+    const secret = randomBytes(12_300_000);
     await writeFile(world.path('secret'), secret);
     await writeFile(world.path('passport'), '{"surname":"Proxy","givenNames":"Eva","dateOfBirth":"1990-01-31"}');
     await writeFile(world.path('memorable'), 'the boat we called Margit');
@@ -127,14 +128,16 @@ describeWith(['nginx', 'caddy'], 'when guardians run behind the nginx and Caddy 
   it('starts nginx before the first certificate, and serves each new one after a reload', async () => {
     const node = await world.makeNode({ inProcess: true, behindProxy: true });
     await node.start();
-    const path = world.path('certbot');
-    const proxy = await prepareProxy(node.plan.publicPort, { cert: `${path}.crt`, key: `${path}.key` });
+    const [cert, key] = [world.path('fullchain'), world.path('privkey')];
+    const proxy = await prepareProxy(node.plan.publicPort, { cert, key });
     await mkdir(join(proxy.folder, '.well-known/acme-challenge'), { recursive: true });
     await writeFile(join(proxy.folder, '.well-known/acme-challenge/token'), 'proof');
     await proxy.nginx('nginx-first-certificate.conf');
     for (const occasion of ['first', 'renewed']) {
       expect(await (await fetch(`${proxy.httpUrl}/.well-known/acme-challenge/token`)).text()).toBe('proof');
-      const { cert } = await makeCertificate(path);
+      // New files, as certbot writes them: nginx keeps a certificate whose inode and time in seconds are unchanged.
+      const made = await makeCertificate(world.path(occasion));
+      await Promise.all([rename(made.cert, cert), rename(made.key, key)]);
       await proxy.nginx();
       const live = await waitFor(`the ${occasion} certificate`, () => send(`${proxy.url}/health/live`, { cert }));
       expect(live).toEqual({ status: 'live' });

@@ -46,7 +46,13 @@ function FileChoice(props: {
   const format = useFormat();
   const { file } = props;
   return (
-    <Input.Wrapper label={t('restore.file')} labelElement="div" required error={props.isMissing && t('restore.noFile')}>
+    <Input.Wrapper
+      label={t('restore.file')}
+      labelElement="div"
+      size="md"
+      required
+      error={props.isMissing && t('restore.noFile')}
+    >
       <Group gap="sm" my={4}>
         <FileButton onChange={(chosen) => chosen && props.onChange(chosen)}>
           {(button) => (
