@@ -79,16 +79,18 @@ export async function finishUpload(
     }
   };
   for (let offset = 0; offset < file.size; offset += RESTORE_PIECE_BYTES) {
-    const done = offset / file.size;
-    onProgress({ step: 'upload', done });
-    const { result } = await request(done, await readPiece(upload, offset));
+    const sent = offset / file.size;
+    onProgress({ step: 'upload', done: sent });
+    const { result } = await request(sent, await readPiece(upload, offset));
     if (result !== null) return result;
   }
-  for (let done = 0; ; await time.pause()) {
+  let done = 0;
+  for (;;) {
     const { checked, result } = await request(done);
     if (result !== null) return result;
     done = checked ?? 1;
     onProgress({ step: checked === null ? 'upload' : 'check', done });
+    await time.pause();
   }
 }
 
