@@ -34,7 +34,7 @@ const foundOn = async (node: FederationNode, id: string) => {
 };
 
 beforeAll(async () => {
-  federation = await startTestFederation(3, () => ({ clock }));
+  federation = await startTestFederation(3, () => ({ clock }), { openEnrolment: true });
   [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
   inbox = await startInbox(first);
   backup = await enrolOn(federation.nodes);

@@ -1,0 +1,29 @@
+import { describe, expect, it } from '@jest/globals';
+import { CONDITIONS, type ConditionId, type ConditionView } from '@wardkeep/protocol';
+import { conditionLines } from './conditions.view.js';
+
+const view = (id: ConditionId, isClearing = false): ConditionView => ({
+  ...CONDITIONS[id],
+  ...{ id, since: 0, isClearing, detail: 'The facts.', guardians: [], count: null, at: null },
+});
+
+describe('conditionLines', () => {
+  it('tells a healthy node from one whose release has no conditions', () => {
+    expect(conditionLines({ checkedAt: 0, raised: [], pending: [] })).toEqual(['Health conditions: none.']);
+    expect(conditionLines(null)).toEqual([]);
+  });
+
+  it('gives a remedy for raised and pending conditions, and none for a resolved one', () => {
+    const raised = [view('quorum-lost'), view('disk-space', true)];
+    expect(conditionLines({ checkedAt: 0, raised, pending: [view('clock-skew')] })).toEqual([
+      'Health conditions:',
+      expect.stringMatching(/^ {2}critical: Too few .* \(quorum-lost\), since /),
+      '    The facts.',
+      `    ${CONDITIONS['quorum-lost'].remedy}`,
+      '  resolved, clears soon: The disk is nearly full (disk-space)',
+      expect.stringMatching(/^ {2}warning if it lasts: .* \(clock-skew\), since /),
+      '    The facts.',
+      `    ${CONDITIONS['clock-skew'].remedy}`,
+    ]);
+  });
+});
