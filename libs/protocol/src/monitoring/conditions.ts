@@ -132,7 +132,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 60,
     clearAfterMinutes: 5,
   },
-  /** A reshare is undecided a day after it was proposed or agreed, or an hour after the guardians paused for it; or this node still lacks its new shares. */
+  /** A reshare is unfinished halfway to its deadline, which is after 12 hours, or an hour after the guardians paused for it; or this node still lacks its new shares. */
   'stalled-reshare': {
     severity: 'warning',
     scope: 'federation',

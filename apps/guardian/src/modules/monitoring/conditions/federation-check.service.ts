@@ -10,7 +10,6 @@ import { type ConditionCheck, finding, type Observations } from './condition-sta
 import { observePeers, type ProbedPeer } from './peer-findings.js';
 
 const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 
 const NO_PEERS: Observations = {
   'peer-down': null,
@@ -62,9 +61,12 @@ export class FederationCheckService implements ConditionCheck {
     if (this.federation.lacksParts) return finding('This node missed a reshare and is still fetching its new shares.');
     const now = this.clock.now();
     for (const record of await this.reshares.listOpen()) {
-      const { call, agreedAt, proposal } = record;
-      // Once the guardians are asked to pause, owners have to wait for the reshare.
-      const dueAt = call === null ? (agreedAt ?? proposal.body.issuedAt) + DAY_MS : call.seenAt + HOUR_MS;
+      const { call, agreed, proposal } = record;
+      const { issuedAt, deadline } = proposal.body;
+      // Nobody can agree to an expired proposal, and it holds nothing up.
+      if (agreed === null && now >= deadline) continue;
+      // Halfway leaves time to act before the deadline. Once the guardians pause, owners are waiting too.
+      const dueAt = call === null ? (issuedAt + deadline) / 2 : call.seenAt + HOUR_MS;
       const waits = now < dueAt ? [] : reshareWaits(record, now);
       if (waits.length === 0) continue;
       const guardians = [...new Set(waits.flatMap((wait) => wait.guardians))].toSorted((a, b) => a - b);

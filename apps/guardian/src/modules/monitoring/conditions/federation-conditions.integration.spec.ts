@@ -123,9 +123,9 @@ describe('when stored data needs attention', () => {
     expect(JSON.stringify(raised)).not.toMatch(/[\w-]{43}/);
   });
 
-  it('raises a reshare that waits for a day', async () => {
+  it('raises a reshare that is still waiting halfway to its deadline', async () => {
     await first.admin('POST', '/reshares', { reason: 'routine' });
-    await pass(clock, DAY - 60, first);
+    await pass(clock, DAY / 2 - 60, first);
     expect(await foundOn(first, 'stalled-reshare')).toBeUndefined();
     await pass(clock, 60, first);
     await pass(clock, 30, first);
