@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { collectGarbage } from '../frame/collect-garbage.js';
 import { median } from '../frame/median.js';
 import { openDriver } from '../throughput/floor/driver.js';
@@ -12,12 +13,16 @@ const WARM_UP: Readonly<Record<WorkloadName, number>> = { enrolment: 300, 'check
 const ROUNDS = 3;
 /** Operations beyond the node's capacity that an overload step needs: those that wait or are being shed. */
 const IN_FLIGHT = 150;
+/** On a slow machine a step is lengthened to this many operations at the saturation rate, so that the queue can fill. */
+const LEAST_OPERATIONS = { usual: 50, overload: 300 };
 export const OVERLOAD = 2;
 
 export interface LoadPlan {
   readonly deployment: DeploymentName;
   /** Offered load as multiples of the saturation rate. Vetoes are sent at {@link OVERLOAD}, which comes last. */
   readonly steps: readonly (readonly [factor: number, ms: number])[];
+  /** Fraction of the full warm-up. */
+  readonly warmUp: number;
   /** Length of each closed-loop round. */
   readonly roundMs: number;
   /** Vetoes for each workload's overload. */
@@ -38,6 +43,8 @@ export interface LoadResult {
   readonly curves: readonly Curve[];
   /** Latencies in milliseconds; those under overload are from all three workloads. */
   readonly vetoes: { readonly idle: readonly number[]; readonly overloaded: readonly number[] };
+  /** The highest resident memory of one process, in MiB. */
+  readonly peakMemory: number;
   readonly acknowledged: number;
   readonly lost: number;
 }
@@ -53,6 +60,9 @@ export function measureLoad(plan: LoadPlan): Promise<LoadResult> {
     }
   });
 }
+
+const peakMemoryOf = (pid: number): number =>
+  Number(/VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1]) / 1024;
 
 class LoadRun {
   readonly #workloads: Workloads;
@@ -73,15 +83,17 @@ class LoadRun {
     await this.#workloads.veto(vetoes, vetoes * 10);
     const curves: Curve[] = [];
     for (const workload of WORKLOADS) curves.push(await this.#curve(workload));
+    const peakMemory = Math.max(...this.deployment.processes.map(({ pid }) => peakMemoryOf(pid)));
     const counts = await this.#workloads.acknowledged.countLost(this.deployment);
-    return { deployment: this.plan.deployment, curves, vetoes: this.#vetoes, ...counts };
+    return { deployment: this.plan.deployment, curves, vetoes: this.#vetoes, peakMemory, ...counts };
   }
 
   async #curve(workload: WorkloadName): Promise<Curve> {
     const { saturation, floor } = await this.#saturate(workload);
     const steps: Curve['steps'][number][] = [];
     const pool: Operation[] = [];
-    for (const [factor, ms] of this.plan.steps) {
+    for (const [factor, plannedMs] of this.plan.steps) {
+      const ms = Math.max(plannedMs, (1000 * LEAST_OPERATIONS[factor > 1 ? 'overload' : 'usual']) / saturation);
       const needed = Math.ceil((Math.min(factor, 1) * 1.15 * saturation * ms) / 1000) + (factor > 1 ? IN_FLIGHT : 5);
       pool.push(...(await this.#workloads.make(workload, Math.max(0, needed - pool.length))));
       collectGarbage();
@@ -100,7 +112,7 @@ class LoadRun {
   /** Finds the closed-loop rate. For recoveries, the node and the bare loop take turns on the same requests. */
   async #saturate(workload: WorkloadName): Promise<Pick<Curve, 'saturation' | 'floor'>> {
     const [rates, floors]: [number[], number[]] = [[], []];
-    for (let round = 0, count = WARM_UP[workload]; round <= ROUNDS; round++) {
+    for (let round = 0, count = WARM_UP[workload] * this.plan.warmUp; round <= ROUNDS; round++) {
       const operations = await this.#workloads.make(workload, count);
       collectGarbage();
       const rate = await withSender(this.deployment.ports, (sender) => closedLoop(sender, operations));

@@ -16,16 +16,17 @@ const TYPICAL = 0.5;
 
 type Effort = Omit<LoadPlan, 'deployment'>;
 // prettier-ignore
-const FULL: Effort = { steps: [[0.25, 1500], [TYPICAL, 1500], [0.75, 1500], [1, 1500], [OVERLOAD, 4000]], roundMs: 700, vetoes: 40 };
+const FULL: Effort = { steps: [[0.25, 1500], [TYPICAL, 1500], [0.75, 1500], [1, 1500], [OVERLOAD, 4000]], warmUp: 1, roundMs: 700, vetoes: 40 };
 // prettier-ignore
-const SHORT: Effort = { steps: [[TYPICAL, 1000], [OVERLOAD, 3000]], roundMs: 500, vetoes: 35 };
+const SHORT: Effort = { steps: [[TYPICAL, 1000], [OVERLOAD, 3000]], warmUp: 1, roundMs: 500, vetoes: 35 };
+const QUICK: Effort = { ...SHORT, warmUp: 0.2, vetoes: 10 };
 
 /** Open-loop load, overload and long histories, on every way to run a node. It also draws the latency plot. */
 export const load: Section = {
   name: 'load',
   measure: async (options) => {
     const names = Object.keys(DEPLOYMENTS) as DeploymentName[];
-    const { rows, results } = await measure(names, options.quick ? SHORT : FULL, options);
+    const { rows, results } = await measure(names, options.quick ? QUICK : FULL, options);
     await mkdir(dirname(PLOT_FILE), { recursive: true });
     await writeFile(PLOT_FILE, plotOf(results));
     options.say(`  plot: ${PLOT_FILE}`);
@@ -36,7 +37,7 @@ export const load: Section = {
 /** The same goals on SQLite alone, with fewer steps. */
 export const loadHeadline: Section = {
   name: 'load-sqlite',
-  measure: async (options) => (await measure(['SQLite'], SHORT, options)).rows,
+  measure: async (options) => (await measure(['SQLite'], options.quick ? QUICK : SHORT, options)).rows,
 };
 
 async function measure(names: readonly DeploymentName[], effort: Effort, { say }: BenchOptions) {
@@ -82,7 +83,7 @@ function curveRows(deployment: DeploymentName, { workload, saturation, floor, st
   ];
 }
 
-function overloadRows({ deployment, vetoes, acknowledged, lost }: LoadResult): Row[] {
+function overloadRows({ deployment, vetoes, peakMemory, acknowledged, lost }: LoadResult): Row[] {
   const veto = (state: string, latencies: readonly number[], percent: number) => ({
     name: `veto, ${deployment}, p${String(percent)} ${state}`,
     value: percentile(latencies, percent),
@@ -94,6 +95,7 @@ function overloadRows({ deployment, vetoes, acknowledged, lost }: LoadResult): R
     rowOf(veto('at twice saturation', vetoes.overloaded, 50), idle.p50),
     rowOf(idle.p99),
     rowOf(veto('at twice saturation', vetoes.overloaded, 99), idle.p99, { atMost: 5 }),
+    rowOf({ name: `peak memory of a process, ${deployment}`, value: peakMemory, unit: 'MiB' }),
     rowOf({ name: `lost of ${String(acknowledged)} acknowledged, ${deployment}`, value: lost, unit: 'writes' }, null, {
       atMost: 0,
     }),
