@@ -50,6 +50,16 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     request(adminDoor).get(`/admin/v1/${path}`).set('Authorization', `Bearer ${role}`);
   const problem = (status: number, code: string) => ({ status, body: expect.objectContaining({ code }) });
 
+  it('count a relayed claim against the limit of its sender', async () => {
+    const statements = [{ text: built.claim.text, parcels: built.parcels }];
+    const relayFrom = async (address: string) =>
+      (await post('/v1/statements', { statements }).set('X-Forwarded-For', address)).body.results;
+    for (let taken = 0; taken < 20; taken++) await node.admission.admit(undefined, '192.0.2.1');
+    expect(await relayFrom('192.0.2.1')).toMatchObject([{ accepted: false, code: 'RATE_LIMITED' }]);
+    expect(await node.count('claims')).toBe(0);
+    expect(await relayFrom('198.51.100.1')).toEqual([{ id: built.claim.id, accepted: true }]);
+  });
+
   it('keep an owner’s veto on a claim that is not here yet, without calling it taken', async () => {
     const { backupId } = sealed.manifest.body.header;
     const statements = ['ada', 'eve'].map((owner) =>

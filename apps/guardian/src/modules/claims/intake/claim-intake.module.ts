@@ -29,6 +29,6 @@ import { WithdrawHandler } from './withdraw.handler.js';
     ClaimQuotaService,
     WithdrawHandler,
   ],
-  exports: [ClaimAdmissionService, IntakeLimitService, PracticeService],
+  exports: [ClaimAdmissionService, ClaimIntakeService, IntakeLimitService, PracticeService],
 })
 export class ClaimIntakeModule {}
