@@ -18,7 +18,7 @@ export const HTTP: Constants = {
     'MAX_WAITING.veto': 'Waiting vetoes that have priority',
     MAX_VETOES_PER_CLIENT: 'The same, of one client',
     MAX_VETOES_IN_A_ROW: 'Vetoes that start before another request gets a turn',
-    RETRY_AFTER_SECONDS: '`Retry-After` of a shed request',
+    RETRY_AFTER_SECONDS: '`Retry-After` of a shed request, in seconds',
   },
   'load-shedding.ts': { MAX_VETO_BYTES: 'Size of a request that can count as a veto' },
   'listeners.ts': {

@@ -12,6 +12,8 @@ import { prepare, type Prepared, type Sender, withSender } from './sender.js';
 const MONTH_MS = 31 * 86_400_000;
 /** A node rereads its shifted clock at this interval. */
 const CLOCK_READ_MS = 25;
+/** In years. A backup may have eight live versions. */
+const RETIRE_EVERY = 5;
 const WARM_UP = 100;
 /** Years of history of the two backups that are compared. */
 export const YEARS = { short: 1, long: 10 } as const;
@@ -27,10 +29,9 @@ export type HistoryResult = Readonly<Record<'check-up' | 'claim lookup', Readonl
 
 /** Compares two backups of one node. It moves this process's clock, so it needs a process of its own. */
 export function measureHistory({ deployment: name, samples }: HistoryPlan): Promise<HistoryResult> {
-  const measure = async (deployment: Deployment) => {
-    const owners = await withSender(deployment.ports, (sender) => liveHistories(deployment, sender));
-    await retireReplaced(deployment);
-    return withSender(deployment.ports, async (sender) => {
+  const measure = (deployment: Deployment) =>
+    withSender(deployment.ports, async (sender) => {
+      const owners = await liveHistories(deployment, sender);
       const listed = await sender.call<CheckUpResponse>(people.checkUpOf(deployment, owners.long));
       if (listed.claims.length < YEARS.long) throw new Error('check-up does not list the past claims');
       const checkUp = await compare(sender, samples, (length) => people.checkUpOf(deployment, owners[length]));
@@ -41,7 +42,6 @@ export function measureHistory({ deployment: name, samples }: HistoryPlan): Prom
       const lookup = await compare(sender, samples, (length) => people.queryOf(deployment, claimants[length]));
       return { 'check-up': checkUp, 'claim lookup': lookup };
     });
-  };
   return withDeployment(name, measure, { shiftsClock: true });
 }
 
@@ -71,6 +71,7 @@ async function liveHistories(deployment: Deployment, sender: Sender): Promise<Re
         people.requireAccepted(await sender.call(checkIn));
       }
     }
+    if (yearsLeft % RETIRE_EVERY === 1) await retireReplaced(deployment);
   }
   return { short: owners.get('short')!, long: owners.get('long')! };
 }

@@ -92,9 +92,14 @@ class LoadRun {
     const { saturation, floor } = await this.#saturate(workload);
     const steps: Curve['steps'][number][] = [];
     const pool: Operation[] = [];
+    const queues = this.deployment.processes.length;
     for (const [factor, plannedMs] of this.plan.steps) {
-      const ms = Math.max(plannedMs, (1000 * LEAST_OPERATIONS[factor > 1 ? 'overload' : 'usual']) / saturation);
-      const needed = Math.ceil((Math.min(factor, 1) * 1.15 * saturation * ms) / 1000) + (factor > 1 ? IN_FLIGHT : 5);
+      const ms = Math.max(
+        plannedMs,
+        (1000 * LEAST_OPERATIONS[factor > 1 ? 'overload' : 'usual'] * queues) / saturation,
+      );
+      const needed =
+        Math.ceil((Math.min(factor, 1) * 1.15 * saturation * ms) / 1000) + (factor > 1 ? IN_FLIGHT * queues : 5);
       pool.push(...(await this.#workloads.make(workload, Math.max(0, needed - pool.length))));
       collectGarbage();
       const vetoes = factor === OVERLOAD ? this.plan.vetoes : 0;

@@ -12,7 +12,7 @@ import { callerOf } from './client-address.js';
 import { EXPOSED_HEADERS } from './middleware.js';
 import { encodeProblem } from './problem.filter.js';
 import { contextOf } from './request-context.js';
-import { overloaded, RETRY_AFTER_SECONDS, type RequestQueue, type Slot } from './request-queue.js';
+import { overloaded, type RequestQueue, type Slot } from './request-queue.js';
 
 /** Largest request that can count as a veto; about three times a real one. */
 const MAX_VETO_BYTES = 2048;
@@ -52,7 +52,7 @@ export function shedEarly(queue: RequestQueue, request: IncomingMessage, respons
   response.writeHead(OVERLOADED.status, {
     'Content-Type': 'application/problem+json; charset=utf-8',
     'Content-Length': Buffer.byteLength(content),
-    'Retry-After': RETRY_AFTER_SECONDS,
+    'Retry-After': String(OVERLOADED.extras.retryAfter),
     'Cache-Control': 'no-store',
     'X-Content-Type-Options': 'nosniff',
     'X-Request-Id': id,

@@ -10,7 +10,7 @@ const MAX_VETOES_PER_CLIENT = 4;
 const MAX_VETOES_IN_A_ROW = 4;
 /** After this time a request continues but no longer counts as in progress: it probably waits for a slow peer. */
 const SLOT_MS = 250;
-export const RETRY_AFTER_SECONDS = 1;
+const RETRY_AFTER_SECONDS = 1;
 
 /** `first` starts an operation, such as an enrolment; `later` continues one. */
 export type Priority = keyof typeof MAX_WAITING;
@@ -32,7 +32,7 @@ type Waiting = { readonly client: string; readonly start: (release: () => void) 
 type Lane = { readonly waiting: Waiting[]; running: number };
 
 /**
- * Orders the requests of unauthenticated clients, and sheds them when too many wait (docs/adr/0048). Only the length of
+ * Orders the requests of unauthenticated clients, and sheds them when too many wait (ADR 48). Only the length of
  * the queue decides, so a slow machine with few requests sheds nothing.
  */
 export class RequestQueue {
