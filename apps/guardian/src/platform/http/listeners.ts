@@ -101,6 +101,7 @@ export class Listeners {
     };
     const server = withTls ? this.#createTls(listener) : createServer(SERVER_OPTIONS, listener);
     if (name !== 'console') this.limits.guard(server);
+    if (queue !== undefined) server.on('connection', () => queue.noteConnection());
     const port = await listen(server, name, where);
     this.#servers.push(server);
     return port;

@@ -45,6 +45,20 @@ describe('when requests pass through the queue', () => {
     expect(started.slice(8)).toEqual(['first 8']);
   });
 
+  it('starts nothing while connections are being accepted, for sixteen turns at most', async () => {
+    const { queue, started, fill } = setUp();
+    fill(2);
+    const counts: number[] = [];
+    while (counts.length < 18) {
+      queue.noteConnection();
+      await turn();
+      counts.push(started.length);
+    }
+    expect(counts).toEqual([...times(16, () => 0), 1, 1]);
+    await turn();
+    expect(started).toHaveLength(2);
+  });
+
   it('throws OVERLOADED for first steps before later ones, runs neither, and still takes a veto', async () => {
     const { queue, started, send, fill } = setUp();
     fill(128);

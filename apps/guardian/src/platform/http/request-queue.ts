@@ -10,6 +10,8 @@ const MAX_VETOES_PER_CLIENT = 4;
 const MAX_VETOES_IN_A_ROW = 4;
 /** After this time a request continues but no longer counts as in progress: it probably waits for a slow peer. */
 const SLOT_MS = 250;
+/** Turns in a row that go to accepting connections, so that a flood of them cannot stop all requests. */
+const MAX_ACCEPTING_TURNS = 16;
 const RETRY_AFTER_SECONDS = 1;
 
 /** `first` starts an operation, such as an enrolment; `later` continues one. */
@@ -40,6 +42,8 @@ export class RequestQueue {
   readonly #vetoes: Lane = { waiting: [], running: 0 };
   #vetoesInARow = 0;
   #isScheduled = false;
+  #hasAccepted = false;
+  #acceptingTurns = 0;
   #shed = 0;
 
   /** @param onShed - Called for every request that is shed. */
@@ -49,6 +53,14 @@ export class RequestQueue {
     const [ordinary, vetoes] = [this.#ordinary, this.#vetoes];
     const waiting = ordinary.waiting.length + vetoes.waiting.length;
     return { running: ordinary.running + vetoes.running, waiting, shed: this.#shed };
+  }
+
+  /**
+   * Records a new connection. Node.js accepts only one in each turn of the event loop, so the next turn starts no
+   * request. Otherwise new clients, a veto among them, would wait in the kernel and never reach this queue.
+   */
+  noteConnection(): void {
+    this.#hasAccepted = true;
   }
 
   /** Returns true, and counts the request as shed, if the queue has no room for it. */
@@ -104,7 +116,10 @@ export class RequestQueue {
     this.#isScheduled = true;
     setImmediate(() => {
       this.#isScheduled = false;
-      const lane = this.#findNext();
+      const isAccepting = this.#hasAccepted && this.#acceptingTurns < MAX_ACCEPTING_TURNS;
+      this.#hasAccepted = false;
+      this.#acceptingTurns = isAccepting ? this.#acceptingTurns + 1 : 0;
+      const lane = isAccepting ? null : this.#findNext();
       if (lane !== null) this.#start(lane);
       this.#schedule();
     });
