@@ -108,7 +108,10 @@ describeWith(['prometheus', 'promtool'], 'when Prometheus scrapes a guardian', (
 
   it('fires an alert when both peers are gone, which doctor reports too', async () => {
     for (const peer of federation.nodes.slice(1)) await peer.stop();
+    // Both requests make the node contact its peers now, instead of at its next round.
+    await node.post('/admin/v1/federation/urls', { urls: [node.url] });
     await waitFor('the quorum to be lost', async () => {
+      await node.get('/admin/v1/federation');
       const { pending } = await node.get('/admin/v1/conditions');
       return pending.some(({ id }: Json) => id === 'quorum-lost');
     });

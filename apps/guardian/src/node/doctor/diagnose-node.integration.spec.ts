@@ -80,10 +80,11 @@ describeOnBothEngines('the doctor', (databases) => {
   it('passes a healthy node, and fails it when it is sealed or stopped', async () => {
     const healthy = await diagnose();
     expect(healthy.checks.filter(({ status }) => status !== 'ok').map(({ check, status }) => [check, status])).toEqual([
-      ...(isSqlite ? [] : [['database', 'skipped']]),
+      ...(isSqlite ? [] : ['warning', 'skipped'].map((status) => ['database', status])),
       ['mail', 'skipped'],
     ]);
-    expect(healthy.ok).toBe(true);
+    // The tests' PostgreSQL server runs without fsync.
+    expect([healthy.ok, healthy.of('database').join().includes('fsync off')]).toEqual([isSqlite, !isSqlite]);
     expect(healthy.of('public-url')).toEqual(like(/^ok: .* reaches this node\.$/));
 
     await node.admin('POST', '/seal', {});
@@ -112,7 +113,10 @@ describeOnBothEngines('the doctor', (databases) => {
     expect([...newer.of('root-key'), ...newer.of('mail')]).toEqual(like(/^skipped/, /^skipped/));
 
     await execute(`DELETE FROM _prisma_migrations WHERE ${newest}`);
-    for (const _ of ['first', 'unchanged']) expect((await diagnose()).of('database')[0]).toMatch(/^ok: .*older schema/);
+    const older = (await diagnose()).of('database');
+    expect(older[0]).toMatch(/^ok: .*older schema/);
+    // The first run must not have migrated it.
+    expect((await diagnose()).of('database')).toEqual(older);
   });
 
   if (isSqlite) {
@@ -136,6 +140,19 @@ describeOnBothEngines('the doctor', (databases) => {
       await node.stop();
       const { checks } = await diagnose({ databaseUrl: undefined });
       expect(checks).toContainEqual(expect.objectContaining({ check: 'database', code: 'DATABASE_DIFFERS' }));
+    });
+
+    it('reports a locked table, and a server that is down or lacks TLS', async () => {
+      await node.stop();
+      const url = new URL(node.place.databaseUrl!);
+      const locker = await connectForMigration({ provider: 'postgresql', url: url.href }, 'write');
+      cleanUps.push(() => locker.close());
+      await locker.execute('BEGIN; LOCK TABLE _prisma_migrations');
+      expect((await diagnose({}, 3000)).of('database')).toEqual(like(/^failed: .*holds a lock/));
+      url.searchParams.set('sslmode', 'verify-full');
+      expect((await diagnose({ databaseUrl: url.href })).of('database')).toEqual(like(/^failed: .*(SSL|TLS)/));
+      const databaseUrl = `postgresql://ann:secret@127.0.0.1:${await findFreePort()}/db`;
+      expect((await diagnose({ databaseUrl })).of('database')).toEqual(like(/^failed: .*cannot connect/));
     });
 
     it('reports a read-only server', async () => {

@@ -1,15 +1,19 @@
 // Examines a database without writing to it, whether or not a node is using it.
 import { stat } from 'node:fs/promises';
 import { StartError } from '../start-error.js';
+import { codeOf } from '../system-fault.js';
 import type { Database, DatabaseLocation } from './database.js';
 import { connectForMigration, type MigrationConnection } from './migration-connection.js';
 import { findPending, readMigrations } from './migrations.js';
+import { coded } from './open-database.js';
 import { UncommittedDatabase } from './read-older.js';
 import { TABLES } from './tables.js';
 import { Transaction } from './transaction.js';
 
 /** A quick check reads every page, and a running node cannot truncate its write-ahead log meanwhile. */
 export const MAX_CHECKED_BYTES = 128 * 1024 * 1024;
+
+const QUERY_CANCELED = '57014';
 
 export interface Inspection {
   /** `older`: the next start migrates it. */
@@ -32,7 +36,7 @@ export async function inspectDatabase<T>(
   limitMs: number,
   read: (database: Database) => Promise<T>,
 ): Promise<Inspection & { readonly value?: T }> {
-  const connection = await connectForMigration(location, 'read');
+  const connection = await coded(() => connectForMigration(location, 'read'));
   if (connection === null) return NO_DATABASE;
   try {
     const isSqlite = location.provider === 'sqlite';
@@ -50,7 +54,7 @@ export async function inspectDatabase<T>(
     const value = await read(new UncommittedDatabase(location.provider, new Transaction(connection.statements)));
     return { schema: 'current', integrity, serverFaults, value };
   } catch (cause) {
-    if (!(cause instanceof Error && 'code' in cause && cause.code === '57014')) throw cause;
+    if (codeOf(cause) !== QUERY_CANCELED) throw cause;
     const what = 'a query of the database timed out: look for a transaction that holds a lock';
     throw new StartError('DATABASE_UNAVAILABLE', what, { cause });
   } finally {

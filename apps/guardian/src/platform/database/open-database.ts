@@ -27,7 +27,8 @@ export async function isEmptyDatabase(location: DatabaseLocation): Promise<boole
   return coded(async () => (await describeMigrations(location)).isEmpty);
 }
 
-async function coded<T>(work: () => Promise<T>): Promise<T> {
+/** Gives any failure of the work a code and advice. */
+export async function coded<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {

@@ -3,6 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { CONDITION_IDS } from '@wardkeep/protocol';
+import { insertIfAbsent, TABLES } from '../../../platform/database/index.js';
 import { OutboxRepository } from '../../../platform/outbox/outbox.repository.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import {
@@ -72,6 +73,26 @@ describeOnBothEngines('the metrics', (databases) => {
     const named = namesIn(read('deploy/monitoring/alerts.yml') + read('deploy/monitoring/dashboard.json') + docs);
     expect(named.filter((name) => !exported.includes(name))).toEqual([]);
     expect(exported.filter((name) => /^wardkeep_(?!.*_bucket$)/.test(name) && !docs.includes(name))).toEqual([]);
+  });
+
+  it('count backup versions and claims by status', async () => {
+    const database = await databases.open();
+    const insert = (table: 'backups' | 'claims', status: string, at: number) => {
+      const values = { text: `id${at}`, integer: at, blob: new Uint8Array([at]) };
+      const row = Object.entries(TABLES[table].columns).map(([name, kind]) => [
+        name,
+        Reflect.get(values, kind) ?? null,
+      ]);
+      return database.write((tx) => tx.run(insertIfAbsent(table, { ...Object.fromEntries(row), status })));
+    };
+    for (const [at, status] of ['committed', 'committed', 'staged'].entries()) await insert('backups', status, at);
+    await insert('claims', 'vetoed', 0);
+    const counts = new StoredCountsRepository(database);
+    expect([...(await counts.countBackups()), ...(await counts.countClaims())].filter(([, n]) => n > 0)).toEqual([
+      ['wardkeep_backup_versions', 1, 'staged'],
+      ['wardkeep_backup_versions', 2, 'committed'],
+      ['wardkeep_claims', 1, 'vetoed'],
+    ]);
   });
 
   it('count queued messages by kind', async () => {
