@@ -66,7 +66,7 @@ export function WebhookForm(): React.JSX.Element {
           {webhook.data === undefined ? null : <WebhookFailure webhook={webhook.data} />}
           {secret === null ? null : (
             <Alert color="green" title={t('webhook.secret')} role="status">
-              <Code>{secret}</Code>
+              <Code style={{ overflowWrap: 'anywhere' }}>{secret}</Code>
             </Alert>
           )}
           <Group gap="sm">
