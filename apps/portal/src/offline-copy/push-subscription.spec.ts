@@ -12,8 +12,8 @@ function browserWith(known: { key: Uint8Array<ArrayBuffer>; expirationTime: numb
     options: { applicationServerKey: known.key.buffer },
     unsubscribe: async () => (current = null),
   };
-  const manager = { getSubscription: async () => current, subscribe: async () => current ?? { endpoint: 'new' } };
-  return manager as unknown as Parameters<typeof freshEndpoint>[0];
+  const browser = { getSubscription: async () => current, subscribe: async () => current ?? { endpoint: 'new' } };
+  return browser as unknown as Parameters<typeof freshEndpoint>[0];
 }
 
 describe('the push subscription of a browser', () => {
