@@ -1,3 +1,4 @@
+// The interface that the server and browser halves of passphrase encryption share.
 import type { Decrypter, Encrypter } from 'age-encryption';
 
 /** Makes an encrypter use a passphrase and nothing else. `workFactor` is log₂ of scrypt's N. */
