@@ -82,22 +82,34 @@ export async function arrivals(
   return Math.min(offsetMs, forMs);
 }
 
-/** Offers operations at a fixed rate. One that is shed untouched goes back into the pool, as a new client's. */
-export async function openLoop(sender: Sender, pool: Operation[], offered: number, forMs: number): Promise<Step> {
+/**
+ * Offers operations at a fixed rate. One that is shed untouched goes back into the pool, as a new client's.
+ *
+ * @param moreMs - for how long the load continues after the time that is measured
+ */
+export async function openLoop(
+  sender: Sender,
+  pool: Operation[],
+  offered: number,
+  forMs: number,
+  moreMs = 0,
+): Promise<Step> {
   const begun = performance.now();
   const done: { readonly atMs: number; readonly tookMs: number }[] = [];
   let shed = 0;
   const offer = async (operation: Operation, dueAt: number, turn: number): Promise<void> => {
     const steps = await perform(sender, operation, turn);
     const now = performance.now();
+    if (steps === 0) pool.push(operation);
+    if (dueAt - begun >= forMs) return;
     if (steps === operation.requests.length) done.push({ atMs: now - begun, tookMs: now - dueAt });
     else shed += 1;
-    if (steps === 0) pool.push(operation);
   };
-  const lastedMs = await arrivals(offered, forMs, (dueAt, turn) => {
+  const offeredMs = await arrivals(offered, forMs + moreMs, (dueAt, turn) => {
     const operation = pool.pop();
     return operation === undefined ? null : offer(operation, dueAt, turn);
   });
+  const lastedMs = Math.min(forMs, offeredMs);
   const counted = done.filter(({ atMs }) => atMs >= lastedMs * RAMP && atMs < lastedMs).length;
   const latencies = done.map(({ tookMs }) => tookMs);
   return {

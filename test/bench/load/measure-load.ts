@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { collectGarbage } from '../frame/collect-garbage.js';
 import { median } from '../frame/median.js';
 import { openDriver } from '../throughput/floor/driver.js';
@@ -11,6 +12,8 @@ import { type Recovery, type WorkloadName, WORKLOADS, Workloads } from './worklo
 /** Operations that let the node's code be optimised before anything is measured. */
 const WARM_UP: Readonly<Record<WorkloadName, number>> = { enrolment: 300, 'check-up': 500, recovery: 150 };
 const ROUNDS = 3;
+/** Mean time between two vetoes, idle and under overload. */
+const VETO_GAP_MS = 60;
 /** Operations beyond the node's capacity that an overload step needs: those that wait or are being shed. */
 const IN_FLIGHT = 150;
 /** On a slow machine a step is lengthened to this many operations at the saturation rate, so that the queue can fill. */
@@ -98,15 +101,18 @@ class LoadRun {
         plannedMs,
         (1000 * LEAST_OPERATIONS[factor > 1 ? 'overload' : 'usual'] * queues) / saturation,
       );
+      const vetoes = factor === OVERLOAD ? this.plan.vetoes : 0;
+      // Vetoes follow the measured time, under the same load. Their own work would otherwise count as lost throughput.
+      const vetoMs = vetoes * VETO_GAP_MS;
       const needed =
-        Math.ceil((Math.min(factor, 1) * 1.15 * saturation * ms) / 1000) + (factor > 1 ? IN_FLIGHT * queues : 5);
+        Math.ceil((Math.min(factor, 1) * 1.15 * saturation * (ms + vetoMs)) / 1000) +
+        (factor > 1 ? IN_FLIGHT * queues : 5);
       pool.push(...(await this.#workloads.make(workload, Math.max(0, needed - pool.length))));
       collectGarbage();
-      const vetoes = factor === OVERLOAD ? this.plan.vetoes : 0;
-      if (vetoes > 0) this.#vetoes.idle.push(...(await this.#workloads.veto(vetoes, vetoes * 40)));
+      if (vetoes > 0) this.#vetoes.idle.push(...(await this.#workloads.veto(vetoes, vetoMs)));
       const [step, latencies] = await Promise.all([
-        withSender(this.deployment.ports, (sender) => openLoop(sender, pool, factor * saturation, ms)),
-        vetoes > 0 ? this.#workloads.veto(vetoes, ms) : [],
+        withSender(this.deployment.ports, (sender) => openLoop(sender, pool, factor * saturation, ms, vetoMs)),
+        vetoes > 0 ? sleep(ms).then(() => this.#workloads.veto(vetoes, vetoMs)) : [],
       ]);
       this.#vetoes.overloaded.push(...latencies);
       steps.push({ ...step, factor });
