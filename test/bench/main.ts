@@ -25,8 +25,8 @@ import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
 import { headlineThroughput, throughput } from './throughput/section.js';
 
-/** The goals of docs/benchmarks.md, in about five minutes. */
-const HEADLINE = [headlineLatency, fifteenGuardians, headlineThroughput, headlineShares, loadHeadline];
+/** The goals of docs/benchmarks.md that fit in about five minutes. Fifteen guardians alone take two. */
+const HEADLINE = [headlineLatency, headlineThroughput, headlineShares, loadHeadline];
 const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, stored, shares, reshare, peers, hostile];
 /** Every group that takes minutes rather than hours. */
 const STANDARD_SECTIONS = [...QUICK_SECTIONS, fifteenGuardians, fiftyGuardians];
