@@ -22,6 +22,7 @@ import {
   verifyManifest,
 } from '@wardkeep/protocol';
 import Sqlite from 'libsql';
+import { peakMemoryOf } from '../frame/peak-memory.js';
 
 /** One measurement. The process runs the node of the folder that is its argument, and `backups` are intact on it. */
 export interface HealthTask {
@@ -100,7 +101,7 @@ async function measure(task: HealthTask): Promise<HealthFigures> {
   const begun = performance.now();
   bytes = 0;
   await WORK[task.do](task.backups);
-  return { elapsedMs: performance.now() - begun, memory: process.resourceUsage().maxRSS / 1024, bytes };
+  return { elapsedMs: performance.now() - begun, memory: peakMemoryOf(), bytes };
 }
 
 process.on('message', (task: HealthTask) => void measure(task).then((figures) => process.send?.(figures)));

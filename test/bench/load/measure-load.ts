@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectGarbage } from '../frame/collect-garbage.js';
 import { median } from '../frame/median.js';
+import { peakMemoryOf } from '../frame/peak-memory.js';
 import { openDriver } from '../throughput/floor/driver.js';
 import { type Deployment, type DeploymentName, withDeployment } from './deployment.js';
 import { closedLoop, openLoop, type Operation, type Step } from './generator.js';
@@ -63,9 +63,6 @@ export function measureLoad(plan: LoadPlan): Promise<LoadResult> {
     }
   });
 }
-
-const peakMemoryOf = (pid: number): number =>
-  Number(/VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1]) / 1024;
 
 class LoadRun {
   readonly #workloads: Workloads;

@@ -10,6 +10,7 @@ import { backUpNode } from '@wardkeep/guardian/dist/node/back-up-node.js';
 import { restoreNode } from '@wardkeep/guardian/dist/node/restore-node.js';
 import { loadConfig } from '@wardkeep/guardian/dist/platform/config/node-config.js';
 import Sqlite from 'libsql';
+import { peakMemoryOf } from '../frame/peak-memory.js';
 
 /** What a process of its own is told to do, once: its memory is that of this work alone. */
 export interface ShareTask {
@@ -116,7 +117,7 @@ process.on('message', (task: ShareTask) => {
       elapsedMs: performance.now() - begun - checkMs,
       checkMs,
       startMemory,
-      memory: process.resourceUsage().maxRSS / 1024,
+      memory: peakMemoryOf(),
     };
     process.send?.(figures);
   });
