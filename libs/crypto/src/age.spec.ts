@@ -47,7 +47,9 @@ describe('age files', () => {
     ['a short body', / 1\n\S+/, ' 1\nAAAA'],
     ['a second recipient', /\n--- /, '\n-> other\nAAAA\n--- '],
   ])('throws FILE_MALFORMED for %s', async (_, pattern, replacement) => {
-    const text = String.fromCharCode(...(await encrypt(patterned(1000)))).replace(pattern, replacement);
+    // Several pieces long, because the library reports a short body like a header that the file's end cuts off.
+    const original = Array.from(await encrypt(patterned(200_000)), (byte) => String.fromCharCode(byte)).join('');
+    const text = original.replace(pattern, replacement);
     const file = Uint8Array.from(text, (character) => character.charCodeAt(0));
     await expect(decrypt(file)).rejects.toMatchObject({ code: 'FILE_MALFORMED' });
   });

@@ -104,6 +104,7 @@ describe('when the command line itself fails', () => {
     ['AMBIGUOUS', 2],
     ['NODE_NOT_RUNNING', 1],
     ['NODE_EXITED', 1],
+    ['NODE_UNHEALTHY', 1],
     ['ANSWER_INVALID', 1],
     ['NOT_CONFIRMED', 1],
     ['PORT_IN_USE', 1],

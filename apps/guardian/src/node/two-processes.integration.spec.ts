@@ -35,6 +35,7 @@ const COVERED = {
     'createInvite',
     'revokeInvite',
     'setMail',
+    'checkMail',
     'testMail',
     'setWebhook',
     'resumeWebhook',
@@ -57,10 +58,13 @@ const COVERED = {
   keySource: ['changeKeySource', 'cancelKeyChange', 'verifyKey'],
 } as const satisfies Record<string, readonly AdminRoute[]>;
 
+/** An upload lives in one process, and the operator stops the guardian's other processes before a restore. */
+const SINGLE_PROCESS: readonly AdminRoute[] = ['startRestore', 'sendRestorePiece', 'cancelRestore'];
+
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
     const actions = Object.entries(ADMIN_ROUTES).flatMap(([name, { method }]) => (method === 'GET' ? [] : name));
-    expect(Object.values(COVERED).flat().toSorted()).toEqual(actions.toSorted());
+    expect([...Object.values(COVERED).flat(), ...SINGLE_PROCESS].toSorted()).toEqual(actions.toSorted());
   });
 });
 
@@ -201,7 +205,12 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       await ada.act('setMail', {
         settings: { host: '127.0.0.1', port, security: 'none', user: '', from: 'g@example.org' },
       });
-      await ada.act('testMail', { to: 'ann@example.org' }).finally(() => inbox.stop());
+      try {
+        await ada.act('checkMail');
+        await ada.act('testMail', { to: 'ann@example.org' });
+      } finally {
+        await inbox.stop();
+      }
       expect(inbox.mails).toHaveLength(1);
       await ada.act('setMail', { settings: null });
       for (const url of [`${urls[0]}/hook`, null]) {
