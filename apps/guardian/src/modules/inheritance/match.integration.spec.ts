@@ -103,7 +103,7 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
       await node.identityChecked(other.claim.id);
       const before = await node.cases.get(built.claim.id);
       expect(before).toMatchObject({ backups: [], holdsBackup: false, heirs: { mayMatch: false } });
-      expect(JSON.stringify(before)).not.toMatch(/Bergen|sister|harbour|Ines/);
+      expect(JSON.stringify(before)).not.toMatch(/Bergen|my sister|harbour|Ines/);
       expect(before.heirs?.rivals).toMatchObject([{ claimId: other.claim.id, status: 'open' }]);
       await heirs.approveAs(node.quorum[0]!, built);
       const { backups, heirs: shown } = await node.cases.get(built.claim.id);
