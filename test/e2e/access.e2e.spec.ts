@@ -84,7 +84,7 @@ describe('when somebody asks every route of a node', () => {
     const count = (listener: string): number => routes.filter((route) => route.listener === listener).length;
     expect(count('public')).toBeGreaterThanOrEqual(18);
     expect(count('admin')).toBeGreaterThanOrEqual(25);
-    expect([count('console'), count('every')]).toEqual([3, 3]);
+    expect([count('console'), count('every')]).toEqual([4, 3]);
   });
 
   it('throws UNAUTHENTICATED with no login, with wrong ones, and with one that has ended', async () => {
