@@ -20,7 +20,7 @@ export interface Step {
   readonly throughput: number;
   /** Fraction of the operations. */
   readonly shed: number;
-  /** Of the completed operations, in milliseconds from their scheduled start. */
+  /** Latency of the completed operations, in milliseconds from their scheduled start. */
   readonly p50: number;
   readonly p99: number;
 }

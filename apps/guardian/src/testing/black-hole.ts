@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
-/** What a connection loses from the first client message that contains a text. */
+/** The traffic that a connection loses from the first client message that contains a text. */
 interface Trap {
   readonly text: string;
   /** `request`: the server never gets it. `half`: the server gets all but its end. `response`: the server gets it. */

@@ -10,7 +10,7 @@ const { R_OK, W_OK, X_OK } = constants;
 const OTHERS_WRITE = 0o022;
 const OTHERS_ANY = 0o077;
 
-/** What the node needs of a file, as bits for `access`, and the mode bits that expose the file to other users. */
+/** The access that the node needs to a file, as bits for `access`, and the mode bits that expose the file to other users. */
 interface Rule {
   readonly needs: number;
   readonly exposes: number;

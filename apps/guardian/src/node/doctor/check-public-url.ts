@@ -14,7 +14,7 @@ const NETWORK =
 const CHAIN =
   'Serve the full chain of a certificate from a public authority. For a private one, set NODE_EXTRA_CA_CERTS.';
 
-/** What a connection error says about the URL, with the remedy. */
+/** The fault and the remedy for each connection error. */
 const FAULTS: readonly (readonly [code: RegExp, fault: string, remedy: string])[] = [
   [/^(ENOTFOUND|EAI_)/, 'has a host name that does not resolve', "Check the DNS record and this machine's resolver."],
   [/^CERT_HAS_EXPIRED$/, 'has an expired certificate', 'Renew it, then reload the proxy or node that serves it.'],

@@ -20,7 +20,7 @@ export interface Inspection {
   readonly schema: 'empty' | 'older' | 'current';
   /** Unchecked for PostgreSQL and for a large SQLite file. */
   readonly integrity: 'intact' | 'damaged' | 'unchecked';
-  /** What keeps a PostgreSQL server from storing the node's writes. */
+  /** Faults that keep a PostgreSQL server from storing the node's writes. */
   readonly serverFaults: readonly ('read-only' | 'no-privileges' | 'no-fsync')[];
 }
 

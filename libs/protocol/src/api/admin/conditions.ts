@@ -4,7 +4,7 @@ import { CONDITION_IDS, CONDITION_SEVERITIES } from '../../monitoring/conditions
 import { indexField, timestampField } from '../../statements/fields.js';
 import type { ReadonlyView } from './view.js';
 
-/** What a check found. It never identifies an owner, a claimant or a backup. */
+/** The finding of a check. It never identifies an owner, a claimant or a backup. */
 export const conditionFinding = z.object({
   /** The facts in one English sentence. */
   detail: z.string(),

@@ -37,7 +37,7 @@ interface ConditionPayload {
     readonly summary: string;
     /** The last finding, in English. */
     readonly detail: string;
-    /** What to do, in English. */
+    /** Advice for the operator, in English. */
     readonly remedy: string;
     /** Indexes of the guardians concerned. */
     readonly guardians: readonly number[];

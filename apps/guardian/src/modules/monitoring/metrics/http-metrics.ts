@@ -6,7 +6,7 @@ const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10];
 const METHODS: ReadonlySet<string | undefined> = new Set(['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'OPTIONS']);
 const OTHER = 'other';
 
-/** What Express and the problem filter add. Both are absent if a request is rejected before it reaches them. */
+/** Fields that Express and the problem filter add. Both are absent if a request is rejected before it reaches them. */
 type Routed = IncomingMessage & { readonly route?: { readonly path: string } };
 type Answered = ServerResponse & { readonly locals?: { readonly code?: string } };
 
