@@ -3,9 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, type GuardianNode } from '../../e2e/harness/index.js';
 import { queryNode } from '../../faults/corrupt-guardian.js';
+import { peakMemoryOf } from '../frame/peak-memory.js';
 import { fillNodes } from './fill-nodes.js';
 
 const LOOK_MS = 500;
+const MB_IN_MIB = 2 ** 20 / 1_000_000;
 /** Clock ticks in a second, of all Linux systems. */
 const TICKS = 100;
 
@@ -53,7 +55,7 @@ export async function reshareNodes({ guardians, joining, backups, program }: Res
       dealingMs: called! - agreed!,
       stoppedMs: active! - called!,
       processorMs: (await processorTimes(all)) - before,
-      memory: Math.max(...(await Promise.all(all.map(({ pid }) => mostMemory(pid))))),
+      memory: Math.max(...all.map(({ pid }) => peakMemoryOf(pid))) * MB_IN_MIB,
     };
   } finally {
     await federation.close();
@@ -74,9 +76,4 @@ async function processorTimes(nodes: readonly GuardianNode[]): Promise<number> {
     return ((Number(fields[11]) + Number(fields[12])) * 1000) / TICKS;
   });
   return (await Promise.all(times)).reduce((sum, each) => sum + each, 0);
-}
-
-async function mostMemory(pid: number): Promise<number> {
-  const kib = /^VmHWM:\s+(\d+) kB$/m.exec(await readFile(`/proc/${String(pid)}/status`, 'utf8'))?.[1];
-  return (Number(kib) * 1024) / 1_000_000;
 }
