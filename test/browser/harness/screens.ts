@@ -102,17 +102,29 @@ export async function setDisplay(page: Page, size: keyof typeof SIZES, colorSche
 export const overflowOf = (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 
-/** Waits until colours and places have stopped changing; what turns for ever is left alone. */
-export const untilStill = (page: Page): Promise<void> =>
-  page.evaluate(async () => {
+/**
+ * Brings every finite animation to its end, so that colours and positions are final. Awaiting `finished` would hang: Chromium never
+ * settles that promise for an element inside a closed `<details>`.
+ */
+export async function untilStill(page: Page): Promise<void> {
+  await page.evaluate(async () => {
     const frame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(resolve));
     await frame();
     await frame();
-    const ending = document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== Infinity);
-    await Promise.allSettled(ending.map(({ finished }) => finished));
   });
+  // The end of one transition can start another, in a child that inherits the property.
+  await page.waitForFunction(() => {
+    const running = document
+      .getAnimations()
+      .filter(
+        ({ playState, effect }) => playState === 'running' && effect?.getComputedTiming().iterations !== Infinity,
+      );
+    for (const animation of running) animation.finish();
+    return running.length === 0;
+  });
+}
 
-/** What axe finds serious or critical on a page, one line each. */
+/** Returns the serious and critical faults that axe finds on a page, one line each. */
 export async function seriousFaults(page: Page): Promise<string[]> {
   await untilStill(page);
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
