@@ -1,5 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { insertIfAbsent, kysely, type Reads, type RowOf, selectRows, type Tx } from '../../platform/database/index.js';
+import {
+  insertIfAbsent,
+  kysely,
+  precompile,
+  type Reads,
+  type RowOf,
+  selectRows,
+  type Tx,
+} from '../../platform/database/index.js';
 
 const NAME = { digest: 'text', lookup_tag: 'blob' } as const;
 const CLAIM = { claim_id: 'text' } as const;
@@ -10,6 +18,27 @@ const namedBackups = (backupId: string) =>
     .innerJoin('claim_names as n', 'n.lookup_tag', 'b.lookup_tag')
     .select('n.claim_id')
     .where('b.backup_id', '=', backupId);
+
+const selectClaims = precompile((lookupTag: Uint8Array, limit: number) =>
+  kysely
+    .selectFrom('claim_names as n')
+    .innerJoin('claims as c', 'c.claim_id', 'n.claim_id')
+    .select('n.claim_id')
+    .where('n.lookup_tag', '=', lookupTag)
+    .orderBy((eb) =>
+      eb
+        .case()
+        .when('c.status', '=', 'approved')
+        .then(0)
+        .when('c.status', 'in', ['open', 'vetoed'])
+        .then(1)
+        .else(2)
+        .end(),
+    )
+    .orderBy('c.opened_at', 'desc')
+    .orderBy('c.claim_id')
+    .limit(limit),
+);
 
 /** The lookup tag of each name under which a claim looks for a deceased person's backups. */
 @Injectable()
@@ -38,24 +67,7 @@ export class ClaimNameRepository {
 
   /** Claims that name a person, with those that can still be released first. Each was admitted by a guardian. */
   async listClaims(reader: Reads, lookupTag: Uint8Array, limit: number): Promise<string[]> {
-    const query = kysely
-      .selectFrom('claim_names as n')
-      .innerJoin('claims as c', 'c.claim_id', 'n.claim_id')
-      .select('n.claim_id')
-      .where('n.lookup_tag', '=', lookupTag)
-      .orderBy((eb) =>
-        eb
-          .case()
-          .when('c.status', '=', 'approved')
-          .then(0)
-          .when('c.status', 'in', ['open', 'vetoed'])
-          .then(1)
-          .else(2)
-          .end(),
-      )
-      .orderBy('c.opened_at', 'desc')
-      .orderBy('c.claim_id');
-    return (await reader.all(query.limit(limit), CLAIM)).map((row) => row.claim_id);
+    return (await reader.all(selectClaims(lookupTag, limit), CLAIM)).map((row) => row.claim_id);
   }
 
   /** Whether a backup has a live version under any name of a claim. */

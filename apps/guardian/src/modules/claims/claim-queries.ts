@@ -1,7 +1,7 @@
 // The queries of `ClaimRepository` that look into other tables. Its methods document them.
 import type { ClaimStatus } from '@wardkeep/protocol';
 import type { ExpressionBuilder } from 'kysely';
-import { columnsOf, kysely, selectRows, TABLES, type Tables } from '../../platform/database/index.js';
+import { columnsOf, kysely, precompile, selectRows, TABLES, type Tables } from '../../platform/database/index.js';
 
 /** Statuses in which a claim can still be decided. */
 export const LIVE: readonly ClaimStatus[] = ['open', 'approved', 'vetoed'];
@@ -45,7 +45,7 @@ export const queries = {
       .orderBy('opened_at');
   },
 
-  votedOn: (lookupTag: Uint8Array) => {
+  votedOn: precompile((lookupTag: Uint8Array, limit: number) => {
     const voted = selectRows('claims')
       .select((eb) =>
         statementsOnClaim(eb)
@@ -62,8 +62,9 @@ export const queries = {
         eb.case().when('status', '=', 'approved').then(0).when('status', 'in', LIVE).then(1).else(2).end(),
       )
       .orderBy('voters', 'desc')
-      .orderBy('opened_at', 'desc');
-  },
+      .orderBy('opened_at', 'desc')
+      .limit(limit);
+  }),
 
   unreadable: (origin: string) =>
     kysely

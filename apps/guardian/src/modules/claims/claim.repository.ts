@@ -74,7 +74,7 @@ export class ClaimRepository {
    * cannot push the relevant claim off the list by opening more.
    */
   listVotedOn(reader: Reads, lookupTag: Uint8Array, limit: number): Promise<ClaimRow[]> {
-    return reader.all(queries.votedOn(lookupTag).limit(limit), CLAIM);
+    return reader.all(queries.votedOn(lookupTag, limit), CLAIM);
   }
 
   /**

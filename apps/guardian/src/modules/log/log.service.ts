@@ -1,7 +1,7 @@
 import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, MerkleFrontier, signCheckpoint, utf8 } from '@wardkeep/crypto';
 import { Clock } from '../../platform/clock/clock.js';
-import { Database, type Tx } from '../../platform/database/index.js';
+import { Database, together, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { type Priority, StatementStoreService } from '../statements/statement-store.service.js';
@@ -121,16 +121,17 @@ export class LogService implements OnApplicationBootstrap, OnApplicationShutdown
   }
 
   private async appendBatch(tx: Tx): Promise<Appended | null> {
-    const state = await this.rows.findState(tx);
-    const rows = await this.statements.listUnnumbered(tx, BATCH);
+    const [state, rows] = await together([this.rows.findState(tx), this.statements.listUnnumbered(tx, BATCH)]);
     const last = rows.at(-1);
     if (last === undefined) return null;
     const frontier = state === null ? MerkleFrontier.empty() : MerkleFrontier.decode(decodeBase64url(state.frontier));
     const before = frontier.size;
     for (const row of rows) frontier.append(utf8(row.text));
-    const numbered = await this.statements.number(tx, before, last.seq);
+    const [numbered] = await together([
+      this.statements.number(tx, before, last.seq),
+      this.saveState(tx, before, frontier),
+    ]);
     if (numbered !== rows.length) throw new Error('statements changed while they were appended to the log');
-    await this.saveState(tx, before, frontier);
     return { leaves: rows.length, size: frontier.size };
   }
 

@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import { verifyOwnerKey, type ParsedStatement, type PathHeader, type VerifiedStatement } from '@wardkeep/protocol';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
-import { OwnerKeyOverrideRepository } from '../backups/policies/owner-key-override.repository.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
@@ -30,7 +29,6 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly backups: BackupRepository,
-    private readonly overrides: OwnerKeyOverrideRepository,
     private readonly claimable: ClaimableVersionsService,
     private readonly statements: StatementRepository,
     private readonly claimStatus: ClaimStatusService,
@@ -67,8 +65,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
   }
 
   private async isClaimable(tx: Tx, backupId: string, manifestId: string): Promise<boolean> {
-    const overrides = await this.overrides.list(tx, [backupId], 'recovery');
-    const claimable = await this.claimable.of(tx, [backupId], overrides);
+    const { claimable } = await this.claimable.readHistory(tx, [backupId], 'recovery');
     return claimable.get(backupId)?.includes(manifestId) === true;
   }
 

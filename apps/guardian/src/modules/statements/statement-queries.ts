@@ -128,7 +128,7 @@ export const queries = {
   attached: precompile((id: string, type: StatementType | undefined) =>
     selectRows('statements', ATTACHED).where(matches({ id }, type)),
   ),
-  takeOvers: (ownerKey: string) =>
+  takeOvers: precompile((ownerKey: string, limit: number) =>
     kysely
       .selectFrom('statements as c')
       .innerJoin('statements as o', 'o.manifest_id', 'c.manifest_id')
@@ -136,7 +136,9 @@ export const queries = {
       .where('o.type', '=', 'owner-key')
       .where('c.signer_key', '=', ownerKey)
       .where('c.type', '=', 'commit')
-      .orderBy('o.seq'),
+      .orderBy('o.seq')
+      .limit(limit),
+  ),
   unnumbered: precompile((limit: number) =>
     kysely.selectFrom('statements').select(['seq', 'text']).where('log_index', 'is', null).orderBy('seq').limit(limit),
   ),

@@ -192,7 +192,7 @@ export class StatementRepository {
 
   /** Released claims that have transferred an owner key's versions to another key. */
   listTakeOvers(reader: Reads, ownerKey: string, limit: number): Promise<RowOf<typeof TAKE_OVER>[]> {
-    return reader.all(queries.takeOvers(ownerKey).limit(limit), TAKE_OVER);
+    return reader.all(queries.takeOvers(ownerKey, limit), TAKE_OVER);
   }
 
   /** Overwrites a damaged text, and damaged attachments if they are given and were not erased, with verified copies. */

@@ -10,7 +10,7 @@ import {
   type Membership,
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database } from '../../../platform/database/index.js';
+import { Database, together } from '../../../platform/database/index.js';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { backupProblem } from '../storage/backup-problems.js';
@@ -59,9 +59,12 @@ export class CheckUpService {
     const backups = versions.map(({ held }) => held);
     const health = await this.federation.sign('health', { nonce: request.nonce, backups });
     const statements = versions.flatMap(({ statements: intact, row }) => [...intact, row.policy]);
-    const takeOvers = [...(await this.claims.findTakeOvers(request.signer.key))];
-    const [claims, deaths] = [[...(await this.claims.find(rows))], [...(await this.claims.findDeaths(rows))]];
-    const warnsByMail = await this.channels.listReachable(rows);
+    const [takeOvers, claims, deaths, warnsByMail] = await together([
+      this.claims.findTakeOvers(request.signer.key),
+      this.claims.find(rows),
+      this.claims.findDeaths(rows),
+      this.channels.listReachable(rows),
+    ]);
     const response = { health: health.text, statements, claims, deaths, takeOvers, warnsByMail };
     const { mailCode: code } = request;
     return code === undefined ? response : { ...response, mailCode: await this.channels.sendCode(code, rows) };

@@ -12,11 +12,11 @@ export type OwnerDeath = CheckUpResponse['deaths'][number];
 
 interface ClaimSource {
   /** The claims on these backups. */
-  findOn(rows: readonly BackupRow[]): Promise<readonly OwnerClaim[]>;
+  findOn(rows: readonly BackupRow[]): Promise<OwnerClaim[]>;
   /** The death notices that concern these backups. */
-  findDeaths(rows: readonly BackupRow[]): Promise<readonly OwnerDeath[]>;
+  findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]>;
   /** The backups that a key lost to a claim, each once. */
-  findTakeOvers(ownerKey: string): Promise<readonly OwnerTakeOver[]>;
+  findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]>;
 }
 
 /** Lets a higher layer supply the claims for a check-up, so that backups do not depend on claims. */
@@ -29,19 +29,19 @@ export class OwnerClaimsRegistry {
     this.sources.push(source);
   }
 
-  async find(rows: readonly BackupRow[]): Promise<readonly OwnerClaim[]> {
-    return rows.length === 0
-      ? []
-      : ((await this.sources.find((source) => source.findOn !== undefined)?.findOn?.(rows)) ?? []);
+  async find(rows: readonly BackupRow[]): Promise<OwnerClaim[]> {
+    return rows.length === 0 ? [] : (this.#sourceOf('findOn').findOn?.(rows) ?? []);
   }
 
-  async findDeaths(rows: readonly BackupRow[]): Promise<readonly OwnerDeath[]> {
-    return rows.length === 0
-      ? []
-      : ((await this.sources.find((source) => source.findDeaths !== undefined)?.findDeaths?.(rows)) ?? []);
+  async findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]> {
+    return rows.length === 0 ? [] : (this.#sourceOf('findDeaths').findDeaths?.(rows) ?? []);
   }
 
-  async findTakeOvers(ownerKey: string): Promise<readonly OwnerTakeOver[]> {
-    return (await this.sources.find((source) => source.findTakeOvers !== undefined)?.findTakeOvers?.(ownerKey)) ?? [];
+  async findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]> {
+    return this.#sourceOf('findTakeOvers').findTakeOvers?.(ownerKey) ?? [];
+  }
+
+  #sourceOf(method: keyof ClaimSource): Partial<ClaimSource> {
+    return this.sources.find((source) => method in source) ?? {};
   }
 }

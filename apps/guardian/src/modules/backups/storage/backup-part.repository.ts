@@ -11,6 +11,7 @@ const partsOf = (manifestId: string, epoch: number) =>
 const selectPart = precompile((manifestId: string, path: Path, epoch: number) =>
   partsOf(manifestId, epoch).where('path', '=', path),
 );
+const selectParts = precompile((manifestId: string, epoch: number) => partsOf(manifestId, epoch).orderBy('path'));
 const insertPart = precompile((row: NewRow<'backup_parts'>) => kysely.insertInto('backup_parts').values(row));
 const upsertPart = precompile((row: NewRow<'backup_parts'>) => upsert('backup_parts', row));
 
@@ -25,7 +26,7 @@ export class BackupPartRepository {
   }
 
   list(reader: Reads, manifestId: string, epoch: number): Promise<BackupPartRow[]> {
-    return reader.all(partsOf(manifestId, epoch).orderBy('path'), PART);
+    return reader.all(selectParts(manifestId, epoch), PART);
   }
 
   /** Versions that have parts in an epoch. */

@@ -9,7 +9,7 @@ import {
   type Path,
   PATHS,
 } from '@wardkeep/protocol';
-import { Database } from '../../../platform/database/index.js';
+import { Database, together } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
 import { decryptLookup, decryptParts, wipeParts } from './parts-at-rest.js';
@@ -45,12 +45,14 @@ export class VersionIntegrityService {
     { skipPayload = false } = {},
   ): Promise<CheckedVersion | null> {
     const { epoch } = membership.current;
-    const row = await this.versions.findInEpoch(this.db, manifestId, epoch);
+    const [row, others, payload] = await together([
+      this.versions.findInEpoch(this.db, manifestId, epoch),
+      index === null || membership.chain.length === 1 ? [] : this.epochParts.listAll(this.db, manifestId),
+      skipPayload ? null : this.payloads.find(this.db, manifestId),
+    ]);
     if (row === null) return null;
-    const others =
-      index === null || membership.chain.length === 1 ? [] : await this.epochParts.listAll(this.db, manifestId);
     const epochParts = new Map(others.map((part) => [part.epoch, part.text])).set(epoch, row.text ?? '');
-    const content = skipPayload ? {} : { payload: await this.payloads.find(this.db, manifestId) };
+    const content = skipPayload ? {} : { payload };
     const parcel = this.#openParcel(row, epoch);
     try {
       const stored = { manifestId, manifest: row.manifest, epochParts, parcel, ...content };

@@ -1,21 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { isDeletionEffective } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import { MemoizedReads, type Reads } from '../../../platform/database/index.js';
-import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
+import { MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup-rows.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import type { ClaimContext, ClaimSnapshot } from './claim-snapshot.js';
-import { ClaimableVersionsService } from './claimable-versions.service.js';
+import { type BackupHistory, ClaimableVersionsService } from './claimable-versions.service.js';
 import { ownerActionsOf } from './owner-actions.js';
 import { ReleaseRepository } from './release.repository.js';
 import { isRowIntact, isIntact, findClaimedPath, pathsOf, groupByBackup } from './stored-backup.js';
 
 const NO_BACKUPS = { backups: [], damaged: [] } as const;
-
-const OWNER_STATEMENT_TYPES = ['commit', 'policy', 'deletion'] as const;
 
 type ClaimedBackups = Pick<ClaimSnapshot, 'backups' | 'damaged'>;
 
@@ -33,8 +29,6 @@ const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.m
 export class BackupStatusService {
   constructor(
     private readonly clock: Clock,
-    private readonly statements: StatementRepository,
-    private readonly overrides: OwnerKeyOverrideRepository,
     private readonly releases: ReleaseRepository,
     private readonly claimable: ClaimableVersionsService,
     private readonly pending: PendingRecordService,
@@ -44,7 +38,11 @@ export class BackupStatusService {
   async evaluate(reader: Reads, context: ClaimContext): Promise<ClaimedBackups> {
     const rows = await this.listBackups(reader, context);
     if (rows.length === 0) return NO_BACKUPS;
-    return this.evaluateRows(reader, context, rows, await this.readMarks(reader, [context], rows));
+    const [marks, history] = await together([
+      this.readMarks(reader, [context], rows),
+      this.readHistory(reader, context, rows),
+    ]);
+    return this.evaluateRows(reader, context, rows, marks, history);
   }
 
   /** Like {@link evaluate} for several claims. The history of a backup is read once, however many of them cover it. */
@@ -59,7 +57,10 @@ export class BackupStatusService {
     );
     const evaluated = [];
     for (const [context, rows] of listed) {
-      const found = rows.length === 0 ? NO_BACKUPS : await this.evaluateRows(shared, context, rows, marks);
+      const found =
+        rows.length === 0
+          ? NO_BACKUPS
+          : await this.evaluateRows(shared, context, rows, marks, await this.readHistory(shared, context, rows));
       evaluated.push({ ...context, ...found });
     }
     return evaluated;
@@ -79,8 +80,15 @@ export class BackupStatusService {
       ...claimIds.map((id) => ({ kind: 'claim', id }) as const),
       ...backupIdsOf(rows).map((id) => ({ kind: 'backup', id }) as const),
     ];
-    const releases = await this.releases.listReleased(reader, claimIds);
-    return { releases, locked: await this.pending.findLocked(reader, records) };
+    const [releases, locked] = await together([
+      this.releases.listReleased(reader, claimIds),
+      this.pending.findLocked(reader, records),
+    ]);
+    return { releases, locked };
+  }
+
+  private readHistory(reader: Reads, { claim }: ClaimContext, rows: readonly BackupRow[]): Promise<BackupHistory> {
+    return this.claimable.readHistory(reader, backupIdsOf(rows), claim.kind);
   }
 
   private async evaluateRows(
@@ -88,18 +96,15 @@ export class BackupStatusService {
     context: ClaimContext,
     rows: readonly BackupRow[],
     { releases, locked }: Marks,
+    history: BackupHistory,
   ): Promise<ClaimedBackups> {
     const { claim, facts } = context;
     const kind = this.kinds.get(claim.kind);
-    const ids = backupIdsOf(rows);
-    const history = await this.statements.list(reader, { backup_id: ids }, OWNER_STATEMENT_TYPES);
-    const statements = groupByBackup([...history, ...facts.vetoes]);
-    const overriding = await this.overrides.list(reader, ids, claim.kind);
-    const overrides = groupByBackup(overriding);
-    const claimable = await this.claimable.of(reader, ids, overriding, history);
+    const statements = groupByBackup([...history.statements, ...facts.vetoes]);
+    const overrides = groupByBackup(history.overrides);
     const released = new Set(releases.filter((row) => row.claim_id === claim.claim_id).map((row) => row.manifest_id));
     const now = this.clock.now();
-    const evaluate = await kind.prepare(reader, context, ids);
+    const evaluate = await kind.prepare(reader, context, backupIdsOf(rows));
     const isDamaged = (row: BackupRow): boolean =>
       !isRowIntact(row) ||
       (statements.get(row.backup_id) ?? []).some((each) => each.type === 'policy' && !isIntact(each));
@@ -112,7 +117,7 @@ export class BackupStatusService {
       if (result === null) return [];
       const { state, claimedSince, guessCap } = result;
       const { policies, deletedAt, overriddenAt, lacksPolicy } = acts;
-      const versions = claimable.get(row.backup_id) ?? [];
+      const versions = history.claimable.get(row.backup_id) ?? [];
       const alongside = versions.filter((manifestId) => manifestId !== row.manifest_id);
 
       const isGone = isDeletionEffective({ deletedAt, claimedSince, now }, pathsOf(row.manifest));

@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto';
-import { Database } from '../../../platform/database/index.js';
+import { Database, together } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
@@ -50,9 +50,12 @@ export class CheckUpClaimsService implements OnModuleInit {
   }
 
   private async listClaims(tag: Uint8Array): Promise<readonly ClaimRow[]> {
-    const own = await this.claims.listVotedOn(this.db, tag, MAX_CLAIMS);
+    const [own, naming] = await together([
+      this.claims.listVotedOn(this.db, tag, MAX_CLAIMS),
+      this.names.listClaims(this.db, tag, MAX_CLAIMS),
+    ]);
     const found = new Map(own.map((claim) => [claim.claim_id, claim]));
-    for (const claimId of await this.names.listClaims(this.db, tag, MAX_CLAIMS)) {
+    for (const claimId of naming) {
       const claim = found.has(claimId) ? null : await this.claims.find(this.db, claimId);
       if (claim !== null) found.set(claimId, claim);
     }

@@ -9,7 +9,7 @@ import {
   type Tally,
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Reads } from '../../../platform/database/index.js';
+import { Database, type Reads, together } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
@@ -37,7 +37,8 @@ export class ClaimStatusService {
    * @throws ProblemError CLAIM_NOT_FOUND
    */
   async get(reader: Reads, claimId: string): Promise<ClaimSnapshot> {
-    return this.snapshotOf(reader, await this.getClaim(claimId, reader));
+    const [claim, facts] = await together([this.getClaim(claimId, reader), this.facts.of(reader, claimId)]);
+    return this.snapshotOf(reader, claim, facts);
   }
 
   /**
@@ -47,9 +48,9 @@ export class ClaimStatusService {
    * @throws ProblemError CLAIM_NOT_FOUND
    */
   async getForClaimant(claimId: string): Promise<ClaimSnapshot> {
-    const claim = await this.getClaim(claimId);
-    const before = await this.snapshotOf(this.db, { ...claim, lookup_tag: null });
-    return before.state.approvedAt === null ? { ...before, claim } : this.snapshotOf(this.db, claim, before.facts);
+    const [claim, facts] = await together([this.getClaim(claimId), this.facts.of(this.db, claimId)]);
+    const before = await this.snapshotOf(this.db, { ...claim, lookup_tag: null }, facts);
+    return before.state.approvedAt === null ? { ...before, claim } : this.snapshotOf(this.db, claim, facts);
   }
 
   /**

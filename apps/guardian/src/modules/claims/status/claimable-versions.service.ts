@@ -1,13 +1,24 @@
 import { Injectable } from '@nestjs/common';
-import { claimableVersions, type HeldVersion } from '@wardkeep/protocol';
+import { claimableVersions, type ClaimKind, type HeldVersion } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import type { Reads } from '../../../platform/database/index.js';
-import type { OverrideRow } from '../../backups/policies/owner-key-override.repository.js';
+import { type Reads, together } from '../../../platform/database/index.js';
+import { type OverrideRow, OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { listCommits } from '../../backups/storage/commit-facts.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { overriddenKeysOf } from './owner-actions.js';
 import { isManifestIntact, ownerKeyOf, groupByBackup } from './stored-backup.js';
+
+const OWNER_STATEMENT_TYPES = ['commit', 'policy', 'deletion'] as const;
+
+/** The stored history of some backups, as one kind of claim sees it. */
+export interface BackupHistory {
+  /** The owners' commits, policies and deletions. */
+  readonly statements: readonly StatementRow[];
+  readonly overrides: readonly OverrideRow[];
+  /** The manifest ids of the claimable versions, by backup id. */
+  readonly claimable: ReadonlyMap<string, readonly string[]>;
+}
 
 /** Finds a backup's claimable versions with the protocol's `claimableVersions`, including other identities' ones. */
 @Injectable()
@@ -16,21 +27,26 @@ export class ClaimableVersionsService {
     private readonly clock: Clock,
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
+    private readonly overrides: OwnerKeyOverrideRepository,
   ) {}
 
-  /**
-   * The manifest ids of the claimable versions by backup id, given the overrides for this kind of claim.
-   *
-   * @param history - Statements that include all commits of these backups, if the caller has already read them.
-   */
-  async of(
-    reader: Reads,
+  async readHistory(reader: Reads, backupIds: readonly string[], kind: ClaimKind): Promise<BackupHistory> {
+    const [committed, statements, overrides] = await together([
+      this.backups.listCommitted(reader, backupIds),
+      this.statements.list(reader, { backup_id: backupIds }, OWNER_STATEMENT_TYPES),
+      this.overrides.list(reader, backupIds, kind),
+    ]);
+    return { statements, overrides, claimable: this.select(backupIds, committed, statements, overrides) };
+  }
+
+  private select(
     backupIds: readonly string[],
+    committed: Awaited<ReturnType<BackupRepository['listCommitted']>>,
+    statements: readonly StatementRow[],
     overrides: readonly OverrideRow[],
-    history?: readonly StatementRow[],
-  ): Promise<ReadonlyMap<string, readonly string[]>> {
-    const rows = groupByBackup(await this.backups.listCommitted(reader, backupIds));
-    const commits = groupByBackup(history ?? (await this.statements.list(reader, { backup_id: backupIds }, 'commit')));
+  ): BackupHistory['claimable'] {
+    const rows = groupByBackup(committed);
+    const commits = groupByBackup(statements);
     const overriding = groupByBackup(overrides);
     const now = this.clock.now();
     return new Map(

@@ -1,26 +1,27 @@
 import { Injectable } from '@nestjs/common';
 import { DEATH_NOTICE_STATUSES } from '@wardkeep/protocol';
-import { insertIfAbsent, kysely, selectRows, TABLES } from '../../../platform/database/index.js';
+import { insertIfAbsent, kysely, precompile, selectRows, TABLES } from '../../../platform/database/index.js';
 import type { Reads, RowOf, Tx } from '../../../platform/database/index.js';
 
 const QUESTION = { ...TABLES.death_questions.columns, status: DEATH_NOTICE_STATUSES } as const;
 /** A question to the owner of one backup. */
 export type DeathQuestionRow = RowOf<typeof QUESTION>;
 
+type About = { readonly notice_id: string } | { readonly backup_id: readonly string[] };
+
+const selectQuestions = precompile((about: About) => {
+  const all = selectRows('death_questions').orderBy('since').orderBy('notice_id').orderBy('backup_id');
+  return 'notice_id' in about
+    ? all.where('notice_id', '=', about.notice_id)
+    : all.where('backup_id', 'in', about.backup_id);
+});
+
 /** Whether owners reported dead have responded. Anybody can enrol under any name, so each backup has its own row. */
 @Injectable()
 export class DeathQuestionRepository {
   /** Oldest first. */
-  list(
-    reader: Reads,
-    where: { readonly notice_id: string } | { readonly backup_id: readonly string[] },
-  ): Promise<DeathQuestionRow[]> {
-    const all = selectRows('death_questions').orderBy('since').orderBy('notice_id').orderBy('backup_id');
-    const query =
-      'notice_id' in where
-        ? all.where('notice_id', '=', where.notice_id)
-        : all.where('backup_id', 'in', where.backup_id);
-    return reader.all(query, QUESTION);
+  list(reader: Reads, about: About): Promise<DeathQuestionRow[]> {
+    return reader.all(selectQuestions(about), QUESTION);
   }
 
   /** Notices to which some owner has not answered. */

@@ -7,7 +7,7 @@ import {
   type Membership,
 } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import type { Reads } from '../../../platform/database/index.js';
+import { type Reads, together } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -54,9 +54,11 @@ export class AttemptCheckService {
    * @throws ProblemError EPOCH_OVER, ALPHA_MISMATCH, and as `requireReleasable`
    */
   async require(reader: Reads, attempt: AttemptFields): Promise<AllowedAttempt> {
-    await this.freeze.requireNotFrozen(reader);
     const { manifestId, path } = attempt;
-    const snapshot = await this.claimStatus.get(reader, attempt.claimId);
+    const [, snapshot] = await together([
+      this.freeze.requireNotFrozen(reader),
+      this.claimStatus.get(reader, attempt.claimId),
+    ]);
     const { membership } = snapshot;
     await fromInput(() => membership.requireCurrent(attempt.configId));
     const backup = requireReleasable(snapshot, manifestId, this.clock.now());

@@ -11,7 +11,7 @@ import {
   type GuardianStatement,
   type TicketQuorum,
 } from '@wardkeep/protocol';
-import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
+import { Database, type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -52,8 +52,8 @@ export class EvaluationService {
     if (alphaDigestOf(alpha) !== attempt.alphaDigest)
       throw attemptProblem('ALPHA_MISMATCH', 'alpha does not match the digest in the attempt request');
     const quorum = await this.readQuorum(body.tickets, attempt);
-    const allowed = await this.requireAllowed(this.db, attempt);
-    const evaluation = (await this.findOwn(attempt)) ?? (await this.oprf.evaluate(attempt, alpha, allowed));
+    const [allowed, earlier] = await together([this.requireAllowed(this.db, attempt), this.findOwn(attempt)]);
+    const evaluation = earlier ?? (await this.oprf.evaluate(attempt, alpha, allowed));
     // Check again in the transaction that records it: a veto or rejection may have arrived meanwhile.
     await this.db.write(async (tx) => {
       const { counter } = await this.requireAllowed(tx, attempt);
@@ -103,8 +103,10 @@ export class EvaluationService {
       shared: true,
       origin: 'client',
     }));
-    await this.store.record(tx, [...tickets, { statement: evaluation, shared: false, origin: 'self' }]);
-    // A no-op if the number is already spent here, either on this attempt or on one that had no quorum.
-    await this.attempts.spend(tx, quorum.attempt, limit, null);
+    await together([
+      this.store.record(tx, [...tickets, { statement: evaluation, shared: false, origin: 'self' }]),
+      // A no-op if the number is already spent here, either on this attempt or on one that had no quorum.
+      this.attempts.spend(tx, quorum.attempt, limit, null),
+    ]);
   }
 }

@@ -2,7 +2,15 @@
 // (`spend`). That is what enforces the guess limit.
 import { Injectable } from '@nestjs/common';
 import { type AttemptFields, type Path, PATHS, statementIdField } from '@wardkeep/protocol';
-import { countRows, insertIfAbsent, kysely, precompile, selectRows, TABLES } from '../../../platform/database/index.js';
+import {
+  countRows,
+  insertIfAbsent,
+  kysely,
+  precompile,
+  selectRows,
+  TABLES,
+  together,
+} from '../../../platform/database/index.js';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 
 const ATTEMPT = { ...TABLES.attempts.columns, path: PATHS } as const;
@@ -78,8 +86,11 @@ export class GuessCounterRepository {
    * @returns Whether the number was still unspent on this node.
    */
   async spend(tx: Tx, attempt: AttemptFields, limit: number, ticketId: string | null): Promise<boolean> {
-    await tx.run(insertCounter(attempt.manifestId, attempt.path, limit));
-    return (await tx.run(spendAttempt(attempt, ticketId))) === 1;
+    const [, changed] = await together([
+      tx.run(insertCounter(attempt.manifestId, attempt.path, limit)),
+      tx.run(spendAttempt(attempt, ticketId)),
+    ]);
+    return changed === 1;
   }
 
   /** Adds this node's ticket to an attempt that a quorum has spent. True if it was the last and had no ticket. */

@@ -16,7 +16,7 @@ import {
   type Path,
   type Ticket,
 } from '@wardkeep/protocol';
-import type { Reads, Tx } from '../../../platform/database/index.js';
+import { type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import type { BackupSnapshot } from '../../claims/status/claim-snapshot.js';
 import { findPath } from '../../claims/status/stored-backup.js';
@@ -51,13 +51,15 @@ export class GuessCounterService {
     guessLimit: number,
     alongside: readonly string[] = [],
   ): Promise<StoredCounter> {
-    const elsewhere = await this.failuresOn(reader, alongside, path);
-    const row = await this.attempts.find(reader, manifestId, path);
+    const [elsewhere, row, successes] = await together([
+      this.failuresOn(reader, alongside, path),
+      this.attempts.find(reader, manifestId, path),
+      this.attempts.countSuccesses(reader, manifestId, path),
+    ]);
     if (row === null) {
       const limit = await this.limitOf(reader, manifestId, path, guessLimit);
       return { last: 0, lastAttempt: null, limit, successes: 0, elsewhere, ticketId: null };
     }
-    const successes = await this.attempts.countSuccesses(reader, manifestId, path);
     return { ...row, limit: Math.max(row.limit, guessLimit), successes, elsewhere };
   }
 

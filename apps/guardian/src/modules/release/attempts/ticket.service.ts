@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { decideTicket, ticketQuotaDecision, guessesLeft, highestAttempt, type AttemptFields } from '@wardkeep/protocol';
-import { Database, type Tx } from '../../../platform/database/index.js';
+import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import { BackupPartRepository } from '../../backups/storage/backup-part.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -99,8 +99,11 @@ export class TicketService {
   /** Spends the number and records the ticket in one transaction, so that it is on disk before it leaves the node. */
   private async sign(tx: Tx, attempt: AttemptFields, spend: (ticketId: string) => Promise<boolean>): Promise<string> {
     const ticket = await this.federation.sign('ticket', attempt);
-    if (!(await spend(ticket.id))) throw new Error('guess counter changed during the transaction');
-    await this.store.record(tx, [{ statement: ticket, shared: true, origin: 'self' }]);
+    const [isSpent] = await together([
+      spend(ticket.id),
+      this.store.record(tx, [{ statement: ticket, shared: true, origin: 'self' }]),
+    ]);
+    if (!isSpent) throw new Error('guess counter changed during the transaction');
     return ticket.text;
   }
 

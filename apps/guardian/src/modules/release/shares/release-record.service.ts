@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type ReleaseRequest, sealedDigest } from '@wardkeep/protocol';
 import { Clock } from '../../../platform/clock/clock.js';
-import type { Tx } from '../../../platform/database/index.js';
+import { together, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { ClaimSettlementService } from '../../claims/status/claim-settlement.service.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
@@ -30,10 +30,9 @@ export class ReleaseRecordService {
 
   /** Decides again inside the transaction, because a veto, a rejection or a new epoch may have arrived meanwhile. */
   async record(tx: Tx, request: ReleaseRequest, sealed: string, configId: string): Promise<string> {
-    await this.freeze.requireNotFrozen(tx);
     const { claimId, manifestId, path, attempt } = request.body;
     const now = this.clock.now();
-    const snapshot = await this.claimStatus.get(tx, claimId);
+    const [, snapshot] = await together([this.freeze.requireNotFrozen(tx), this.claimStatus.get(tx, claimId)]);
     await fromInput(() => snapshot.membership.requireCurrent(configId));
     const certificate = certificateIds(requireReleasable(snapshot, manifestId, now));
     const release = await this.federation.sign('release', {
@@ -44,13 +43,15 @@ export class ReleaseRecordService {
       certificate,
       sealedDigest: sealedDigest(sealed),
     });
-    await this.store.record(tx, [
-      { statement: request, shared: true, origin: 'client' },
-      { statement: release, shared: true, origin: 'self' },
-    ]);
     const row = { claim_id: claimId, manifest_id: manifestId, path, release_id: release.id, released_at: now };
-    await this.releases.insert(tx, row);
-    await this.attempts.addSuccess(tx, manifestId, path, attempt);
+    await together([
+      this.store.record(tx, [
+        { statement: request, shared: true, origin: 'client' },
+        { statement: release, shared: true, origin: 'self' },
+      ]),
+      this.releases.insert(tx, row),
+      this.attempts.addSuccess(tx, manifestId, path, attempt),
+    ]);
     await this.settlement.release(tx, snapshot);
     await this.log.integrateWithin(tx);
     return release.text;
