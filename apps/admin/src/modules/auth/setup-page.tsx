@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { call } from '../../api/request.js';
 import { validateWith } from '../../api/validate.js';
 import { logInByPassword } from './prove.js';
+import { SetupCodeInput } from './setup-code-input.js';
 
 /** First run: the holder of the setup code from the node's console becomes the first admin. */
 export default function SetupPage(props: {
@@ -33,16 +34,7 @@ export default function SetupPage(props: {
       <div className="ward-card">
         <form onSubmit={form.onSubmit((values) => create.mutate(values))}>
           <Stack>
-            <TextInput
-              label={t('setup.code')}
-              description={t('setup.codeHint')}
-              autoComplete="one-time-code"
-              autoCapitalize="none"
-              spellCheck={false}
-              required
-              key={form.key('code')}
-              {...form.getInputProps('code')}
-            />
+            <SetupCodeInput description={t('setup.codeHint')} key={form.key('code')} {...form.getInputProps('code')} />
             <Hint>
               {t('setup.codeLost')} <Code>{'wardkeep operator setup-code'}</Code>
             </Hint>

@@ -1,8 +1,9 @@
-import { Button, FileButton, Group, Input, PasswordInput, Progress, Stack, Text, TextInput } from '@mantine/core';
+import { Button, FileButton, Group, Input, PasswordInput, Progress, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { ErrorNotice, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { SetupCodeInput } from '../auth/setup-code-input.js';
 import { RestoredNotice } from './restored-notice.js';
 import { cancelUpload, finishUpload, startUpload, type Upload, type UploadProgress } from './upload-share-file.js';
 
@@ -101,13 +102,8 @@ export default function RestorePage({ onLeave }: { readonly onLeave: () => void 
         ) : (
           <form onSubmit={submit}>
             <Stack>
-              <TextInput
-                label={t('setup.code')}
+              <SetupCodeInput
                 description={t('restore.codeHint')}
-                autoComplete="one-time-code"
-                autoCapitalize="none"
-                spellCheck={false}
-                required
                 value={code}
                 onChange={(event) => setCode(event.currentTarget.value)}
               />
