@@ -3,7 +3,7 @@ import { IncomingMessage, type RequestListener, ServerResponse } from 'node:http
 import type { Socket } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { decodeFrame, FRAME_TYPE } from '@wardkeep/protocol';
-import { tagRequest } from './product.js';
+import { encodeProblem, overloaded, tagRequest } from './product.js';
 
 export interface Request {
   readonly method: string;
@@ -50,6 +50,14 @@ export function serve(handler: RequestListener, listener: 'public' | 'console', 
     };
     handler(request, Object.assign(response, { write, end }));
   });
+}
+
+/** The response of a node whose queue is full. */
+export function shedResponse(): Response {
+  const problem = overloaded();
+  const bytes = Buffer.from(encodeProblem(problem, 'simulated'));
+  const retryAfterMs = problem.extras.retryAfter * 1000;
+  return { status: problem.status, body: JSON.parse(bytes.toString()), bytes, retryAfterMs };
 }
 
 function read(response: ServerResponse, bytes: Buffer): Response {

@@ -1,13 +1,15 @@
 import { clientContext, type ClientContext, memoryStore, TransportError } from '@wardkeep/client';
 import { encodeBodyWhole } from '@wardkeep/protocol';
 import type { Guardian } from './guardian.js';
-import type { Request, Response } from './http.js';
+import { type Request, type Response, shedResponse } from './http.js';
 import { isReport } from './misreport.js';
 import { PeerUnreachableError } from './product.js';
 import { sleep } from './virtual-time.js';
 
 const LATENCY_MS = 2;
 const SLOW_MS = 1500;
+/** A prime, so that over a life every kind of request and every guardian is hit. */
+const SHED_EVERY = 13;
 
 /** The simulated network between devices and guardians, and the mail that guardians sent. */
 export class Network {
@@ -17,13 +19,15 @@ export class Network {
   isReshareSlow = false;
   /** Drops every report on a backup's history, so that new guardians have incomplete records. */
   areReportsLost = false;
+  #posts = 0;
 
-  /** A new, empty device. */
+  /** A new, empty device. Some of its requests are shed, as by an overloaded node. */
   device(): ClientContext {
     return clientContext({
       store: memoryStore(),
       transport: {
         send: async ({ url, method, body }) => {
+          if (method === 'POST' && ++this.#posts % SHED_EVERY === 0) return shedResponse();
           const response = await this.#deliver(url, {
             method,
             body: body === undefined ? body : encodeBodyWhole(body),
