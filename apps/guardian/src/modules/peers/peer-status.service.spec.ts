@@ -1,9 +1,13 @@
-import { expect, it } from '@jest/globals';
+import { afterEach, expect, it, jest } from '@jest/globals';
 import { FakeClock } from '../../testing/fake-clock.js';
 import type { PeerRepository } from './peer.repository.js';
 import { PeerStatusService } from './peer-status.service.js';
 
 const nothingStored = null as unknown as PeerRepository;
+
+afterEach(() => {
+  jest.restoreAllMocks();
+});
 
 it('tells once of a peer that calls but does not answer, and again once it has answered in between', () => {
   const status = new PeerStatusService(nothingStored, new FakeClock());
@@ -22,4 +26,19 @@ it('tells once of a peer that calls but does not answer, and again once it has a
   status.noteFailure(2);
   status.noteRequest(2);
   expect(returned).toEqual([2, 3, 2]);
+});
+
+it.each([
+  [4, 15],
+  [8, 15],
+  [48, 90],
+])('with %i unreachable peers, retries one that keeps calling every %i seconds', (peers, everySeconds) => {
+  const status = new PeerStatusService(nothingStored, new FakeClock());
+  let second = 0;
+  jest.spyOn(performance, 'now').mockImplementation(() => second * 1000);
+  const retriedAt: number[] = [];
+  status.onReturned(() => retriedAt.push(second));
+  for (let index = 1; index <= peers; index++) status.noteFailure(index);
+  for (; second <= 2 * everySeconds; second++) status.noteRequest(1);
+  expect(retriedAt).toEqual([0, everySeconds, 2 * everySeconds]);
 });

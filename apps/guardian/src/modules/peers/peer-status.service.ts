@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../platform/clock/clock.js';
+import { slowdownOf } from './pace.js';
 import { PeerRepository } from './peer.repository.js';
 
 interface PeerStatus {
@@ -60,7 +61,9 @@ export class PeerStatusService {
     this.#seenAt.set(index, this.clock.now());
     if (this.#reachable.get(index) !== false) return;
     const now = performance.now();
-    if (now - (this.#notifiedAt.get(index) ?? Number.NEGATIVE_INFINITY) < RETURNED_EVERY_MS) return;
+    // An overloaded node sees all its peers time out, and retrying them all at the full pace would keep it overloaded.
+    const everyMs = RETURNED_EVERY_MS * slowdownOf(this.#reachable.size);
+    if (now - (this.#notifiedAt.get(index) ?? Number.NEGATIVE_INFINITY) < everyMs) return;
     this.#notifiedAt.set(index, now);
     for (const listener of this.#listeners) listener(index);
   }

@@ -6,15 +6,13 @@ import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../membership/federation.service.js';
 import { LogService } from '../log/log.service.js';
 import type { Priority } from '../statements/statement-store.service.js';
+import { slowdownOf } from '../peers/pace.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PeerTaskService, type PeerTasks } from './peer-task.service.js';
 
 /** Delay between appending non-urgent statements to the log and pushing them. */
 const DEBOUNCE_MS = 400;
-/** Above this many peers, intervals grow in proportion, so that a node's total work stays constant. */
-const PEERS_AT_FULL_PACE = 8;
-const slowdownOf = (peers: number): number => Math.max(1, peers / PEERS_AT_FULL_PACE);
 /** Interval at which the database is polled for changes made by this guardian's other processes. */
 const POLL_MS = 1000;
 

@@ -2,7 +2,7 @@ interface TaskOptions {
   /** Throws to be retried later. */
   readonly work: (signal: AbortSignal) => Promise<void>;
   /** Pause after a successful run; null to run only when poked. */
-  readonly everyMs: number | null;
+  readonly everyMs: number | (() => number) | null;
   /** Source of jitter, uniform in [0, 1). Without it there is no jitter. */
   readonly chance?: () => number;
   /** Pause after a failure. Defaults to exponential backoff from half a second to a minute. */
@@ -76,7 +76,8 @@ export class RepeatingTask {
     try {
       await work(this.#stop.signal);
       this.#failures = 0;
-      return everyMs === null ? null : everyMs * (0.8 + 0.4 * chance());
+      if (everyMs === null) return null;
+      return (typeof everyMs === 'number' ? everyMs : everyMs()) * (0.8 + 0.4 * chance());
     } catch (error) {
       if (this.#stop.signal.aborted) return null;
       this.#failures += 1;

@@ -4,6 +4,7 @@ import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { RetirementWorker } from '../../backups/retention/retirement.worker.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { slowdownOf } from '../../peers/pace.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { ReplicationLeaseService } from '../replication-lease.service.js';
 import { RecordTransferService } from './record-transfer.service.js';
@@ -16,9 +17,10 @@ const FIRST_PAUSE_MS = 500;
 export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
   readonly #task = new RepeatingTask({
     work: (signal) => this.#work(signal),
-    everyMs: EVERY_MS,
+    everyMs: () => this.#everyMs,
     onFailure: (error) => this.log.error({ err: error }, 'records of other guardians cannot be fetched'),
   });
+  #everyMs = EVERY_MS;
   /** Short at first: guardians often restart together, and the others are not up yet. */
   #pauseMs = FIRST_PAUSE_MS;
 
@@ -34,7 +36,8 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
 
   onApplicationBootstrap(): void {
     this.readiness.beforeNewInstanceReady((signal) => this.catchUp(signal));
-    this.federation.onChanged(() => {
+    this.federation.onChanged(({ current }) => {
+      this.#everyMs = EVERY_MS * slowdownOf(current.guardians.length - 1);
       this.#pauseMs = FIRST_PAUSE_MS;
       this.#task.poke(FIRST_PAUSE_MS);
     });
@@ -55,7 +58,7 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
     if (!(await this.lease.isHeld())) return;
     const startedAt = this.clock.now();
     if (!this.readiness.isInformed || !(await this.catchUp(signal))) {
-      this.#pauseMs = Math.min(2 * this.#pauseMs, EVERY_MS);
+      this.#pauseMs = Math.min(2 * this.#pauseMs, this.#everyMs);
       this.#task.poke(this.#pauseMs);
       return;
     }

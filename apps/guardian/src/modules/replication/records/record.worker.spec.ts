@@ -1,0 +1,39 @@
+import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { RecordWorker } from './record.worker.js';
+
+const HOUR = 3_600_000;
+
+beforeEach(() => {
+  jest.useFakeTimers();
+});
+afterEach(() => {
+  jest.useRealTimers();
+});
+
+async function countPassesInAnHour(guardians: number): Promise<number> {
+  const membership = { current: { guardians: Array.from({ length: guardians }) }, agreed: null };
+  const federation = {
+    onChanged: (listener: (changed: object) => void) => listener(membership),
+    find: async () => membership,
+    current: async () => membership,
+    findSelf: () => ({}),
+  };
+  const readiness = { isInformed: true, beforeNewInstanceReady: () => undefined };
+  const [lease, transfer] = [{ isHeld: async () => true }, { catchUp: async () => true }];
+  const sweeper = { allow: jest.fn() };
+  const given = [Date, federation, readiness, lease, transfer, sweeper, console];
+  const worker = new RecordWorker(...(given as unknown as ConstructorParameters<typeof RecordWorker>));
+  worker.onApplicationBootstrap();
+  await jest.advanceTimersByTimeAsync(HOUR);
+  await worker.beforeApplicationShutdown();
+  return sweeper.allow.mock.calls.length;
+}
+
+it.each([
+  [3, 60],
+  [9, 60],
+  [17, 30],
+  [49, 10],
+])('with %i guardians, makes %i passes an hour', async (guardians, passes) => {
+  expect(await countPassesInAnHour(guardians)).toBe(passes);
+});
