@@ -1,15 +1,9 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { BenchFederation } from '../federation/bench-federation.js';
 import { rowOf, type Goal, type Row } from '../frame/row.js';
+import { settle } from '../federation/settle.js';
+import type { BenchOptions } from '../frame/section.js';
 import { argonOfMemorable, Person } from './person.js';
 import { Samples } from './samples.js';
-
-/**
- * Waits until nodes have pushed and relayed the statements of the previous step, which takes longer with more peers. Fifty
- * nodes spread their relaying over minutes, so there it stays in the background of the measurement.
- */
-export const settle = (guardians: number): Promise<void> =>
-  sleep(Math.min(Math.max(1500, 16 * guardians ** 2), 10_000));
 
 const WITH_JOINING = { atMost: 1.8 };
 
@@ -28,12 +22,15 @@ interface SizePlan {
  *
  * @param plan - size and rounds
  */
-export async function measureSize(plan: SizePlan): Promise<Row[]> {
+export async function measureSize(plan: SizePlan, say: BenchOptions['say']): Promise<Row[]> {
   const federation = await BenchFederation.found(plan.guardians);
   try {
     const names = namesOf(plan.guardians);
     const samples = new Samples(federation.nodes.map(({ pid }) => pid));
-    for (let round = 0; round <= plan.rounds; round++) await runRound(federation, samples, names, round, plan);
+    for (let round = 0; round <= plan.rounds; round++) {
+      if (federation.isCrowded) say(`  round ${String(round + 1)} of ${String(plan.rounds + 1)}`);
+      await runRound(federation, samples, names, round, plan);
+    }
     return judge(samples, names, plan);
   } finally {
     await federation.close();
@@ -64,21 +61,21 @@ async function runRound(
 ): Promise<void> {
   const owner = new Person(federation, 10 * round);
   const { device, config } = await owner.joined();
-  await settle(plan.guardians);
+  await settle(federation);
   const sideBySide = () => Promise.all([owner.argonOfIdentity(config), argonOfMemorable()]);
   await samples.time(names.two, sideBySide);
   await samples.time(names.enrolment, () => owner.enrol(device));
   const claimant = await owner.claim();
-  await settle(plan.guardians);
+  await settle(federation);
   await samples.time(names.one, argonOfMemorable);
   await samples.time(names.recovery, () => owner.recover(claimant, 'nothing'));
   if (!plan.isFull) return;
   const other = new Person(federation, 10 * round + 1);
-  await settle(plan.guardians);
+  await settle(federation);
   await samples.time(names.two, sideBySide);
   await samples.time(names.joining, () => other.joinAndEnrol());
   const successor = await other.claim();
-  await settle(plan.guardians);
+  await settle(federation);
   await samples.time(names.oneThenOne, async () => {
     await argonOfMemorable();
     await argonOfMemorable();

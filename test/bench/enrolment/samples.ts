@@ -3,7 +3,7 @@ import { collectGarbage } from '../frame/collect-garbage.js';
 import { median } from '../frame/median.js';
 import type { Figure } from '../frame/row.js';
 import { countArgon2id } from './counted-argon2id.js';
-import { canReadCpuTime, cpuTimeOf, ownCpuTime } from './cpu-time.js';
+import { canReadCpuTime, cpuTimeOf, ownCpuTime } from '../frame/cpu-time.js';
 
 /** Milliseconds of one run. */
 interface Sample {

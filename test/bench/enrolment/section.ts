@@ -6,24 +6,24 @@ const FIVE = { guardians: 5, goals: { enrolment: { atMost: 1.2 }, recovery: { at
 /** Latency of enrolment and recovery at 3-of-5, relative to their Argon2id calls. */
 export const headlineLatency: Section = {
   name: 'latency',
-  measure: ({ quick }) => measureSize({ ...FIVE, rounds: quick ? 2 : 5, isFull: false }),
+  measure: ({ quick, say }) => measureSize({ ...FIVE, rounds: quick ? 2 : 5, isFull: false }, say),
 };
 
 /** The same, and also with joining before the enrolment and rotation after the recovery. */
 export const enrolment: Section = {
   name: 'enrolment',
-  measure: ({ quick }) => measureSize({ ...FIVE, rounds: quick ? 2 : 7, isFull: true }),
+  measure: ({ quick, say }) => measureSize({ ...FIVE, rounds: quick ? 2 : 7, isFull: true }, say),
 };
 
 /** Latency at 8-of-15. All nodes share the cores of one machine. */
 export const fifteenGuardians: Section = {
   name: 'guardians-15',
-  measure: ({ quick }) =>
-    measureSize({ guardians: 15, rounds: quick ? 1 : 3, goals: { recovery: { atMost: 2.5 } }, isFull: false }),
+  measure: ({ quick, say }) =>
+    measureSize({ guardians: 15, rounds: quick ? 1 : 3, goals: { recovery: { atMost: 2.5 } }, isFull: false }, say),
 };
 
 /** Latency in the largest federation, 26-of-50. */
 export const fiftyGuardians: Section = {
   name: 'guardians-50',
-  measure: () => measureSize({ guardians: 50, rounds: 1, goals: {}, isFull: false }),
+  measure: ({ say }) => measureSize({ guardians: 50, rounds: 1, goals: {}, isFull: false }, say),
 };

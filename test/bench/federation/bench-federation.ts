@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
 import { clientContext, memoryStore, type ClientContext } from '@wardkeep/client';
 import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
@@ -11,6 +12,9 @@ const AT_ONCE = 4;
 const READY_MS = 180_000;
 /** In the ceremony every node tries every way between all of them: more than this is too much for one machine. */
 const MOST_IN_CEREMONY = 5;
+const MOST_UNCROWDED = 15;
+/** On a crowded machine every guardian is slow, so a retry or a request to a further guardian would only add work. */
+const CROWDED_PATIENCE = { timeoutMs: 120_000, hedgeAfterMs: 120_000, retries: 10 };
 
 /** Turns off the harness's fault injection, which reads a file at every clock read, commit and write to a socket. */
 const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '', WARDKEEP_TEST_CUT_FILE: '' };
@@ -19,6 +23,8 @@ const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '
  * one page keeps those downloads out of the figures.
  */
 const ENVIRONMENT = { ...WITHOUT_FAULTS, WARDKEEP_PORTAL_APP: join(ROOT, 'test/e2e/harness/small-portal') };
+/** Without it, the 1,274 simultaneous requests of a recovery at 26-of-50 outlast the time limit of a quorum read. */
+const PATIENT_TIMERS = `--import=${pathToFileURL(join(ROOT, 'test/support/patient-timers.mjs')).href}`;
 
 const POLICIES = { openEnrolment: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, trial: true } as const;
 
@@ -36,7 +42,8 @@ export class BenchFederation {
     const world = new World();
     try {
       const names = Array.from({ length: guardians }, (_, at) => `Guardian ${String(at + 1)}`);
-      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: ENVIRONMENT }));
+      const preloads = guardians > MOST_UNCROWDED ? [PATIENT_TIMERS] : [];
+      const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: ENVIRONMENT, preloads }));
       const plan = { name: 'Bench', policies: POLICIES };
       const isCeremony = guardians <= MOST_IN_CEREMONY;
       const sealed = isCeremony ? null : await sealOffline(nodes, plan);
@@ -68,9 +75,14 @@ export class BenchFederation {
     });
   }
 
-  /** A person's device that has joined nothing yet, with the patience of a real one. */
+  /** Whether the nodes' own work can keep two cores busy for minutes. */
+  get isCrowded(): boolean {
+    return this.nodes.length > MOST_UNCROWDED;
+  }
+
+  /** A new device. It has the default timeouts unless the machine is crowded. */
   device(): ClientContext {
-    return clientContext({ store: memoryStore() });
+    return clientContext({ store: memoryStore(), patience: this.isCrowded ? CROWDED_PATIENCE : {} });
   }
 
   /** Ends everything. */

@@ -1,6 +1,6 @@
 import { systemRng, utf8 } from '@wardkeep/crypto';
 import { LIMITS, sealEvidence } from '@wardkeep/protocol';
-import { settle } from '../enrolment/measure-size.js';
+import { settle } from '../federation/settle.js';
 import { argonOfMemorable } from '../enrolment/person.js';
 import { Samples } from '../enrolment/samples.js';
 import { BenchFederation } from '../federation/bench-federation.js';
@@ -46,16 +46,16 @@ export const inheritance: Section = {
 
 async function runRound(federation: BenchFederation, samples: Samples, disks: readonly string[]): Promise<void> {
   const legacy = await Legacy.leave(federation);
-  await settle(GUARDIANS);
+  await settle(federation);
   await samples.time(NAMES.two, () => Promise.all([argonOfMemorable(), argonOfMemorable()]));
   await samples.time(NAMES.claim, () => legacy.claim());
   await legacy.decide();
-  await settle(GUARDIANS);
+  await settle(federation);
   const pdf = systemRng.bytes(LIMITS.evidenceBytes - SEAL_BYTES);
   pdf.set(utf8('%PDF-1.7'));
   await samples.time(NAMES.disk, () => writeEverywhere(pdf, disks));
   await samples.time(NAMES.proof, () => legacy.prove(pdf));
-  await settle(GUARDIANS);
+  await settle(federation);
   await samples.time(NAMES.one, argonOfMemorable);
   await samples.time(NAMES.release, () => legacy.receive());
 }

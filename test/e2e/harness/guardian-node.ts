@@ -37,6 +37,8 @@ export interface NodePlan {
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   /** What its process finds in its environment besides. */
   readonly environment?: Readonly<Record<string, string>> | undefined;
+  /** `--import` options for its process. */
+  readonly preloads?: readonly string[] | undefined;
   /** Believes `X-Forwarded-For`, so that a test can call it from addresses of the internet. */
   readonly behindProxy?: boolean | undefined;
   /** Path of the guardian bundle to run, such as an earlier release's; this checkout's when left out. */
@@ -293,7 +295,7 @@ export class GuardianNode {
   #environment(): NodeJS.ProcessEnv {
     const { PATH, HOME, TMPDIR, WARDKEEP_REACHED_CODES, WARDKEEP_TEST_PORTAL } = process.env;
     // What the run of the tests loads into every process comes first.
-    const NODE_OPTIONS = [process.env.NODE_OPTIONS ?? '', ...PRELOADS].join(' ');
+    const NODE_OPTIONS = [process.env.NODE_OPTIONS ?? '', ...PRELOADS, ...(this.plan.preloads ?? [])].join(' ');
     const { databaseUrl: DATABASE_URL, environment } = this.plan;
     const WARDKEEP_TEST_CLOCK_FILE = this.#clockFile;
     const WARDKEEP_TEST_DIE_FILE = this.#dieFile;

@@ -13,7 +13,10 @@ const PREFIX = 'wk-';
 
 /** What a node of a world may be made with. */
 export interface NodeChoices extends Partial<
-  Pick<NodePlan, 'name' | 'logLevel' | 'rootKeyOf' | 'tls' | 'environment' | 'behindProxy' | 'program' | 'inProcess'>
+  Pick<
+    NodePlan,
+    'name' | 'logLevel' | 'rootKeyOf' | 'tls' | 'environment' | 'preloads' | 'behindProxy' | 'program' | 'inProcess'
+  >
 > {
   /** SQLite in its folder, or a database of its own on the world's PostgreSQL server. */
   readonly database?: 'sqlite' | 'postgresql';
