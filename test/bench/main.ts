@@ -25,7 +25,7 @@ import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
 import { headlineThroughput, throughput } from './throughput/section.js';
 
-/** The goals of docs/benchmarks.md that are quick to measure. Fifteen guardians alone take two minutes. */
+/** The goals of docs/benchmarks.md that are quick to measure. Fifteen guardians alone take over a minute. */
 const HEADLINE = [headlineLatency, headlineThroughput, headlineShares, loadHeadline];
 const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, stored, shares, reshare, peers, hostile];
 /** Every group that takes minutes rather than hours. */
@@ -48,7 +48,7 @@ const namesOf = (sections: readonly Section[]): string => sections.map(({ name }
 const NAMES = namesOf(ALL_SECTIONS);
 const USAGE = `usage: npm run bench -- [NAME]… [--standard] [--quick] [--check] [--json FILE]
 
-Without a name, it measures the headline figures in five to seven minutes: ${namesOf(HEADLINE)}
+Without a name, it measures the headline figures in about five minutes: ${namesOf(HEADLINE)}
 
   NAME          one group of figures: ${NAMES}
   --standard    these groups, in about half an hour: ${namesOf(STANDARD_SECTIONS)}

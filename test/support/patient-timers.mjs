@@ -9,7 +9,7 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 const stretch = (ms) => (ms >= SHORTEST_STRETCHED_MS ? Math.min(FACTOR * ms, LONGEST_TIMER_MS) : ms);
 
-const { setTimeout: startTimer } = globalThis;
+const { AbortSignal, performance, setTimeout: startTimer } = globalThis;
 const { timeout } = AbortSignal;
 globalThis.setTimeout = (run, ms, ...args) => startTimer(run, stretch(ms), ...args);
 AbortSignal.timeout = (ms) => timeout.call(AbortSignal, stretch(ms));
