@@ -102,7 +102,8 @@ describe('the assessment of any text', () => {
         if (level === 'strong') expect(bits).toBeGreaterThanOrEqual(MEMORABLE_LEVEL_BITS.strong);
         levels.add(level);
       }),
-      { numRuns: 500 },
+      // Random texts are short, and reach the upper levels only by chance.
+      { numRuns: 500, examples: [['the blue boat at'], ['the blue boat at Arosa sank']] },
     );
     expect([...levels]).toEqual(expect.arrayContaining(['fair', 'strong']));
   });
