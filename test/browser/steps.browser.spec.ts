@@ -153,6 +153,36 @@ describe('when a file is protected', () => {
     await expect(page.getByRole('alert').getByText('This file is too large')).toBeVisible();
   });
 
+  it('does not offer to continue until the file has been inspected', async () => {
+    const reading = await page.evaluateHandle(() => {
+      const gate = { open: (): void => undefined };
+      const opened = new Promise<void>((resolve) => {
+        gate.open = resolve;
+      });
+      File.prototype.arrayBuffer = function (this: File) {
+        return opened.then(() => Blob.prototype.arrayBuffer.call(this));
+      };
+      return gate;
+    });
+    await choose(1);
+    await expect(page.getByRole('button', { name: 'Continue', disabled: true })).toBeVisible();
+    await reading.evaluate((gate) => gate.open());
+    await expect(page.getByRole('button', { name: 'Continue', disabled: false })).toBeVisible();
+  });
+
+  it('inspects the same file again when it is dropped twice', async () => {
+    for (let drop = 0; drop < 2; drop += 1) {
+      const dataTransfer = await page.evaluateHandle(() => {
+        const dropped = new DataTransfer();
+        dropped.items.add(new File(['keys'], 'keys.txt', { lastModified: 1 }));
+        return dropped;
+      });
+      await page.locator('.portal-drop').dispatchEvent('drop', { dataTransfer });
+      await expect(page.getByText(/keys\.txt/)).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Continue', disabled: false })).toBeVisible();
+    }
+  });
+
   it('takes one of the size that it promises, through to the end', async () => {
     await choose(promised);
     await expect(page.getByRole('alert')).toBeDetached();

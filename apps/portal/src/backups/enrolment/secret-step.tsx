@@ -61,6 +61,8 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [file, setFile] = useState(() => fileOf(initial));
   // Null until the file has been inspected.
   const [share, setShare] = useState<ShareChoice | null>(null);
+  // Counts the chosen files, so that each is inspected, even if it is the same file again.
+  const [choices, setChoices] = useState(0);
   const [isUnfolded, setUnfolded] = useState(passphrase !== '');
   const [wasSent, setSent] = useState(false);
   const isSeed = kind === 'bip39';
@@ -87,6 +89,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     if (file !== null && label === toLabel(file.name)) setLabel('');
     setFile(chosen);
     setShare(null);
+    setChoices(choices + 1);
   };
   const textSecret = (named: string): DraftSecret => {
     if (!isSeed) return { kind: 'note', label: named || t('secret.names.note'), bytes: encode(text) };
@@ -143,12 +146,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           />
         )}
         {kind === 'file' && isFileFit ? (
-          <VaultShareNotice
-            key={`${file.name} ${String(file.size)} ${String(file.lastModified)}`}
-            file={file}
-            place={place}
-            onChange={setShare}
-          />
+          <VaultShareNotice key={choices} file={file} place={place} onChange={setShare} />
         ) : null}
         {isSeed ? (
           <SeedNotice
@@ -196,7 +194,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         </details>
         {children}
         {wasSent && fault !== null ? <ErrorText>{fault}</ErrorText> : null}
-        <BackAndNext onBack={onBack} {...(next === undefined ? {} : { next })} />
+        <BackAndNext onBack={onBack} next={next} disabled={kind === 'file' && isFileFit && share === null} />
       </Stack>
     </Form>
   );
