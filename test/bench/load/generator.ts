@@ -4,7 +4,7 @@ import type { Prepared, Sender } from './sender.js';
 
 /** Clients of a closed loop: more than a node runs at once, and fewer than it lets wait. */
 const CLIENTS = 32;
-/** The start of a step, in which the queue fills, does not count towards its throughput. */
+/** The start of a step, in which few operations have completed, does not count towards its throughput. */
 const RAMP = 0.25;
 
 /** Requests that one client sends in order, such as stage and commit. */
@@ -33,7 +33,7 @@ export function percentile(samples: readonly number[], percent: number): number 
 }
 
 /** Returns the number of requests that succeeded before one was shed. */
-async function perform(sender: Sender, { requests, onResponse }: Operation, turn: number): Promise<number> {
+export async function perform(sender: Sender, { requests, onResponse }: Operation, turn: number): Promise<number> {
   for (const [step, request] of requests.entries()) {
     const json = await sender.send(request, turn);
     if (json === null) return step;
@@ -83,17 +83,10 @@ export async function arrivals(
 }
 
 /**
- * Offers operations at a fixed rate. One that is shed untouched goes back into the pool, as a new client's.
- *
- * @param moreMs - for how long the load continues after the time that is measured
+ * Offers operations at a fixed rate, up to saturation. One that is shed untouched goes back into the pool, as a new
+ * client's.
  */
-export async function openLoop(
-  sender: Sender,
-  pool: Operation[],
-  offered: number,
-  forMs: number,
-  moreMs = 0,
-): Promise<Step> {
+export async function openLoop(sender: Sender, pool: Operation[], offered: number, forMs: number): Promise<Step> {
   const begun = performance.now();
   const done: { readonly atMs: number; readonly tookMs: number }[] = [];
   let shed = 0;
@@ -101,15 +94,13 @@ export async function openLoop(
     const steps = await perform(sender, operation, turn);
     const now = performance.now();
     if (steps === 0) pool.push(operation);
-    if (dueAt - begun >= forMs) return;
     if (steps === operation.requests.length) done.push({ atMs: now - begun, tookMs: now - dueAt });
     else shed += 1;
   };
-  const offeredMs = await arrivals(offered, forMs + moreMs, (dueAt, turn) => {
+  const lastedMs = await arrivals(offered, forMs, (dueAt, turn) => {
     const operation = pool.pop();
     return operation === undefined ? null : offer(operation, dueAt, turn);
   });
-  const lastedMs = Math.min(forMs, offeredMs);
   const counted = done.filter(({ atMs }) => atMs >= lastedMs * RAMP && atMs < lastedMs).length;
   const latencies = done.map(({ tookMs }) => tookMs);
   return {

@@ -1,29 +1,39 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { collectGarbage } from '../frame/collect-garbage.js';
+import { canReadCpuTime, cpuTimeOf } from '../frame/cpu-time.js';
 import { median } from '../frame/median.js';
 import { peakMemoryOf } from '../frame/peak-memory.js';
 import { openDriver } from '../throughput/floor/driver.js';
 import { type Deployment, type DeploymentName, withDeployment } from './deployment.js';
 import { closedLoop, openLoop, type Operation, type Step } from './generator.js';
+import { type Overload, overload } from './overload.js';
 import { RecoveryFloor } from './recovery-floor.js';
 import { withSender } from './sender.js';
-import { type Recovery, type WorkloadName, WORKLOADS, Workloads } from './workloads.js';
+import { type Recovery, type WorkloadName, Workloads } from './workloads.js';
 
 /** Operations that let the node's code be optimised before anything is measured. */
 const WARM_UP: Readonly<Record<WorkloadName, number>> = { enrolment: 300, 'check-up': 500, recovery: 150 };
 const ROUNDS = 3;
 /** Mean time between two vetoes, idle and under overload. */
 const VETO_GAP_MS = 60;
-/** Operations beyond the node's capacity that an overload step needs: those that wait or are being shed. */
-const IN_FLIGHT = 150;
-/** On a slow machine a step is lengthened to this many operations at the saturation rate, so that the queue can fill. */
-const LEAST_OPERATIONS = { usual: 50, overload: 300 };
+const WARM_UP_VETOES = 40;
+/** Operations that overload uses up in each process, beyond its least time: to fill the queue, and to end a cycle. */
+const TO_FILL_AND_CYCLE = 400;
+/** On a slow machine a step is lengthened to this many operations at the saturation rate. */
+const LEAST_OPERATIONS = 50;
+/** Operations are prepared for a node that is this much faster than its saturation rate. */
+const MARGIN = 1.2;
+const MAX_ATTEMPTS = 3;
 export const OVERLOAD = 2;
 
 export interface LoadPlan {
   readonly deployment: DeploymentName;
-  /** Offered load as multiples of the saturation rate. Vetoes are sent at {@link OVERLOAD}, which comes last. */
-  readonly steps: readonly (readonly [factor: number, ms: number])[];
+  readonly workloads: readonly WorkloadName[];
+  /** Offered loads up to saturation, as multiples of its rate. */
+  readonly factors: readonly number[];
+  readonly stepMs: number;
+  /** The workloads that are also offered at {@link OVERLOAD} times the saturation rate. */
+  readonly overloaded: readonly WorkloadName[];
+  readonly overloadMs: number;
   /** Fraction of the full warm-up. */
   readonly warmUp: number;
   /** Length of each closed-loop round. */
@@ -36,15 +46,18 @@ export interface LoadPlan {
 export interface Curve {
   readonly workload: WorkloadName;
   readonly saturation: number;
+  /** The node's CPU time for each operation at saturation; 0 where the system does not report it. */
+  readonly cpuMs: number;
   /** The bare loop's rate, for recoveries. */
   readonly floor: number | null;
   readonly steps: readonly (Step & { readonly factor: number })[];
+  readonly overload: Overload | null;
 }
 
 export interface LoadResult {
   readonly deployment: DeploymentName;
   readonly curves: readonly Curve[];
-  /** Latencies in milliseconds; those under overload are from all three workloads. */
+  /** Latencies in milliseconds; those under overload are from all its workloads. */
   readonly vetoes: { readonly idle: readonly number[]; readonly overloaded: readonly number[] };
   /** The highest resident memory of one process, in MiB. */
   readonly peakMemory: number;
@@ -77,57 +90,87 @@ class LoadRun {
   }
 
   async measure(): Promise<LoadResult> {
-    const { vetoes } = this.plan;
-    // As many as are measured warm the code up, so that the idle figure is not a cold one.
-    await this.#workloads.prepareVetoes(vetoes * (2 * WORKLOADS.length + 1));
-    await this.#workloads.veto(vetoes, vetoes * 10);
+    // Warms the code up, so that the idle figure is not a cold one.
+    await this.#workloads.prepareVetoes(WARM_UP_VETOES);
+    await this.#workloads.veto(WARM_UP_VETOES, WARM_UP_VETOES * 10);
     const curves: Curve[] = [];
-    for (const workload of WORKLOADS) curves.push(await this.#curve(workload));
+    for (const workload of this.plan.workloads) curves.push(await this.#curve(workload));
     const peakMemory = Math.max(...this.deployment.processes.map(({ pid }) => peakMemoryOf(pid)));
     const counts = await this.#workloads.acknowledged.countLost(this.deployment);
     return { deployment: this.plan.deployment, curves, vetoes: this.#vetoes, peakMemory, ...counts };
   }
 
+  /** A node that outruns the prepared operations is much faster than its measured saturation, so that is measured again. */
   async #curve(workload: WorkloadName): Promise<Curve> {
-    const { saturation, floor } = await this.#saturate(workload);
-    const steps: Curve['steps'][number][] = [];
     const pool: Operation[] = [];
-    const queues = this.deployment.processes.length;
-    for (const [factor, plannedMs] of this.plan.steps) {
-      const ms = Math.max(
-        plannedMs,
-        (1000 * LEAST_OPERATIONS[factor > 1 ? 'overload' : 'usual'] * queues) / saturation,
-      );
-      const vetoes = factor === OVERLOAD ? this.plan.vetoes : 0;
-      // Vetoes follow the measured time, under the same load. Their own work would otherwise count as lost throughput.
-      const vetoMs = vetoes * VETO_GAP_MS;
-      const needed =
-        Math.ceil((Math.min(factor, 1) * 1.15 * saturation * (ms + vetoMs)) / 1000) +
-        (factor > 1 ? IN_FLIGHT * queues : 5);
-      pool.push(...(await this.#workloads.make(workload, Math.max(0, needed - pool.length))));
+    const prepare = async (count: number): Promise<void> => {
+      pool.push(...(await this.#workloads.make(workload, Math.max(0, Math.ceil(MARGIN * count) - pool.length))));
       collectGarbage();
-      if (vetoes > 0) this.#vetoes.idle.push(...(await this.#workloads.veto(vetoes, vetoMs)));
-      const [step, latencies] = await Promise.all([
-        withSender(this.deployment.ports, (sender) => openLoop(sender, pool, factor * saturation, ms, vetoMs)),
-        vetoes > 0 ? sleep(ms).then(() => this.#workloads.veto(vetoes, vetoMs)) : [],
-      ]);
-      this.#vetoes.overloaded.push(...latencies);
-      steps.push({ ...step, factor });
+    };
+    for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+      const saturated = await this.#saturate(workload);
+      const { saturation } = saturated;
+      const steps: Curve['steps'][number][] = [];
+      for (const factor of this.plan.factors) {
+        const ms = Math.max(this.plan.stepMs, (1000 * LEAST_OPERATIONS * this.#queues) / saturation);
+        const offered = factor * saturation;
+        await prepare((offered * ms) / 1000 + 5);
+        steps.push({ ...(await withSender(this.deployment.ports, (to) => openLoop(to, pool, offered, ms))), factor });
+      }
+      if (!this.plan.overloaded.includes(workload)) return { workload, ...saturated, steps, overload: null };
+      await this.#workloads.prepareVetoes(2 * this.plan.vetoes);
+      const ms = this.plan.overloadMs + this.plan.vetoes * VETO_GAP_MS;
+      await prepare((saturation * ms) / 1000 + TO_FILL_AND_CYCLE * this.#queues);
+      const measured = await this.#overload(pool, saturation);
+      if (measured !== null) return { workload, ...saturated, steps, overload: measured };
+      process.stderr.write(`  ${workload}: the node became faster than its saturation rate; measuring again\n`);
     }
-    return { workload, saturation, floor, steps };
+    throw new Error(`the machine's speed varies too much to overload the node with ${workload}`);
+  }
+
+  /** Vetoes follow the measured time, under the same load. Their own work would otherwise count as lost throughput. */
+  async #overload(pool: Operation[], saturation: number): Promise<Overload | null> {
+    const veto = (): Promise<number[]> => this.#workloads.veto(this.plan.vetoes, this.plan.vetoes * VETO_GAP_MS);
+    const idle = await veto();
+    let overloaded: number[] = [];
+    const measured = await withSender(this.deployment.ports, (sender) =>
+      overload(sender, pool, {
+        offered: OVERLOAD * saturation,
+        leastMs: this.plan.overloadMs,
+        cpuTime: () => this.#cpuTime(),
+        afterwards: async () => {
+          overloaded = await veto();
+        },
+      }),
+    );
+    if (measured === null) return null;
+    this.#vetoes.idle.push(...idle);
+    this.#vetoes.overloaded.push(...overloaded);
+    return measured;
   }
 
   /** Finds the closed-loop rate. For recoveries, the node and the bare loop take turns on the same requests. */
-  async #saturate(workload: WorkloadName): Promise<Pick<Curve, 'saturation' | 'floor'>> {
-    const [rates, floors]: [number[], number[]] = [[], []];
+  async #saturate(workload: WorkloadName): Promise<Pick<Curve, 'saturation' | 'cpuMs' | 'floor'>> {
+    const [rates, costs, floors]: [number[], number[], number[]] = [[], [], []];
     for (let round = 0, count = WARM_UP[workload] * this.plan.warmUp; round <= ROUNDS; round++) {
       const operations = await this.#workloads.make(workload, count);
       collectGarbage();
+      const before = this.#cpuTime();
       const rate = await withSender(this.deployment.ports, (sender) => closedLoop(sender, operations));
       rates.push(rate);
+      costs.push((this.#cpuTime() - before) / count);
       if (workload === 'recovery') floors.push(await this.floor.measure(operations as Recovery[]));
       count = Math.ceil((rate * this.plan.roundMs) / 1000);
     }
-    return { saturation: median(rates.slice(1)), floor: floors.length === 0 ? null : median(floors.slice(1)) };
+    const floor = floors.length === 0 ? null : median(floors.slice(1));
+    return { saturation: median(rates.slice(1)), cpuMs: median(costs.slice(1)), floor };
+  }
+
+  get #queues(): number {
+    return this.deployment.processes.length;
+  }
+
+  #cpuTime(): number {
+    return canReadCpuTime ? cpuTimeOf(this.deployment.processes.map(({ pid }) => pid)) : 0;
   }
 }

@@ -1,4 +1,5 @@
-import type { Curve, LoadResult } from './measure-load.js';
+import type { Step } from './generator.js';
+import type { LoadResult } from './measure-load.js';
 import { WORKLOADS, type WorkloadName } from './workloads.js';
 
 const PANEL = { width: 250, height: 220, left: 62, top: 78, gap: 32 };
@@ -39,7 +40,9 @@ const yOf = (ms: number): number => {
 /** Draws p50 and p99 against offered load as SVG: one panel for each workload, one colour for each deployment. */
 export function plotOf(results: readonly LoadResult[]): string {
   const panels = WORKLOADS.flatMap((workload, at) => {
-    const curves = results.flatMap((result) => result.curves.filter((curve) => curve.workload === workload));
+    const curves = results
+      .flatMap((result) => result.curves.filter((curve) => curve.workload === workload))
+      .map(({ steps, overload }) => (overload === null ? steps : [...steps, overload]));
     return panelOf(workload, curves, PANEL.left + at * (PANEL.width + PANEL.gap));
   });
   return [
@@ -69,8 +72,8 @@ function legendOf(results: readonly LoadResult[]): string[] {
   });
 }
 
-function panelOf(workload: WorkloadName, curves: readonly Curve[], left: number): string[] {
-  const most = Math.max(...curves.flatMap(({ steps }) => steps.map(({ offered }) => offered)));
+function panelOf(workload: WorkloadName, curves: readonly (readonly Step[])[], left: number): string[] {
+  const most = Math.max(...curves.flat().map(({ offered }) => offered));
   const power = 10 ** Math.floor(Math.log10(most / 5));
   const tick = [1, 2, 5, 10].map((each) => each * power).find((each) => most / each <= 5) ?? most;
   const ticks = Array.from({ length: Math.ceil(most / tick) + 1 }, (_, at) => at * tick);
@@ -90,7 +93,7 @@ function panelOf(workload: WorkloadName, curves: readonly Curve[], left: number)
       gridLine(xOf(rate), PANEL.top, 0, PANEL.height),
       text(xOf(rate), bottom + 18, rate.toLocaleString('en'), centred),
     ]),
-    ...curves.flatMap(({ steps }, at) =>
+    ...curves.flatMap((steps, at) =>
       (['p50', 'p99'] as const).map((figure) => {
         const points = steps.map((step) => [xOf(step.offered), yOf(step[figure])] as const);
         return line(points, `class="${figure}" stroke="${COLOURS[at]!}"`);

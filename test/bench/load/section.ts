@@ -7,26 +7,42 @@ import { Worker } from '../frame/worker.js';
 import { DEPLOYMENTS, type DeploymentName } from './deployment.js';
 import { percentile } from './generator.js';
 import { type HistoryResult, YEARS } from './measure-history.js';
-import { type Curve, type LoadPlan, type LoadResult, OVERLOAD } from './measure-load.js';
+import { type Curve, type LoadPlan, type LoadResult } from './measure-load.js';
 import { plotOf } from './plot.js';
+import { WORKLOADS } from './workloads.js';
 
 const PLOT_FILE = join(ROOT, 'node_modules/.cache/wardkeep/reports/latency-against-load.svg');
 /** The load at which the table gives latencies, as a multiple of the saturation rate. */
 const TYPICAL = 0.5;
 
 type Effort = Omit<LoadPlan, 'deployment'>;
-// prettier-ignore
-const FULL: Effort = { steps: [[0.25, 1500], [TYPICAL, 1500], [0.75, 1500], [1, 1500], [OVERLOAD, 4000]], warmUp: 1, roundMs: 700, vetoes: 40 };
-// prettier-ignore
-const SHORT: Effort = { steps: [[TYPICAL, 1000], [OVERLOAD, 3000]], warmUp: 1, roundMs: 500, vetoes: 35 };
-const QUICK: Effort = { ...SHORT, warmUp: 0.2, vetoes: 10 };
+const FULL: Effort = {
+  workloads: WORKLOADS,
+  factors: [0.25, TYPICAL, 0.75, 1],
+  stepMs: 1500,
+  overloaded: WORKLOADS,
+  overloadMs: 3000,
+  warmUp: 1,
+  roundMs: 700,
+  vetoes: 40,
+};
+/** Only what the goals need. Enrolments are the overload, because a veto competes with their writes. */
+const HEADLINE: Effort = {
+  ...FULL,
+  workloads: ['enrolment', 'recovery'],
+  factors: [],
+  overloaded: ['enrolment'],
+  overloadMs: 2000,
+  vetoes: 100,
+};
+const QUICK = { stepMs: 1000, overloadMs: 1000, warmUp: 0.2, roundMs: 500, vetoes: 10 };
 
 /** Open-loop load, overload and long histories, on every way to run a node. It also draws the latency plot. */
 export const load: Section = {
   name: 'load',
   measure: async (options) => {
     const names = Object.keys(DEPLOYMENTS) as DeploymentName[];
-    const { rows, results } = await measure(names, options.quick ? QUICK : FULL, options);
+    const { rows, results } = await measure(names, FULL, options);
     await mkdir(dirname(PLOT_FILE), { recursive: true });
     await writeFile(PLOT_FILE, plotOf(results));
     options.say(`  plot: ${PLOT_FILE}`);
@@ -34,17 +50,17 @@ export const load: Section = {
   },
 };
 
-/** The same goals on SQLite alone, with fewer steps. */
+/** The same goals on SQLite alone, without the latency curves. */
 export const loadHeadline: Section = {
   name: 'load-sqlite',
-  measure: async (options) => (await measure(['SQLite'], options.quick ? QUICK : SHORT, options)).rows,
+  measure: async (options) => (await measure(['SQLite'], HEADLINE, options)).rows,
 };
 
-async function measure(names: readonly DeploymentName[], effort: Effort, { say }: BenchOptions) {
+async function measure(names: readonly DeploymentName[], effort: Effort, { quick, say }: BenchOptions) {
   const [rows, results]: [Row[], LoadResult[]] = [[], []];
   for (const deployment of names) {
     say(`  ${deployment}`);
-    const result = await inWorker<LoadResult>({ deployment, ...effort });
+    const result = await inWorker<LoadResult>({ deployment, ...effort, ...(quick && QUICK) });
     results.push(result);
     rows.push(...result.curves.flatMap((curve) => curveRows(deployment, curve)), ...overloadRows(result));
     if (DEPLOYMENTS[deployment].processes > 1) continue;
@@ -62,25 +78,29 @@ async function inWorker<T>(plan: object): Promise<T> {
   }
 }
 
-function curveRows(deployment: DeploymentName, { workload, saturation, floor, steps }: Curve): Row[] {
+function curveRows(deployment: DeploymentName, curve: Curve): Row[] {
+  const { workload, saturation, floor, steps, overload } = curve;
   const figure = (what: string, value: number, unit: string) => ({
     name: `${workload}, ${deployment}, ${what}`,
     value,
     unit,
   });
-  const [typical, overload] = [TYPICAL, OVERLOAD].map((factor) => steps.find((step) => step.factor === factor)!);
-  const peak = figure('peak', Math.max(saturation, ...steps.map(({ throughput }) => throughput)), '/s');
   const bare = floor === null ? null : figure('bare loop', floor, '/s');
   const saturated = figure('saturation', saturation, '/s');
-  return [
-    ...(bare === null ? [rowOf(saturated)] : [rowOf(bare), rowOf(saturated, bare, { atLeast: 0.6 })]),
-    rowOf(figure('p50 at half saturation', typical!.p50, 'ms')),
-    rowOf(figure('p99 at half saturation', typical!.p99, 'ms')),
+  const rows = bare === null ? [rowOf(saturated)] : [rowOf(bare), rowOf(saturated, bare, { atLeast: 0.6 })];
+  for (const { p50, p99 } of steps.filter(({ factor }) => factor === TYPICAL))
+    rows.push(rowOf(figure('p50 at half saturation', p50, 'ms')), rowOf(figure('p99 at half saturation', p99, 'ms')));
+  if (overload === null) return rows;
+  const peak = figure('peak', Math.max(saturation, ...[...steps, overload].map(({ throughput }) => throughput)), '/s');
+  rows.push(
     rowOf(peak),
-    rowOf(figure('at twice saturation', overload!.throughput, '/s'), peak, { atLeast: 0.8 }),
-    rowOf(figure('p99 at twice saturation', overload!.p99, 'ms')),
-    rowOf(figure('shed with Retry-After', 100 * overload!.shed, '%')),
-  ];
+    rowOf(figure('at twice saturation', overload.throughput, '/s'), peak, { atLeast: 0.8 }),
+    rowOf(figure('p99 at twice saturation', overload.p99, 'ms')),
+    rowOf(figure('shed with Retry-After', 100 * overload.shed, '%')),
+  );
+  if (curve.cpuMs === 0) return rows;
+  const cpu = figure('CPU time at saturation', curve.cpuMs, 'ms');
+  return [...rows, rowOf(cpu), rowOf(figure('CPU time at twice saturation', overload.cpuMs, 'ms'), cpu)];
 }
 
 function overloadRows({ deployment, vetoes, peakMemory, acknowledged, lost }: LoadResult): Row[] {

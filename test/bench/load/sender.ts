@@ -21,8 +21,14 @@ export function prepare(path: string, body: object): Prepared {
 export class Sender {
   readonly #agent = new Agent({ keepAlive: true, maxSockets: MAX_CONNECTIONS, maxFreeSockets: MAX_CONNECTIONS });
 
-  /** @param ports - of the public listeners, on loopback */
-  constructor(private readonly ports: readonly number[]) {}
+  /**
+   * @param ports - of the public listeners, on loopback
+   * @param localAddress - the client's own address
+   */
+  constructor(
+    private readonly ports: readonly number[],
+    private readonly localAddress?: string,
+  ) {}
 
   /**
    * @param turn - selects the process
@@ -32,7 +38,8 @@ export class Sender {
   send({ path, headers, bytes }: Prepared, turn = 0): Promise<string | null> {
     const port = this.ports[turn % this.ports.length];
     return new Promise((resolve, reject) => {
-      const options = { host: '127.0.0.1', port, path, method: 'POST', headers, agent: this.#agent };
+      const { localAddress } = this;
+      const options = { host: '127.0.0.1', port, localAddress, path, method: 'POST', headers, agent: this.#agent };
       const sent = request(options, (response) => {
         const chunks: Buffer[] = [];
         response.on('error', reject).on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -62,8 +69,12 @@ export class Sender {
 }
 
 /** Runs `work` with a sender of its own, so that no connection idles long enough for the node to close it. */
-export async function withSender<T>(ports: readonly number[], work: (sender: Sender) => Promise<T>): Promise<T> {
-  const sender = new Sender(ports);
+export async function withSender<T>(
+  ports: readonly number[],
+  work: (sender: Sender) => Promise<T>,
+  localAddress?: string,
+): Promise<T> {
+  const sender = new Sender(ports, localAddress);
   try {
     return await work(sender);
   } finally {

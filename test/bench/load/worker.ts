@@ -19,7 +19,7 @@ const { measureLoad } = await import('./measure-load.js');
 await cryptoReady();
 
 process.on('message', (plan: LoadPlan | HistoryPlan) => {
-  void ('steps' in plan ? measureLoad(plan) : measureHistory(plan)).then((result) => process.send?.(result));
+  void ('workloads' in plan ? measureLoad(plan) : measureHistory(plan)).then((result) => process.send?.(result));
 });
 process.on('disconnect', () => process.exit());
 process.send?.({ ready: true });

@@ -14,6 +14,13 @@ const CLAIMS_AT_ONCE = 150;
 /** A node appends to its log and replicates twice a second. */
 const SETTLE_MS = 600;
 
+/**
+ * Owners have different addresses, and a node gives priority to only a few waiting vetoes of each. Linux has a whole
+ * network of loopback addresses; other systems have one.
+ */
+const addressOf = (owner: number): string | undefined =>
+  process.platform === 'linux' ? `127.0.1.${String(1 + (owner % 250))}` : undefined;
+
 export interface Recovery extends Operation {
   readonly claimant: people.Claimant;
   readonly bodies: people.RecoveryBodies;
@@ -36,14 +43,14 @@ export class Workloads {
     return operations;
   }
 
-  /** Opens claims, each of which {@link veto} stops once. */
+  /** Opens claims until there are `count`, each of which {@link veto} stops once. */
   async prepareVetoes(count: number): Promise<void> {
-    for (const { owner, claim } of await this.#claim(count))
+    for (const { owner, claim } of await this.#claim(Math.max(0, count - this.#vetoes.length)))
       this.#vetoes.push(people.ownerStatementOf(this.deployment, owner, 'veto', { claimId: claim.claim.id }));
   }
 
   /**
-   * Sends vetoes, each over a new connection as an owner would, and returns their latencies in milliseconds.
+   * Sends vetoes, each over a new connection from its owner's address, and returns their latencies in milliseconds.
    *
    * @throws Error if one is shed or rejected
    */
@@ -51,17 +58,17 @@ export class Workloads {
     const vetoes = this.#vetoes.splice(0, count);
     const latencies: number[] = [];
     const send = async (veto: Prepared, dueAt: number, turn: number): Promise<void> => {
-      const response = await withSender(this.deployment.ports, (to) => to.call<people.Submitted>(veto, turn));
+      const { ports } = this.deployment;
+      const response = await withSender(ports, (to) => to.call<people.Submitted>(veto, turn), addressOf(turn));
       latencies.push(performance.now() - dueAt);
       people.requireAccepted(response);
       const { statements } = JSON.parse(Buffer.from(veto.bytes).toString()) as { statements: string[] };
       this.acknowledged.statements.push(...statements);
     };
-    await arrivals((count * 1000) / overMs, overMs, (dueAt, turn) => {
+    await arrivals((count * 1000) / overMs, Infinity, (dueAt, turn) => {
       const veto = vetoes.pop();
       return veto === undefined ? null : send(veto, dueAt, turn);
     });
-    this.#vetoes.push(...vetoes);
     return latencies;
   }
 
