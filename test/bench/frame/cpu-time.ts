@@ -29,3 +29,25 @@ export function ownCpuTime(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }
+
+/**
+ * Starts watching how much CPU time the host of a virtual machine withholds, which Linux reports as steal time.
+ *
+ * @returns a function that gives its fraction of all CPU time since then; 0 where it is not reported
+ */
+export function watchStealTime(): () => number {
+  if (!canReadCpuTime) return () => 0;
+  // The fields are user, nice, system, idle, iowait, irq, softirq and steal.
+  const read = (): number[] => readFileSync('/proc/stat', 'utf8').split(/\s+/, 9).slice(1).map(Number);
+  const before = read();
+  return () => {
+    const ticks = read().map((each, at) => each - before[at]!);
+    return (
+      ticks.at(-1)! /
+      Math.max(
+        1,
+        ticks.reduce((sum, each) => sum + each),
+      )
+    );
+  };
+}

@@ -1,7 +1,10 @@
 import { performance } from 'node:perf_hooks';
+import { watchStealTime } from './cpu-time.js';
 import type { Row } from './row.js';
 import type { BenchOptions, Section } from './section.js';
 
+/** From this fraction of steal time, a section's figures are noisy, and its last line says so. */
+const NOTABLE_STEAL = 0.05;
 const TIME_IS_UP = 'the time for all figures is up';
 
 /** What came of all sections. */
@@ -31,12 +34,15 @@ export async function runSections(
       continue;
     }
     options.say(`${section.name} …`);
+    const stolenSoFar = watchStealTime();
     try {
       rows.push(...(await within(end - start, section.measure(options))));
     } catch (error) {
       failures.push({ name: section.name, reason: error instanceof Error ? error.message : String(error) });
     }
-    options.say(`${section.name}: ${((performance.now() - start) / 1000).toFixed(0)} s`);
+    const stolen = stolenSoFar();
+    const warning = stolen < NOTABLE_STEAL ? '' : `; the host withheld ${(100 * stolen).toFixed(0)} % of the CPU time`;
+    options.say(`${section.name}: ${((performance.now() - start) / 1000).toFixed(0)} s${warning}`);
   }
   return { rows, failures };
 }
