@@ -48,7 +48,7 @@ const namesOf = (sections: readonly Section[]): string => sections.map(({ name }
 const NAMES = namesOf(ALL_SECTIONS);
 const USAGE = `usage: npm run bench -- [NAME]… [--standard] [--quick] [--check] [--json FILE]
 
-Without a name, it measures the headline figures in five to seven minutes: ${namesOf(HEADLINE)}
+Without a name, it measures the headline figures within five minutes: ${namesOf(HEADLINE)}
 
   NAME          one group of figures: ${NAMES}
   --standard    these groups, in about half an hour: ${namesOf(STANDARD_SECTIONS)}

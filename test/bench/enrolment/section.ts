@@ -6,7 +6,7 @@ const FIVE = { guardians: 5, goals: { enrolment: { atMost: 1.2 }, recovery: { at
 /** Latency of enrolment and recovery at 3-of-5, relative to their Argon2id calls. */
 export const headlineLatency: Section = {
   name: 'latency',
-  measure: ({ quick, say }) => measureSize({ ...FIVE, rounds: quick ? 2 : 5, isFull: false }, say),
+  measure: ({ quick, say }) => measureSize({ ...FIVE, rounds: quick ? 2 : 3, isFull: false }, say),
 };
 
 /** The same, and also with joining before the enrolment and rotation after the recovery. */

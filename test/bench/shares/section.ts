@@ -14,7 +14,7 @@ const MAX_SAVE_RATIO = 1.67;
 const MAX_RESTORE_RATIO = 1.5;
 const MAX_MEMORY_RATIO = 1.2;
 const FEW = 1000;
-const HEADLINE_BACKUPS = 10_000;
+const HEADLINE_BACKUPS = 5000;
 
 type Say = BenchOptions['say'];
 

@@ -4,7 +4,7 @@ import { type Engine, measureEngine, type Turns } from './contest.js';
 
 /** A node gets faster over its first thousand enrolments, while the JIT compiler optimises it. */
 const FULL: Turns = { chunk: 200, warmUp: 6, timed: 7 };
-const HEADLINE: Turns = { chunk: 100, warmUp: 5, timed: 5 };
+const HEADLINE: Turns = { chunk: 80, warmUp: 5, timed: 3 };
 const QUICK: Turns = { chunk: 60, warmUp: 1, timed: 3 };
 
 function measureWith(turns: Turns, engines: readonly Engine[]): Section['measure'] {
