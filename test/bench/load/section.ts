@@ -7,7 +7,7 @@ import { Worker } from '../frame/worker.js';
 import { DEPLOYMENTS, type DeploymentName } from './deployment.js';
 import { percentile } from './generator.js';
 import { type HistoryResult, YEARS } from './measure-history.js';
-import { type Curve, type LoadPlan, type LoadResult } from './measure-load.js';
+import type { Curve, LoadPlan, LoadResult } from './measure-load.js';
 import { plotOf } from './plot.js';
 import { WORKLOADS } from './workloads.js';
 
