@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { makeCertificate } from '../faults/self-signed.js';
 import { describeWith } from '../support/prerequisites.js';
-import { type GuardianNode, RunningFederation, waitFor, World } from './harness/index.js';
+import { callConsole, type GuardianNode, RunningFederation, waitFor, World } from './harness/index.js';
 import { type Json, WARDKEEP, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
 const FOLDER = join(ROOT, 'deploy/monitoring');
@@ -138,6 +138,8 @@ describe('when doctor runs beside a node process with TLS', () => {
     cert = tls.cert;
     node = await world.makeNode({ tls });
     await node.start();
+    const url = `http://127.0.0.1:${await findFreePort()}`;
+    await callConsole(join(node.folder, 'node.sock'), 'PUT', '/admin/v1/webhook', { url });
   });
   afterAll(() => world.close());
 

@@ -28,9 +28,9 @@ export class OperatorsRepository {
   }
 
   /** The distinct mail addresses of operators who may vote. */
-  async listVotersMail(tx: Tx): Promise<string[]> {
+  async listVotersMail(reader: Reads): Promise<string[]> {
     const query = kysely.selectFrom('operators').select('mail').distinct().where('mail', 'is not', null);
-    const rows = await tx.all(query.where('disabled_at', 'is', null).where('role', '<>', 'viewer'), MAIL);
+    const rows = await reader.all(query.where('disabled_at', 'is', null).where('role', '<>', 'viewer'), MAIL);
     return rows.map(({ mail }) => mail);
   }
 

@@ -1,8 +1,5 @@
-import { resolve } from 'node:path';
-import { systemRng } from '@wardkeep/crypto';
 import { mailResponse } from '@wardkeep/protocol';
 import { z } from 'zod';
-import { AlertKeystore } from '../../modules/monitoring/conditions/alert-secrets.js';
 import {
   type MailSettings,
   MailSettingsRepository,
@@ -32,14 +29,8 @@ export interface StoredMail {
   readonly repository: MailSettingsRepository;
 }
 
-/** @param keystore - Without it, the password comes from the copy that a sealed node keeps for its alerts. */
-export async function readStoredMail(
-  { folder }: Setup,
-  database: Database,
-  keystore: Keystore | null,
-): Promise<StoredMail> {
-  const keys = keystore ?? new AlertKeystore({ resolve: (name) => resolve(folder, name) }, database, systemRng);
-  const repository = new MailSettingsRepository(new SettingsRepository(database), keys);
+export async function readStoredMail(database: Database, keystore: Keystore): Promise<StoredMail> {
+  const repository = new MailSettingsRepository(new SettingsRepository(database), keystore);
   return { settings: await repository.find(), repository };
 }
 

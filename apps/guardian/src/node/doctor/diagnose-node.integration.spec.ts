@@ -5,7 +5,10 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { OperatorsRepository } from '../../modules/auth/operators.repository.js';
+import { WebhookSettingsRepository } from '../../modules/notifications/webhooks/webhook-settings.repository.js';
 import type { StartOptions } from '../../platform/config/node-config.js';
+import { Database, type Tx } from '../../platform/database/index.js';
 import { connectForMigration } from '../../platform/database/migration-connection.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { startMailServer } from '../../testing/mail-server.js';
@@ -78,6 +81,7 @@ describeOnBothEngines('the doctor', (databases) => {
   }
 
   it('passes a healthy node, and fails it when it is sealed or stopped', async () => {
+    await node.admin('PUT', '/webhook', { url: `http://127.0.0.1:${await findFreePort()}` });
     const healthy = await diagnose();
     expect(healthy.checks.filter(({ status }) => status !== 'ok').map(({ check, status }) => [check, status])).toEqual([
       ...(isSqlite ? [] : ['warning', 'skipped'].map((status) => ['database', status])),
@@ -99,6 +103,28 @@ describeOnBothEngines('the doctor', (databases) => {
     expect(stopped.of('node')).toEqual(like(/^failed: No node is running/));
     expect(stopped.of('database')[0]).toMatch(/^ok: .* current schema.* Writing was not tested\.$/);
     expect([...stopped.of('public-url'), ...stopped.of('conditions')]).toEqual(like(/^skipped/, /^skipped/));
+  });
+
+  it('warns until an alert would reach someone', async () => {
+    const alerts = async () => (await diagnose()).of('alerts');
+    const write = (work: (tx: Tx) => Promise<void>) => node.get(Database).write(work);
+    expect(await alerts()).toEqual(like(/^warning: .* no mail server/));
+    const port = await findFreePort();
+    const settings = { host: '127.0.0.1', port, security: 'none', user: '', password: '', from: 'node@example.org' };
+    await node.admin('PUT', '/mail', { settings });
+    await node.admin('POST', '/operators', { name: 'ann', role: 'admin', password: 'correct horse battery' });
+    expect(await alerts()).toEqual(like(/^warning: .* has an email address/));
+
+    const webhook = { url: `http://127.0.0.1:${port}`, secret: 'whsec_AAAA' };
+    await write((tx) => node.get(WebhookSettingsRepository).save(tx, { ...webhook, disabledAt: 1 }));
+    expect(await alerts()).toEqual(like(/^warning/));
+    await configure({ metrics: { port } });
+    expect(await alerts()).toEqual(like(/^skipped: .* Prometheus/));
+
+    await write((tx) => node.get(WebhookSettingsRepository).save(tx, webhook));
+    await write((tx) => node.get(OperatorsRepository).setMail(tx, 'ann', 'ann@example.org'));
+    await node.stop();
+    expect(await alerts()).toEqual(['ok: Alerts go to 1 email address and the webhook.']);
   });
 
   it('reports a root key of another node, and a newer or older schema', async () => {

@@ -1,6 +1,9 @@
-import { cryptoReady } from '@wardkeep/crypto';
+import { resolve } from 'node:path';
+import { cryptoReady, systemRng } from '@wardkeep/crypto';
+import { AlertKeystore } from '../../modules/monitoring/conditions/alert-secrets.js';
 import type { StartOptions } from '../../platform/config/node-config.js';
 import { withDeadline } from '../../platform/tasks/deadline.js';
+import { checkAlerts, readAlertRecipients } from './check-alerts.js';
 import { checkConditions } from './check-conditions.js';
 import { checkConfiguration } from './check-configuration.js';
 import { checkDatabase } from './check-database.js';
@@ -38,7 +41,10 @@ export async function diagnoseNode(options: StartOptions, stepMs = STEP_MS): Pro
   // Not beside the network checks: SQLite blocks the event loop, and their time would run out meanwhile.
   const database = await checkDatabase(setup, { node, databaseUrl: options.databaseUrl, stepMs }, async (reader) => {
     const key = await checkRootKey(setup, reader);
-    return { key, mail: await readStoredMail(setup, reader, key.keystore) };
+    // Without the root key, secrets come from the copies that a sealed node keeps for its alerts.
+    const keys =
+      key.keystore ?? new AlertKeystore({ resolve: (name) => resolve(setup.folder, name) }, reader, systemRng);
+    return { key, mail: await readStoredMail(reader, keys), recipients: await readAlertRecipients(reader, keys) };
   });
   const key = database.value?.key ?? (await checkRootKey(setup, null));
   const checkMail = async (): Promise<Finding[]> =>
@@ -60,6 +66,7 @@ export async function diagnoseNode(options: StartOptions, stepMs = STEP_MS): Pro
     node: running,
     'public-url': publicUrl,
     mail,
+    alerts: checkAlerts(setup, database.value?.recipients, Boolean(database.value?.mail.settings)),
     conditions,
   }).flatMap(([check, findings]) => findings.map((finding) => ({ check, ...finding })));
   return { ok: checks.every(({ status }) => status === 'ok' || status === 'skipped'), folder: setup.folder, checks };

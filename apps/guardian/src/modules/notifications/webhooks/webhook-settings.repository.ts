@@ -33,16 +33,21 @@ export class WebhookSettingsRepository {
 
   /** @returns Null if no webhook is set. */
   async find(reader?: Reads): Promise<WebhookSettings | null> {
-    const stored = await this.settings.find('webhook', reader);
+    const stored = await this.#findStored(reader);
     if (stored === null) return null;
-    const { sealed, ...rest } = Stored.parse(JSON.parse(stored));
+    const { sealed, ...rest } = stored;
     return { ...rest, secret: this.open(sealed) };
   }
 
   /** Needs no key. Null if no webhook is set. */
   async findEncryptedSecret(reader?: Reads): Promise<string | null> {
-    const stored = await this.settings.find('webhook', reader);
-    return stored === null ? null : Stored.parse(JSON.parse(stored)).sealed;
+    return (await this.#findStored(reader))?.sealed ?? null;
+  }
+
+  /** Needs no key. */
+  async isEnabled(): Promise<boolean> {
+    const stored = await this.#findStored();
+    return stored !== null && stored.disabledAt === undefined;
   }
 
   open(sealed: string): string {
@@ -59,5 +64,10 @@ export class WebhookSettingsRepository {
     const { secret, ...rest } = settings;
     const sealed = encodeBase64url(this.keystore.encryptAtRest('none', CONTEXT, utf8(secret)));
     await this.settings.save(tx, 'webhook', JSON.stringify({ ...rest, sealed }));
+  }
+
+  async #findStored(reader?: Reads): Promise<z.infer<typeof Stored> | null> {
+    const stored = await this.settings.find('webhook', reader);
+    return stored === null ? null : Stored.parse(JSON.parse(stored));
   }
 }
