@@ -69,6 +69,10 @@ describe('when a command fails', () => {
     expect(adviceOn(code, {}).join()).not.toContain('quote this code');
   });
 
+  it('sends a claimant without attempts to a new claim', () => {
+    expect(adviceOn('ATTEMPTS_TOO_MANY', {})).toEqual([expect.stringMatching(/wardkeep claim open$/)]);
+  });
+
   it('adds nothing to what its own message says', () => {
     expect(adviceOn('FILE_EXISTS', {}, true)).toEqual([]);
   });

@@ -55,6 +55,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   NOT_APPROVED: 'Contact the guardians and read them the six words. Then check: wardkeep claim status',
   DELAY_NOT_OVER: 'The waiting time is not over: wardkeep claim status shows when it ends.',
   PATH_LOCKED: 'Only the guardians can allow more guesses: wardkeep case unlock',
+  ATTEMPTS_TOO_MANY: 'Waiting does not help. Talk to the guardians, then open a new claim: wardkeep claim open',
   TOO_FEW_GUARDIANS:
     'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one: wardkeep join INVITE --address URL',
   SCRIPT_NOT_SUPPORTED: 'Type the names as they appear in Latin letters in the passport.',
@@ -131,7 +132,6 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
 
 /** Errors that can end without the user doing anything. For all others, waiting does not help. */
 const TEMPORARY: ReadonlySet<string> = new Set([
-  'ATTEMPTS_TOO_MANY',
   'CLAIMS_FULL',
   'EVENTS_FULL',
   'EVIDENCE_FULL',

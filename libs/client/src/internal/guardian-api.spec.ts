@@ -30,6 +30,11 @@ describe('when a guardian answers', () => {
     await expect(busy).rejects.toMatchObject({ problemCode: 'NOT_ACTING', retryAfterMs: 2000 });
   });
 
+  it('throws RefusedError for a used-up quota of attempts, despite its status 429', async () => {
+    const spent = apiTo({ currency: () => problem(429, 'ATTEMPTS_TOO_MANY') }).currency({ nonce });
+    await expect(spent).rejects.toThrowCode('ATTEMPTS_TOO_MANY', 'RefusedError');
+  });
+
   it('throws InvalidAnswerError when the answer has another form', async () => {
     const wrong = apiTo({ currency: () => ({ currency: 7 }) }).currency({ nonce });
     await expect(wrong).rejects.toThrowCode('ANSWER_INVALID', 'InvalidAnswerError');

@@ -214,7 +214,8 @@ export class GuardianApi {
 function problemOf(index: number, response: TransportResponse): Error {
   const parsed = protocol.problemResponse.safeParse(response.body);
   const problem = parsed.success ? parsed.data : undefined;
-  if (RETRYABLE_STATUSES.has(response.status)) {
+  // A claim's quota of attempts has status 429, but is never renewed.
+  if (RETRYABLE_STATUSES.has(response.status) && problem?.code !== 'ATTEMPTS_TOO_MANY') {
     const { retryAfterMs } = response;
     return new UnreachableError(index, 'GUARDIAN_BUSY', { retryAfterMs, problemCode: problem?.code });
   }
