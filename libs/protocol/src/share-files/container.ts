@@ -57,11 +57,13 @@ export function encryptShareFile(plain: Chunks, passphrase: string, workFactor?:
 
 /**
  * The passphrases to try on a share file. Earlier releases kept the line end of `echo` or of a blank line in the
- * passphrase, and nobody can type that.
+ * passphrase, and nobody can type that. Their prompt also kept only the first line of a paste.
  */
 export function passphrasesToTry(readings: readonly string[]): string[] {
-  const typed = normalizePassphrase(readings[0] ?? '');
-  return [...new Set([...readings.flatMap(passphraseForms), `${typed}\n`, `${typed}\r\n`])];
+  const [entered = ''] = readings;
+  const typed = normalizePassphrase(entered);
+  const firstLine = /^[^\r\n]+/.exec(entered) ?? [];
+  return [...new Set([...readings.flatMap(passphraseForms), `${typed}\n`, `${typed}\r\n`, ...firstLine])];
 }
 
 const startsWith = (bytes: Uint8Array, start: Uint8Array | readonly number[]): boolean =>

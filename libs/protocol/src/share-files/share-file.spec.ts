@@ -191,6 +191,10 @@ describe('when the passphrase of a share file has characters that nobody sees', 
   it.each(['\n', '\r\n'])("opens an earlier release's file as typed, if its passphrase ended in %j", async (end) => {
     expect(await codeFor(await earlier(`zwölf Möwen${end}`), 'zwölf Möwen')).toBe('none');
   });
+
+  it("opens an earlier release's file with a paste whose first line alone was kept", async () => {
+    expect(await codeFor(await earlier('zwölf Möwen'), 'zwölf Möwen\nam Meer')).toBe('none');
+  });
 });
 
 describe('when a share file is armored or was saved by a shell', () => {
