@@ -4,6 +4,7 @@ import type { FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, LeaveQuestion } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { documentsStatus } from './document-status.js';
 import { EvidenceField, type ChosenDocument, type DocumentKind } from './evidence-field.js';
@@ -84,7 +85,7 @@ export function ClaimDocuments(props: {
         </Stack>
       </details>
       <ErrorNotice error={task.error} />
-      {task.isRunning ? <Text role="status">{t('evidence.claim.working')}</Text> : null}
+      {task.isRunning ? <GuardianProgress progress={task.progress} /> : null}
       <LeaveQuestion what="documents" isNeeded={chosen.length > 0} />
     </div>
   );
