@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, portalDigest, type PortalResponse } from '@wardkeep/protocol';
 import type { Browser, Page, Worker } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
-import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
 import { launchFullChromium, Person, Reviewer, takeOver } from './harness/index.js';
 
@@ -183,6 +183,14 @@ describe('when the owner has allowed notifications', () => {
     );
     await reviewer.look(page, 'push-on');
     expect(await page.getByRole('alert', { name: /is changing how your offline copy works/ }).count()).toBe(0);
+  });
+
+  it('renews it at once after a reshare, although the last renewal is recent', async () => {
+    const before = subscriptions().length;
+    await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
+    await page.getByRole('button', { name: 'Check again' }).click();
+    await waitFor('the renewal', async () => subscriptions().length > before);
+    expect(subscriptions().at(-1)).toBe(`${start()}push`);
   });
 
   it('alerts again for a second warning', async () => {
