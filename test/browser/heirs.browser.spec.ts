@@ -188,7 +188,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await skipPollingWaits(joining, expect(joining.getByText(tooFew)).toBeVisible());
   });
 
-  it('spends one try on a wrong phrase, and none when it is typed again after a reload', async () => {
+  it('spends one attempt on a wrong phrase, and none when it is typed again after a reload', async () => {
     const view = await caseOn(federation, 1, claimId);
     const persons = [claimId, view.heirs.joins[0].joinId as string];
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, [alone, both, older], persons);
@@ -197,7 +197,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await typePhrase('the new mill');
     await press('Open 3 items');
     await says('That doesn’t open item 2');
-    await says('One try was used.');
+    await says('One attempt was used.');
     // The first item needs no phrase.
     await says('1 of 3 opened');
     await says(MESSAGE);
@@ -205,8 +205,8 @@ describe('when two beneficiaries without a letter claim items with different phr
     page = await heir.reopen(page);
     await typePhrase('The new mill.');
     await press('Open 3 items');
-    await says('No try was used.');
-    await says('At least 9 tries left for each item');
+    await says('No attempt was used.');
+    await says('At least 9 attempts left for each item');
     await says('Try it on item 3');
   });
 
@@ -364,14 +364,14 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     page = await heir.reopen(page);
   });
 
-  it('finds a typo in the phrase without spending a try', async () => {
+  it('finds a typo in the phrase without spending an attempt', async () => {
     await page.getByLabel('Secret phrase').fill(phrase.replace(/^\w+/, 'qqqq'));
     await press('Open 2 items');
-    await says('Check word 1. No try was used.');
+    await says('Check word 1. No attempt was used.');
     await look('typo');
     await press('Try it as typed');
     await says('That doesn’t open items 1 and 2');
-    await says('10 tries left');
+    await says('10 attempts left');
   });
 });
 

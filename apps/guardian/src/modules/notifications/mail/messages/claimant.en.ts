@@ -17,7 +17,7 @@ export const claimantEn = {
   'recovery.subject.ready': 'You can now finish your recovery',
   'subject.expiring': 'Less than a week is left to finish your claim',
   'subject.stopped': 'Your claim was stopped',
-  'subject.rejected': 'The guardians have rejected your claim',
+  'subject.rejected': 'The guardians have declined your claim',
   'subject.withdrawn': 'Your claim was withdrawn',
   'subject.expired': 'Your claim has expired',
 
@@ -62,7 +62,7 @@ export const claimantEn = {
     'Your claim was stopped from a device that belongs to the owner. If the owner has died and someone else is using that device, contact the guardians: they can overrule it.',
   'recovery.stopped':
     'Your recovery was stopped from a device that holds your backup. If that was not you, contact your guardians: they can overrule it.',
-  rejected: 'The guardians have rejected your claim. Ask them why before you open a new one.',
+  rejected: 'The guardians have declined your claim. Ask them why before you open a new one.',
   withdrawn: 'Your claim was withdrawn, or replaced by a newer claim. If you did not expect this, contact a guardian.',
   expired: 'Your claim has expired. You can open a new one, which the guardians will need to approve again.',
 

@@ -40,7 +40,7 @@ export const en = {
   'recovery.released':
     'Your guardians at {federation} have started releasing your backup to the person who claimed it.',
   'recovery.ended':
-    'The claim to recover your backup at {federation} was stopped, rejected or withdrawn, or has expired.',
+    'The claim to recover your backup at {federation} was stopped, declined or withdrawn, or has expired.',
   'recovery.overruled':
     'A claim to recover your backup at {federation} was stopped from one of your devices. Your guardians believe that someone else has that device. From {date}, it can no longer stop the claim.',
   'inheritance.opened':
@@ -52,7 +52,7 @@ export const en = {
     'The claimant has been able to open your backup at {federation} since {date}, but has not done so yet.',
   'inheritance.released': 'Your guardians at {federation} have started releasing your backup as an inheritance.',
   'inheritance.ended':
-    'The inheritance claim on your backup at {federation} was stopped, rejected or withdrawn, or has expired.',
+    'The inheritance claim on your backup at {federation} was stopped, declined or withdrawn, or has expired.',
   'inheritance.overruled':
     'An inheritance claim on your backup at {federation} was stopped from one of your devices. Your guardians believe that you have died and that someone else has that device. From {date}, it can no longer stop the claim.',
   'death.asked':
@@ -73,7 +73,7 @@ export const en = {
   'others.released':
     'Someone named you in their inheritance plan. The guardians of {federation} have started releasing what that person left.',
   'others.ended':
-    'The inheritance claim at {federation} was stopped, rejected or withdrawn, or has expired. Nothing is being released for now.',
+    'The inheritance claim at {federation} was stopped, declined or withdrawn, or has expired. Nothing is being released for now.',
   'others.silent':
     'Someone named you in their inheritance plan. A guardian of {federation} has been told that this person has died, and they have not responded for two weeks. This alone releases nothing.',
   'others.answered':
