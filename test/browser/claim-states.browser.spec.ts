@@ -214,7 +214,15 @@ describe('when somebody waits for a claim', () => {
     await page.getByRole('link', { name: 'Wardkeep' }).click();
     const question = page.getByRole('dialog', { name: 'Leave without sending your documents?' });
     await question.getByRole('button', { name: 'Stay on this page' }).click();
+    let release!: () => void;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await claimant.context.route('**/v1/claims/evidence', (route) => released.then(() => route.continue()), {
+      times: 1,
+    });
     await page.getByRole('button', { name: 'Add to the claim' }).click();
+    await says('Sending your documents…');
+    await look('claim-documents-sending');
+    release();
     await says('Received by 3 of 3 guardians');
     await says('Documents: delivered');
     await look('claim-documents');

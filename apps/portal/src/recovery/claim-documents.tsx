@@ -1,4 +1,4 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Box, Button, Stack, Text } from '@mantine/core';
 import type { EvidenceReport } from '@wardkeep/client';
 import type { FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, LeaveQuestion } from '@wardkeep/ui';
@@ -85,7 +85,11 @@ export function ClaimDocuments(props: {
         </Stack>
       </details>
       <ErrorNotice error={task.error} />
-      {task.isRunning ? <GuardianProgress progress={task.progress} /> : null}
+      {task.isRunning ? (
+        <Box mt="md">
+          <GuardianProgress progress={task.progress} />
+        </Box>
+      ) : null}
       <LeaveQuestion what="documents" isNeeded={chosen.length > 0} />
     </div>
   );
