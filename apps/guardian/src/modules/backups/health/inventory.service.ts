@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import {
   INVENTORY_PAGE,
@@ -12,6 +11,7 @@ import {
   type VersionListBody,
 } from '@wardkeep/protocol';
 import { Database } from '../../../platform/database/index.js';
+import { Pacer } from '../../../platform/tasks/pacer.js';
 import { type HoldingRow, StoredVersionRepository } from '../storage/stored-version.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { SharedIdRepository } from './shared-id.repository.js';
@@ -48,6 +48,7 @@ export class InventoryService {
 
   async digestStatements(upToSeq = 0): Promise<OwnStatements> {
     const own = { digests: new RangeDigests(), seq: 0, count: 0, countBefore: 0 };
+    const pacer = new Pacer();
     for (;;) {
       const rows = await this.statements.page(this.db, own.seq, INVENTORY_PAGE);
       for (const { seq, id, shared } of rows) {
@@ -58,7 +59,7 @@ export class InventoryService {
         if (seq <= upToSeq) own.countBefore += 1;
       }
       if (rows.length < INVENTORY_PAGE) return own;
-      await setImmediate();
+      await pacer.giveWay();
     }
   }
 
@@ -72,12 +73,13 @@ export class InventoryService {
   }
 
   async forEachVersion(epoch: number, visit: (row: HoldingRow) => void): Promise<void> {
+    const pacer = new Pacer();
     for (let after = ''; ;) {
       const rows = await this.versions.pageHoldings(this.db, epoch, after, INVENTORY_PAGE);
       for (const row of rows) visit(row);
       if (rows.length < INVENTORY_PAGE) return;
       after = rows.at(-1)?.manifest_id ?? '';
-      await setImmediate();
+      await pacer.giveWay();
     }
   }
 

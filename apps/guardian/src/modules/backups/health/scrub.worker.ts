@@ -1,8 +1,8 @@
-import { setImmediate } from 'node:timers/promises';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { Pacer } from '../../../platform/tasks/pacer.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { DamageMarkService, type MarkKind } from '../storage/damage-mark.service.js';
 import { ReplicationLeaseService } from '../../replication/replication-lease.service.js';
@@ -18,7 +18,7 @@ const INTERVAL_MS = 30 * 86_400_000;
 /** A slice ends after this many items or bytes. The position is saved after each. */
 const SLICE_ITEMS = 500;
 const SLICE_BYTES = 32 * 1024 * 1024;
-/** The scrub yields to the event loop after this many items, and after each large one. */
+/** The scrub gives way to requests after this many items, and after each large one. */
 const YIELD_ITEMS = 8;
 const YIELD_BYTES = 256 * 1024;
 /** The pause after a slice, as a multiple of its duration: a monthly scrub takes a fifth of one core, a requested one 95%. */
@@ -114,6 +114,7 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
     if (ids.length === 0) return { ...scrub, phase: kind === 'version' ? 'evidence' : 'repair', after: '' };
     let { checked, found, after } = scrub;
     let bytes = 0;
+    const pacer = new Pacer();
     for (const id of ids) {
       const finding = await this.checks.check(kind, id);
       if (finding.damage.length > 0) {
@@ -122,7 +123,7 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
       }
       [checked, after, bytes] = [checked + 1, id, bytes + finding.bytes];
       if (bytes >= SLICE_BYTES || signal?.aborted === true) break;
-      if (checked % YIELD_ITEMS === 0 || finding.bytes > YIELD_BYTES) await setImmediate();
+      if (checked % YIELD_ITEMS === 0 || finding.bytes > YIELD_BYTES) await pacer.giveWay();
     }
     return { ...scrub, checked, total: Math.max(scrub.total, checked), found, after };
   }
