@@ -93,7 +93,7 @@ describe('when a guardian was restored on its operator’s word', () => {
   it('says how many more guesses somebody may have had, where that can be', async () => {
     await backupsWhere({ fields: { attended: { guardians: [2], moreGuesses: 10 } } });
     await says(HOLD);
-    expect(await notice().innerText()).toContain('up to 10 extra guesses');
+    expect(await notice().innerText()).toContain('up to 10 extra attempts');
     await lookTwice('backups-attended');
     await backupsWhere({ fields: { attended: { guardians: [2], moreGuesses: 0 } } });
     await says(HOLD);
