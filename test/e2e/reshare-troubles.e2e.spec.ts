@@ -58,9 +58,13 @@ describe('when the conductor dies for good after all have stopped', () => {
       federation.at(1).dieAfter('reshare-course self');
       await federation.at(1).start();
       await waitFor('its death', () => !federation.at(1).isUp, MINUTE);
-      await untilStopped(others, reshareId, 4);
-      for (const node of others)
-        expect((await shownBy(node, reshareId)).stopped).toEqual(expect.arrayContaining([2, 3, 4]));
+      // The conductor's own freeze may have died with it, so only the others' are awaited.
+      for (const node of others) {
+        await waitFor(`${node.name} to see the others' freezes`, async () => {
+          const { stopped } = await shownBy(node, reshareId);
+          return [2, 3, 4].every((index) => stopped.includes(index));
+        });
+      }
       for (const node of others) node.shiftClock(11 * MINUTE);
       await untilStage(others, reshareId, 'aborted');
       for (const node of others) node.shiftClock(0);
