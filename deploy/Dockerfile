@@ -2,6 +2,8 @@
 FROM node:24-bookworm AS build
 WORKDIR /src
 COPY . .
+# The build context has no git history, so `--version` shows the commit that this names.
+ARG WARDKEEP_COMMIT
 RUN npm run pack -- /archive
 
 FROM node:24-bookworm-slim

@@ -5,6 +5,8 @@ services:
     build:
       context: ..
       dockerfile: deploy/Dockerfile
+      args:
+        WARDKEEP_COMMIT: ${WARDKEEP_COMMIT:-}
     # Not "unless-stopped": Docker takes any "kill", even with SIGHUP, for a manual stop, and would not restart the node.
     restart: always
     read_only: true

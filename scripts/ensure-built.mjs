@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { recordCommit } from './commit.mjs';
 import { ensureInstalled } from './ensure-installed.mjs';
 import { ensurePages } from './pages.mjs';
 import { ROOT, run, runCompiler } from './processes.mjs';
@@ -76,5 +77,6 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
   };
   await ensure(`compiled-${target}`, outputs, 'compiling', () => runCompiler(['-b', ...compile], { stdio: TO_STDERR }));
   await ensure('bundled', BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
+  recordCommit();
   if (pages) await ensurePages();
 }

@@ -1,4 +1,4 @@
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,6 +9,17 @@ import { ERRORS_ONLY, step } from './step.mjs';
 /** What wallet makers install; each needs those before it. */
 const PACKAGES = ['crypto', 'protocol', 'client'];
 
+const readManifest = (folder) => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+
+/** Workspaces have no version of their own. An archive gets the root's, and needs exactly that version of the other archives. */
+function stampVersion(folder) {
+  const { version } = readManifest(ROOT);
+  const manifest = { ...readManifest(folder), version, devDependencies: undefined };
+  for (const name of Object.keys(manifest.dependencies))
+    if (name.startsWith('@wardkeep/')) manifest.dependencies[name] = version;
+  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+}
+
 /** `npm run pack:libs [-- [--no-build] FOLDER]`: makes an archive of each package for wallet makers, as it would be published, and prints where they are. */
 async function packInto(target) {
   const stage = mkdtempSync(join(tmpdir(), 'wardkeep-pack-'));
@@ -17,6 +28,7 @@ async function packInto(target) {
     for (const [at, name] of PACKAGES.entries()) {
       cpSync(join(ROOT, 'libs', name), folders[at], { recursive: true });
       copyFileSync(join(ROOT, 'LICENSE'), join(folders[at], 'LICENSE'));
+      stampVersion(folders[at]);
     }
     const archives = join(stage, 'archives');
     mkdirSync(archives);

@@ -6,6 +6,7 @@ import { PACKAGE_NAMES, PACKAGES } from './import-rules.mjs';
 
 interface Manifest {
   name: string;
+  version?: string;
   dependencies?: Record<string, string>;
   devDependencies?: Record<string, string>;
 }
@@ -24,7 +25,13 @@ describe.each(Object.entries(PACKAGES))('when %s is installed', (folder, { may }
   });
 
   it('pins every version', () => {
-    expect(dependencies.filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
+    const outside = dependencies.filter(([name]) => !name.startsWith('@wardkeep/'));
+    expect(outside.filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
+  });
+
+  it('leaves the version of Wardkeep to the root package', () => {
+    expect(read(folder).version).toBeUndefined();
+    expect(dependencies.filter(([name, version]) => name.startsWith('@wardkeep/') && version !== '*')).toEqual([]);
   });
 });
 

@@ -22,6 +22,7 @@ import { addReshareCommands } from './reshare/reshare.command.js';
 import { addEmergencyCommands } from './share-files/emergency.command.js';
 import type { Terminal } from './terminal/terminal.js';
 import { joinLines, safeTerminal } from './terminal/safe-terminal.js';
+import { readVersion } from './version.js';
 
 /** In the order of the help. */
 const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] = [
@@ -67,7 +68,7 @@ export async function runCli(argv: readonly string[], output: Terminal, signal: 
 export function buildProgram(session: Session, isJson = false): Command {
   const program = new Command('wardkeep')
     .description('Social recovery and inheritance for wallet keys, kept by independent guardians.')
-    .version('0.1.0')
+    .version(readVersion())
     .exitOverride()
     .configureOutput({
       writeOut: (text) => session.terminal.out(text),

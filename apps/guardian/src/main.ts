@@ -33,6 +33,7 @@ const OPTIONS = {
   replace: text,
   check: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
+  version: { type: 'boolean', short: 'V' },
 } as const;
 
 type Values = ReturnType<typeof parseCommand>['values'];
@@ -224,6 +225,11 @@ async function main(): Promise<void> {
   const command = COMMANDS[positionals[0] ?? ''];
   if (values.help === true) {
     process.stdout.write(USAGE);
+    return;
+  }
+  if (values.version === true) {
+    const { SOFTWARE_COMMIT, SOFTWARE_VERSION } = await import('./modules/membership/software-version.js');
+    process.stdout.write(`${SOFTWARE_VERSION}+${SOFTWARE_COMMIT}\n`);
     return;
   }
   if (command === undefined || positionals.length > 1) {

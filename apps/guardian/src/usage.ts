@@ -1,5 +1,6 @@
 /** The help of `wardkeep-guardian`. */
 export const USAGE = `usage: wardkeep-guardian COMMAND --dir DIR [options]
+       wardkeep-guardian --version
 
 Runs and maintains a Wardkeep guardian node.
 

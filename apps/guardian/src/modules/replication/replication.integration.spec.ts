@@ -18,6 +18,7 @@ import {
   type NodeFederation,
 } from '../../testing/test-federation.js';
 import { FederationService } from '../membership/federation.service.js';
+import { SOFTWARE_VERSION } from '../membership/software-version.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { LogService } from '../log/log.service.js';
 import { PeerClient } from '../peers/peer.client.js';
@@ -193,7 +194,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
         return peers.find(({ index }: { index: number }) => index === 2);
       };
       await eventually(async () => JSON.stringify((await urlsOnFirst()).urls) === JSON.stringify(urls));
-      expect(await urlsOnFirst()).toMatchObject({ problem: null, reachable: true, softwareVersion: '0.1.0' });
+      expect(await urlsOnFirst()).toMatchObject({ problem: null, reachable: true, softwareVersion: SOFTWARE_VERSION });
       const inviteId = await invite(first);
       await reaches(second, inviteId);
       const refused = await second.call('console', 'POST', '/admin/v1/federation/urls', {

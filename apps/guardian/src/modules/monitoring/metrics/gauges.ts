@@ -1,6 +1,6 @@
 /** The node's gauges. Every label has a fixed set of values or is a guardian's index, so none can hold personal data. */
 export const GAUGES = Object.freeze({
-  wardkeep_build_info: { help: 'Always 1; the label is the software version', labels: ['version'] },
+  wardkeep_build_info: { help: 'Always 1; the labels identify the build', labels: ['version', 'commit'] },
   wardkeep_collector_success: { help: 'Whether a group of gauges could be read in time', labels: ['collector'] },
   wardkeep_sealed: { help: 'Whether the node is sealed', labels: [] },
   wardkeep_ready: { help: 'Whether the node passes its readiness checks', labels: [] },

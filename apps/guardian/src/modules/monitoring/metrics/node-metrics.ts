@@ -4,7 +4,7 @@ import { collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import type { Database } from '../../../platform/database/index.js';
 import type { RequestQueue } from '../../../platform/http/request-queue.js';
 import type { Log } from '../../../platform/logging/logger.js';
-import { SOFTWARE_VERSION } from '../../membership/software-version.js';
+import { SOFTWARE_COMMIT, SOFTWARE_VERSION } from '../../membership/software-version.js';
 import { readConditions, readFederation, readReadiness } from './application-samples.js';
 import { Collector } from './collector.js';
 import { GAUGES, type Sample } from './gauges.js';
@@ -81,7 +81,7 @@ export class NodeMetrics {
   async #scrape(): Promise<string> {
     const collected = await Promise.all(this.#collectors.map((collector) => collector.collect()));
     const samples: Sample[] = [
-      ['wardkeep_build_info', 1, SOFTWARE_VERSION],
+      ['wardkeep_build_info', 1, SOFTWARE_VERSION, SOFTWARE_COMMIT],
       ['wardkeep_sealed', Number(this.node.isSealed)],
       ...collected.flat(),
     ];
