@@ -50,11 +50,12 @@ export async function ensureGenerated() {
   writeStamp(GENERATED, wanted);
 }
 
-/** Sources of every package and what decides how they compile. */
-function sources() {
-  const packages = listFiles(ROOT, ['libs', 'apps', 'test'], /(\.ts|\/package\.json|\/tsconfig[^/]*\.json)$/);
+const SOURCE = /(\.ts|\/package\.json|\/tsconfig[^/]*\.json)$/;
+
+/** Sources of the packages and what decides how they compile. Their specs and fixtures run from source, and are never built. */
+function packageSources() {
   return [
-    ...packages,
+    ...listFiles(ROOT, ['libs', 'apps'], SOURCE).filter((path) => !/\.(spec|fixture)\.ts$/.test(path)),
     ...listFiles(ROOT, ['tsconfig.json', 'tsconfig.base.json', 'package-lock.json', 'prisma', dirname(BUNDLER)]),
   ];
 }
@@ -68,15 +69,16 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
   const { workspaces, compile, outputs, pages } = TARGETS[target];
   await ensureInstalled(workspaces);
   await ensureGenerated();
-  const wanted = fingerprintTimes(ROOT, sources());
-  const ensure = async (name, folders, title, work) => {
+  const packages = fingerprintTimes(ROOT, packageSources());
+  const tests = fingerprintTimes(ROOT, listFiles(ROOT, ['test'], SOURCE));
+  const ensure = async (name, wanted, folders, title, work) => {
     const stamp = join(STAMPS, name);
     if (!force && readStamp(stamp) === wanted && folders.every((folder) => existsSync(join(ROOT, folder)))) return;
     await step(title, work);
     writeStamp(stamp, wanted);
   };
-  await ensure(`compiled-${target}`, outputs, 'compiling', () => runCompiler(['-b', ...compile], { stdio: TO_STDERR }));
-  await ensure('bundled', BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
+  await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', () => runCompiler(['-b', ...compile], { stdio: TO_STDERR }));
+  await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
   recordCommit();
   if (pages) await ensurePages();
 }
