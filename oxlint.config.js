@@ -38,7 +38,7 @@ const restrict = (...patterns) => ({ 'no-restricted-imports': ['error', { patter
 
 /** The command line formats and carries; whatever computes with keys or shares belongs to the client. */
 const cryptoInCommands = {
-  regex: '^@wardkeep/crypto$',
+  regex: '^@wardkeep/crypto($|/)',
   importNamePattern:
     '^(seal|open|hpke|argon|hkdf|hmac|sign|prove|verify|share|split|combine|blind|evaluate|finali|weight)',
   message: 'the command line does no cryptography of its own: use the client',

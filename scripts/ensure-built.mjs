@@ -77,7 +77,9 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
     await step(title, work);
     writeStamp(stamp, wanted);
   };
-  await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', () => runCompiler(['-b', ...compile], { stdio: TO_STDERR }));
+  await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', () =>
+    runCompiler(['-b', ...compile], { stdio: TO_STDERR }),
+  );
   await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
   recordCommit();
   if (pages) await ensurePages();

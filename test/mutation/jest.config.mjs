@@ -12,6 +12,7 @@ export default {
   transform: { '^.+\\.ts$': ['@swc/jest', SWC_OPTIONS] },
   moduleNameMapper: {
     '^@wardkeep/(\\w+)$': '<rootDir>/libs/$1/src/index.ts',
+    '^@wardkeep/(\\w+)/internal$': '<rootDir>/libs/$1/src/internal.ts',
     '^@wardkeep/testing/(.+)$': '<rootDir>/libs/testing/src/$1.ts',
     '^#(curve25519|ed25519|argon2id|sha2)$': '<rootDir>/libs/crypto/src/$1/node.ts',
     '^(\\.{1,2}/.*)\\.js$': '$1',

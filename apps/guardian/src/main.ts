@@ -3,7 +3,7 @@ import 'reflect-metadata';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
-import { escapeControls, findText, parseNewPassphrase, parseTextFile } from '@wardkeep/protocol';
+import { escapeControls, findText, parseNewPassphrase, parseTextFile } from '@wardkeep/protocol/internal';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
 import { loadConfig, type StartOptions } from './platform/config/node-config.js';
 import { removeTemporaryOnSignal } from './platform/files/temporary-files.js';

@@ -1,5 +1,5 @@
 /** Every route of a guardian. Loaded only by tests and by the first request for the OpenAPI document. */
-import * as api from '@wardkeep/protocol';
+import * as api from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 
 /** A success response that is not plain JSON, or that needs an explanation. */

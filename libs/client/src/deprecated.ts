@@ -6,7 +6,7 @@ import {
   type Membership,
   type SealedConfig,
   type UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import * as submitting from './internal/submit.js';
 import { groupByAgreement } from './internal/agree.js';
 import { collect, type Collected, type CollectOptions, type GuardianCall } from './internal/collect.js';

@@ -1,6 +1,6 @@
 /** What specs of moves have in common: an invite, a device, and a federation that moves when somebody asks for something. */
-import { decodeBase64url } from '@wardkeep/crypto';
-import { encodeInvite, type FederationResponse } from '@wardkeep/protocol';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeInvite, type FederationResponse } from '@wardkeep/protocol/internal';
 import {
   announceUrls,
   guardianAt,

@@ -9,8 +9,8 @@ import {
   sealAead,
   unpadPadme,
   utf8,
-} from '@wardkeep/crypto';
-import { KDF_FLOOR, normalizePassphrase, passphraseForms } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import { KDF_FLOOR, normalizePassphrase, passphraseForms } from '@wardkeep/protocol/internal';
 import {
   type ClientContext,
   InputError,

@@ -1,5 +1,5 @@
 /** Finds a federation from the URL of one of its nodes. */
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   encodeInvite,
   fingerprintOf,
@@ -8,7 +8,7 @@ import {
   type Membership,
   type MembershipRecord,
   type UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   withProgress,
   federationOf,

@@ -1,5 +1,5 @@
 /** Fingerprints of every config in a chain: each reshare makes a new one, and papers keep the one that they were printed with. */
-import { fingerprintOf, type Membership } from '@wardkeep/protocol';
+import { fingerprintOf, type Membership } from '@wardkeep/protocol/internal';
 
 /** The twelve words of one config. */
 export interface EpochFingerprint {

@@ -1,5 +1,5 @@
 /** Redirects an old invite to a current address. */
-import { encodeInvite, parseInvite, parseNodeAddress } from '@wardkeep/protocol';
+import { encodeInvite, parseInvite, parseNodeAddress } from '@wardkeep/protocol/internal';
 
 /**
  * Replaces the addresses in an invite, for when none of them responds any more. The invite still names its federation and config, so

@@ -1,5 +1,5 @@
 /** Joins a federation with an invite. */
-import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto';
+import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   ProtocolError,
   parseInvite,
@@ -8,7 +8,7 @@ import {
   type Membership,
   type ProtocolErrorCode,
   type UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { EarlyNodeError } from '@wardkeep/protocol/early-format';
 import { confirmCurrent } from './internal/confirm-current.js';
 import {

@@ -1,6 +1,11 @@
 /** Updates the stored membership and addresses of a federation. */
-import { cryptoReady } from '@wardkeep/crypto';
-import { collectWindingDown, toMembershipRecord, type FederationId, type UrlAnnouncement } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import {
+  collectWindingDown,
+  toMembershipRecord,
+  type FederationId,
+  type UrlAnnouncement,
+} from '@wardkeep/protocol/internal';
 import { confirmCurrent } from './internal/confirm-current.js';
 import {
   changeState,

@@ -1,5 +1,5 @@
 /** Generates secret phrases and finds typos in them (docs/protocol/inheritance.md). */
-import { ENGLISH_MNEMONICS, systemRng, type Rng } from '@wardkeep/crypto';
+import { ENGLISH_MNEMONICS, systemRng, type Rng } from '@wardkeep/crypto/internal';
 
 const WORDS = 8;
 const LIST_SIZE = 2048;

@@ -1,4 +1,4 @@
-/** The public API under its current names, grouped by protocol chapter (docs/protocol/README.md). */
+/** The public API under its current names, grouped by protocol chapter. New internals go into `internal.ts`. */
 export { isProtocolError, PROTOCOL_ERROR_CODES, ProtocolError, type ProtocolErrorCode } from './errors.js';
 export { KDF_CEILING, KDF_FLOOR, LIMITS } from './limits.js';
 export type { Verdict } from './verdict.js';
@@ -112,10 +112,11 @@ export {
   type SealedConfig,
 } from './membership/config.js';
 export { FederationSize, parseGuardianIndex, type GuardianIndex } from './membership/federation-size.js';
-export { assembleCurrentConfig, type FreshnessProof } from './membership/freshness-proof.js';
+export { assembleCurrentConfig, verifyFreshnessProof, type FreshnessProof } from './membership/freshness-proof.js';
 export {
   acceptedStatement,
   requireEpochStarted,
+  verifyGuardianStatement,
   type ExpectedSigner,
   type GuardianStatement,
   type GuardianStatementType,
@@ -186,7 +187,7 @@ export {
   withInstances,
   type MembershipRecord,
 } from './membership/verify-membership.js';
-export { enrolmentDecision } from './membership/winding-down.js';
+export { collectWindingDown, enrolmentDecision, isWindingDown, verifyWindingDown } from './membership/winding-down.js';
 
 // Encryption
 export {
@@ -265,11 +266,20 @@ export {
   readPlan,
   type Plan,
 } from './backups/plan.js';
-export { requireNamedParcels, signCommit, type BackupVersion, type Commit, type Receipt } from './backups/receipts.js';
+export {
+  requireNamedParcels,
+  signCommit,
+  verifyCommit,
+  verifyReceipt,
+  type BackupVersion,
+  type Commit,
+  type Receipt,
+} from './backups/receipts.js';
 export { sealBackup, type BackupToSeal, type SealedBackup } from './backups/seal-backup.js';
 export {
   requireParcel,
   requireParts,
+  verifyEnrolment,
   type EnrollingGuardian,
   type EnrolmentRequest,
   type VerifiedEnrolment,
@@ -279,13 +289,19 @@ export {
   encodeCertifiedPart,
   epochPartBytes,
   partTextOf,
+  verifyEpochPart,
   type CertifiedEpochPart,
   type EpochPartFields,
   type PathCommitments,
   type VerifiedEpochPart,
 } from './backups/verify-epoch-part.js';
 export { verifyManifest, type VerifiedManifest } from './backups/verify-manifest.js';
-export { requireValidInheritancePolicy, verifyStoredPolicy, type VerifiedPolicy } from './backups/verify-policy.js';
+export {
+  requireValidInheritancePolicy,
+  verifyPolicy,
+  verifyStoredPolicy,
+  type VerifiedPolicy,
+} from './backups/verify-policy.js';
 export {
   BACKUP_STATUSES,
   isBackupTransition,
@@ -336,7 +352,7 @@ export {
   type ClaimantDetails,
   type ClaimParcelContext,
 } from './claims/claim-parcel.js';
-export { claimedPath, claimRules, type ClaimKind } from './claims/claim-rules.js';
+export { claimedPath, claimRules, overrideEffectiveAt, type ClaimKind } from './claims/claim-rules.js';
 export {
   CLAIM_TRANSITIONS,
   claimState,
@@ -354,6 +370,7 @@ export {
   buildClaim,
   requireFresh,
   verificationWords,
+  verifyParsedClaim,
   verifyWithdrawal,
   type BuiltClaim,
   type ClaimSession,
@@ -400,6 +417,7 @@ export {
   findEffectiveVote,
   requireDeathProof,
   tallyBallot,
+  verifyVote,
   verifyVouch,
   voteOf,
   type Approval,
@@ -429,10 +447,12 @@ export {
   type TypedKitLines,
 } from './recovery/paper-kit/read-kit.js';
 export { splitKit, type KitSheet } from './recovery/paper-kit/split-kit.js';
-export type { PolicyInForce } from './recovery/policy-in-force.js';
+export { policyInForce, type PolicyInForce } from './recovery/policy-in-force.js';
 export {
+  hasOverrideQuorum,
   isVoidedByOverride,
   overrideOf,
+  verifyOverride,
   verifyVeto,
   vetoHolds,
   type OverriddenKey,
@@ -463,23 +483,39 @@ export {
   firstAttempt,
   isSameAttempt,
   nextAttempt,
+  verifyAttemptRequest,
   type AttemptFields,
 } from './release/attempt.js';
 export { claimableVersions, type HeldVersion } from './release/claimable-versions.js';
-export { finishEvaluation, type ExpectedEvaluation, type ProvenEvaluation } from './release/evaluation.js';
-export { guessesLeft, unlockOf, type Unlock } from './release/guess-limit.js';
+export {
+  finishEvaluation,
+  verifyGuardianEvaluation,
+  type ExpectedEvaluation,
+  type ProvenEvaluation,
+} from './release/evaluation.js';
+export { guessesLeft, limitInForce, unlockOf, verifyUnlock, type Unlock } from './release/guess-limit.js';
 export { releaseDecision, type ReleaseFacts } from './release/release-decision.js';
-export { buildOwnerKey, buildReleaseRequest, type ReleaseRequest } from './release/release-request.js';
+export {
+  buildOwnerKey,
+  buildReleaseRequest,
+  verifyOwnerKey,
+  verifyReleaseRequest,
+  type ReleaseRequest,
+} from './release/release-request.js';
 export {
   combineReleasedParts,
+  openReleasedParts,
   sealReleasedParts,
   type ExpectedRelease,
   type ReleasedParts,
 } from './release/released-parts.js';
 export {
+  decideTicket,
   highestAttempt,
   ticketOf,
   ticketQuotaDecision,
+  verifyTicket,
+  verifyTickets,
   type AttemptCounter,
   type Ticket,
   type TicketQuorum,
@@ -997,35 +1033,3 @@ export {
   type StageRequest,
   type SubmitStatementsRequest,
 } from './api/public.js';
-
-// Current functions of the chapters above, wrapped so that they also accept their deprecated argument forms
-export {
-  decideTicket,
-  hasOverrideQuorum,
-  isWindingDown,
-  limitInForce,
-  overrideEffectiveAt,
-  policyInForce,
-  verifyEnrolment,
-  verifyGuardianStatement,
-  verifyPolicy,
-  verifyReceipt,
-} from './deprecated/arguments.js';
-export {
-  collectWindingDown,
-  openReleasedParts,
-  verifyAttemptRequest,
-  verifyCommit,
-  verifyEpochPart,
-  verifyFreshnessProof,
-  verifyGuardianEvaluation,
-  verifyOverride,
-  verifyOwnerKey,
-  verifyParsedClaim,
-  verifyReleaseRequest,
-  verifyTicket,
-  verifyTickets,
-  verifyUnlock,
-  verifyVote,
-  verifyWindingDown,
-} from './deprecated/with-config.js';

@@ -1,5 +1,5 @@
 /** Founding-epoch federations whose private keys the test holds. */
-import type { Rng } from '@wardkeep/crypto';
+import type { Rng } from '@wardkeep/crypto/internal';
 import {
   cosignConfig,
   membershipOf,
@@ -9,7 +9,7 @@ import {
   type FederationPolicies,
   type Membership,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { buildGuardian, type TestGuardian } from './guardian.js';
 import { seededRng } from './rng.js';
 

@@ -1,5 +1,5 @@
 /** Changes within an epoch: new generations of a guardian, and terms. */
-import { encodeBase64url, generateSigningKeyPair } from '@wardkeep/crypto';
+import { encodeBase64url, generateSigningKeyPair } from '@wardkeep/crypto/internal';
 import {
   assembleInstance,
   findTerms,
@@ -7,7 +7,7 @@ import {
   signingKeyField,
   type FederationPolicies,
   type ParsedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { guardianAt, type TestFederation } from './federation.js';
 import { announceUrls } from './guardian.js';
 import { quorumOf } from './next-epoch.js';

@@ -6,8 +6,8 @@ import {
   type Rng,
   type SealingKeyPair,
   type SigningKey,
-} from '@wardkeep/crypto';
-import { signStatement, type Body, type ParsedStatement } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import { signStatement, type Body, type ParsedStatement } from '@wardkeep/protocol/internal';
 
 /** A guardian of a test federation in one epoch, with its private keys. */
 export interface TestGuardian {

@@ -1,5 +1,5 @@
 /** In-memory guardians that verify, store and prove backups like real ones, and can reshare them. */
-import { systemRng } from '@wardkeep/crypto';
+import { systemRng } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   parseEnvelopeOf,
@@ -13,7 +13,7 @@ import {
   type VerifiedEpochPart,
   type VerifiedManifest,
   type StageRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { moveOf } from './epochs.js';
 import { guardianAt, type TestFederation } from './federation.js';
 import type { EpochChoices } from './next-epoch.js';

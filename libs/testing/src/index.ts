@@ -2,7 +2,7 @@
  * Test support: federations with known keys, a fake clock, seeded randomness and faulty nodes. Not for production:
  * nothing here is random or constant-time.
  */
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import './matchers.js';
 
 export { EPOCHS, movedFederation, moveOf, type BuildFederation } from './epochs.js';

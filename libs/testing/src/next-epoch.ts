@@ -1,5 +1,5 @@
 /** Builds a federation's next epoch with real signatures: the agreed config and its commit certificate. */
-import { encodeBase64url, merkleRoot, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, merkleRoot, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   signStatement,
   verifyCommitCertificate,
@@ -9,7 +9,7 @@ import {
   type MembershipFacts,
   type SealedConfig,
   Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { majorityOf, type TestFederation } from './federation.js';
 import { buildGuardian, type TestGuardian } from './guardian.js';
 import { seededRng } from './rng.js';

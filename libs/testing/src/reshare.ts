@@ -11,7 +11,7 @@ import {
   shareScalar,
   type Rng,
   type ScalarBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   combineEncryptedKey,
   encodeCertifiedPart,
@@ -26,7 +26,7 @@ import {
   type Path,
   type SealedBackup,
   type VerifiedManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { TestFederation } from './federation.js';
 import { agreeConfig, commitTo, type AgreedConfig, type EpochChoices } from './next-epoch.js';
 import { seededRng } from './rng.js';

@@ -1,5 +1,5 @@
 /** Deterministic randomness. */
-import { concatBytes, sha512, utf8, type Rng } from '@wardkeep/crypto';
+import { concatBytes, sha512, utf8, type Rng } from '@wardkeep/crypto/internal';
 
 /**
  * Randomness that a test can repeat: SHA-512 of a seed and a counter. Never use it outside tests.

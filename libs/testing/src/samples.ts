@@ -6,7 +6,7 @@ import {
   randomScalar,
   sha256,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   backupIdOf,
   newOrigin,
@@ -18,7 +18,7 @@ import {
   type ParsedStatement,
   type StatementId,
   type StatementType,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { guardianAt, type TestFederation } from './federation.js';
 import { signAsClaimant, signAsGuardian, signAsOwner } from './statements.js';
 

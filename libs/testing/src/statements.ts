@@ -1,6 +1,6 @@
 /** Statements signed with the keys that a test holds. */
-import { encodeBase64url, type SigningKey } from '@wardkeep/crypto';
-import { signStatement, type Body, type ParsedStatement, type StatementType } from '@wardkeep/protocol';
+import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
+import { signStatement, type Body, type ParsedStatement, type StatementType } from '@wardkeep/protocol/internal';
 import { guardianAt, type TestFederation } from './federation.js';
 
 /** The common fields, which {@link signAsGuardian} and the other signers fill in. */

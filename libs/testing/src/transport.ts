@@ -1,5 +1,5 @@
 /** Scripted nodes, and a transport that reaches them. */
-import { fromUtf8 } from '@wardkeep/crypto';
+import { fromUtf8 } from '@wardkeep/crypto/internal';
 import {
   decodeFrame,
   encodeBodyWhole,
@@ -9,7 +9,7 @@ import {
   PUBLIC_ROUTES,
   toMembershipRecord,
   type FederationResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { TestFederation } from './federation.js';
 import { signAsGuardian } from './statements.js';
 

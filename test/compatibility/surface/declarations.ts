@@ -8,17 +8,16 @@ export const PACKAGES = ['crypto', 'protocol', 'client'] as const;
 
 const FILE_MARK = '//// ';
 
-/** The declaration file of every entry point, by import specifier. Paths are relative to the checkout. */
+/** The declaration file of every public entry point, by import specifier. Paths are relative to the checkout. */
 export function readEntryPoints(checkout: string): Record<string, string> {
   return Object.fromEntries(
     PACKAGES.flatMap((name) => {
       const { exports } = JSON.parse(readFileSync(join(checkout, 'libs', name, 'package.json'), 'utf8')) as {
         exports: Record<string, { types: string }>;
       };
-      return Object.entries(exports).map(([path, { types }]) => [
-        join('@wardkeep', name, path),
-        join('libs', name, types),
-      ]);
+      return Object.entries(exports)
+        .filter(([path]) => path !== './internal')
+        .map(([path, { types }]) => [join('@wardkeep', name, path), join('libs', name, types)]);
     }),
   );
 }

@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query';
-import { adminEvent, type AdminEvent } from '@wardkeep/protocol';
+import { adminEvent, type AdminEvent } from '@wardkeep/protocol/internal';
 import { useEffect, useState } from 'react';
 import { addressOf } from './request.js';
 

@@ -35,7 +35,7 @@ import {
   shareFilesResponse,
   termsResponse,
   webhookResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type * as z from 'zod';
 import { call, type ConsoleCallOptions } from './request.js';
 

@@ -1,4 +1,4 @@
-import { ADMIN_ROUTES, type AdminRoute, CSRF_HEADER, encodeBodyWhole } from '@wardkeep/protocol';
+import { ADMIN_ROUTES, type AdminRoute, CSRF_HEADER, encodeBodyWhole } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 
 /** Error codes raised in the browser. All other codes come from the node. */

@@ -1,6 +1,6 @@
 import { notifications } from '@mantine/notifications';
 import { useMutation, type UseMutationResult, useQueryClient } from '@tanstack/react-query';
-import type { AdminRoute } from '@wardkeep/protocol';
+import type { AdminRoute } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import type * as z from 'zod';
 import { useStepUp } from '../modules/auth/step-up.js';

@@ -1,5 +1,5 @@
 import { schemaResolver } from '@mantine/form';
-import { isProtocolError, parseNodeAddress } from '@wardkeep/protocol';
+import { isProtocolError, parseNodeAddress } from '@wardkeep/protocol/internal';
 import i18next from 'i18next';
 import type * as z from 'zod';
 

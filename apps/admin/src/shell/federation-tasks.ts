@@ -1,4 +1,4 @@
-import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/protocol';
+import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/protocol/internal';
 import { findSelf } from '../modules/federation/find-self.js';
 import { hasSay, isWaitingFor } from '../modules/reshare/reshare-progress.js';
 

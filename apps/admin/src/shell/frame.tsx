@@ -1,6 +1,6 @@
 import { ActionIcon, Alert, Menu, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import type { MeResponse } from '@wardkeep/protocol';
+import type { MeResponse } from '@wardkeep/protocol/internal';
 import { ColorSchemeSwitch, Icon, LanguageSwitch } from '@wardkeep/ui';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

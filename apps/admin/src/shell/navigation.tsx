@@ -1,5 +1,5 @@
 import { Badge } from '@mantine/core';
-import type { OperatorRole } from '@wardkeep/protocol';
+import type { OperatorRole } from '@wardkeep/protocol/internal';
 import { Icon, type IconName, LanguageSwitch, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, NavLink } from 'react-router';

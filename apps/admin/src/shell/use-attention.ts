@@ -1,4 +1,4 @@
-import type { OperatorRole } from '@wardkeep/protocol';
+import type { OperatorRole } from '@wardkeep/protocol/internal';
 import { useAdminQuery, useFederation } from '../api/queries.js';
 import { countFederationTasks } from './federation-tasks.js';
 

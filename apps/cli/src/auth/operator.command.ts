@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { setupCodeResponse } from '@wardkeep/protocol';
+import { setupCodeResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,5 +1,5 @@
-import { checkUp, readState, type CheckUpResult, type StoredBackup } from '@wardkeep/client';
-import { parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol';
+import { checkUp, readState, type CheckUpResult, type StoredBackup } from '@wardkeep/client/internal';
+import { parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

@@ -1,5 +1,5 @@
-import type { CheckUpResult } from '@wardkeep/client';
-import { isClosedStatus, verificationWords } from '@wardkeep/protocol';
+import type { CheckUpResult } from '@wardkeep/client/internal';
+import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
 

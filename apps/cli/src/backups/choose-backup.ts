@@ -1,5 +1,5 @@
-import { readState, type StoredBackup, type ClientContext } from '@wardkeep/client';
-import { parseEnvelopeOf } from '@wardkeep/protocol';
+import { readState, type StoredBackup, type ClientContext } from '@wardkeep/client/internal';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { KnownPaths } from './enrol-options.js';
 

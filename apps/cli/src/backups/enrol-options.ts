@@ -1,4 +1,4 @@
-import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client';
+import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client/internal';
 import {
   assessMemorable,
   type IdentityInput,
@@ -6,7 +6,7 @@ import {
   type MemorableAssessment,
   type PathHeader,
   type RecoveryPolicy,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { basename } from 'node:path';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -9,8 +9,8 @@ import {
   resumeEnrolment,
   rotate,
   type VaultShareInspection,
-} from '@wardkeep/client';
-import { withOwnerContact, type FederationId } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

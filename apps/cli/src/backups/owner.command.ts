@@ -1,5 +1,5 @@
-import { checkIn, checkUp, deleteBackup, veto } from '@wardkeep/client';
-import { LIMITS, verificationWords } from '@wardkeep/protocol';
+import { checkIn, checkUp, deleteBackup, veto } from '@wardkeep/client/internal';
+import { LIMITS, verificationWords } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

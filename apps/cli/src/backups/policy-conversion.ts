@@ -1,4 +1,4 @@
-import { nameExecutors, type ClientContext, type OwnPolicy } from '@wardkeep/client';
+import { nameExecutors, type ClientContext, type OwnPolicy } from '@wardkeep/client/internal';
 import {
   EMPTY_PLAN,
   withOwnerContact,
@@ -7,7 +7,7 @@ import {
   type PathHeader,
   type Plan,
   type RecoveryPolicy,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { formatDuration } from '../terminal/time.js';
 import type { PolicyFile } from './policy-file.js';
 

@@ -6,7 +6,7 @@ import {
   MAX_EXECUTORS,
   normalizeIdentity,
   plainText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';

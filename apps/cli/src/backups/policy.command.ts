@@ -1,5 +1,5 @@
-import { changePolicy, fetchPolicy, readPolicy, type OwnPolicy } from '@wardkeep/client';
-import { LIMITS } from '@wardkeep/protocol';
+import { changePolicy, fetchPolicy, readPolicy, type OwnPolicy } from '@wardkeep/client/internal';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

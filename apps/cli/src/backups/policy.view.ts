@@ -1,5 +1,5 @@
-import type { OwnPolicy } from '@wardkeep/client';
-import type { InheritancePolicy, PathHeader, Plan, RecoveryPolicy } from '@wardkeep/protocol';
+import type { OwnPolicy } from '@wardkeep/client/internal';
+import type { InheritancePolicy, PathHeader, Plan, RecoveryPolicy } from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 
 export function policyLines(

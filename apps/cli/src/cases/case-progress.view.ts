@@ -1,4 +1,10 @@
-import { type CaseStage, type CaseSummary, type CaseTaskKind, type CaseView, progressOfCase } from '@wardkeep/protocol';
+import {
+  type CaseStage,
+  type CaseSummary,
+  type CaseTaskKind,
+  type CaseView,
+  progressOfCase,
+} from '@wardkeep/protocol/internal';
 import { table } from '../terminal/table.js';
 import { formatTime } from '../terminal/time.js';
 

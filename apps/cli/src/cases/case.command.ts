@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/node';
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   admissionCodeResponse,
   CASE_FILTERS,
@@ -9,7 +9,7 @@ import {
   VOTE_METHODS,
   VOTE_REASONS,
   openedEvidence,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

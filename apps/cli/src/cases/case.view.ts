@@ -5,7 +5,7 @@ import {
   type CaseView,
   type CaseBackup,
   type CaseSummary,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines } from '../inheritance/case.view.js';

@@ -6,7 +6,7 @@ import {
   type CASE_FILTERS,
   casesResponse,
   type CaseSummary,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { CommandOutcome } from '../command/define-command.js';
 import type { NodeConsole } from '../node/node-console.js';

@@ -1,5 +1,11 @@
-import { earlierFingerprints, findFederation, findFingerprint, inviteVia, type ClientContext } from '@wardkeep/client';
-import { looksLikeAddress } from '@wardkeep/protocol';
+import {
+  earlierFingerprints,
+  findFederation,
+  findFingerprint,
+  inviteVia,
+  type ClientContext,
+} from '@wardkeep/client/internal';
+import { looksLikeAddress } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { earlierFingerprintLines, fingerprintLines } from '../membership/config.view.js';
 import type { Terminal } from '../terminal/terminal.js';

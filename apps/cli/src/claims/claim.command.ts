@@ -1,4 +1,4 @@
-import { withdrawClaim } from '@wardkeep/client';
+import { withdrawClaim } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,5 +1,5 @@
-import type { ClaimedBackupStatus, ClaimStatusReport, EvidenceReport } from '@wardkeep/client';
-import type { VoteReason } from '@wardkeep/protocol';
+import type { ClaimedBackupStatus, ClaimStatusReport, EvidenceReport } from '@wardkeep/client/internal';
+import type { VoteReason } from '@wardkeep/protocol/internal';
 import { versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';

@@ -1,6 +1,6 @@
-import { addEvidence, type DocumentInput } from '@wardkeep/client';
+import { addEvidence, type DocumentInput } from '@wardkeep/client/internal';
 import { withoutMetadata } from '@wardkeep/client/node';
-import { EVIDENCE_KINDS, findEvidenceType, LIMITS } from '@wardkeep/protocol';
+import { EVIDENCE_KINDS, findEvidenceType, LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { basename } from 'node:path';
 import { z } from 'zod';

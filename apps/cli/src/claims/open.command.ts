@@ -1,5 +1,5 @@
-import { join, openClaim, type ClaimOpened, type JoinedFederation } from '@wardkeep/client';
-import { findClaimCode, LIMITS, statementIdField, type Heir, type StatementId } from '@wardkeep/protocol';
+import { join, openClaim, type ClaimOpened, type JoinedFederation } from '@wardkeep/client/internal';
+import { findClaimCode, LIMITS, statementIdField, type Heir, type StatementId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

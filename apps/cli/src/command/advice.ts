@@ -1,4 +1,4 @@
-import type { ClaimableVersion, NotApprovedError } from '@wardkeep/client';
+import type { ClaimableVersion, NotApprovedError } from '@wardkeep/client/internal';
 import type { IncompleteVersion } from '@wardkeep/client/emergency';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';

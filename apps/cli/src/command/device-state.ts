@@ -1,4 +1,4 @@
-import { clientContext, type ClientContext } from '@wardkeep/client';
+import { clientContext, type ClientContext } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { homedir } from 'node:os';
 import { join } from 'node:path';

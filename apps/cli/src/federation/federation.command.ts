@@ -4,7 +4,7 @@ import {
   type ProposalView,
   windingDownView,
   proposalsResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -5,7 +5,7 @@ import {
   newInvite,
   type CreatedInvite,
   type InviteView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';

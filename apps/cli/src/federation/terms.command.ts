@@ -1,4 +1,4 @@
-import { type ConfigView, federationStatus, termsResponse, type TermsProposalView } from '@wardkeep/protocol';
+import { type ConfigView, federationStatus, termsResponse, type TermsProposalView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

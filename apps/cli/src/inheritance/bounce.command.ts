@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { chooseBackup, CLAIM_ARGUMENT, decide, findCase, getCase } from '../cases/find-case.js';

@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 
 type Identity = NonNullable<CaseView['identity']>;
 

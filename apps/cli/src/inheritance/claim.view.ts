@@ -1,4 +1,4 @@
-import type { HeirsBackupStatus } from '@wardkeep/client';
+import type { HeirsBackupStatus } from '@wardkeep/client/internal';
 import { formatTime } from '../terminal/time.js';
 
 /** Unmet release conditions by error code. */

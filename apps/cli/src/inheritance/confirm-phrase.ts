@@ -1,4 +1,4 @@
-import { checkSecretPhrase, type SecretPhraseCheck } from '@wardkeep/client';
+import { checkSecretPhrase, type SecretPhraseCheck } from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
 

@@ -4,7 +4,7 @@ import {
   LIMITS,
   type DeathNoticesResponse,
   type DeathNoticeView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

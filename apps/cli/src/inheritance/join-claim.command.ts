@@ -1,4 +1,4 @@
-import { join, joinClaim } from '@wardkeep/client';
+import { join, joinClaim } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { inviteFor, TARGET_OPTIONS, TARGET_ARGUMENT } from '../claims/claim-target.js';

@@ -1,4 +1,4 @@
-import { type CaseView, DEATH_CHECKS, EVIDENCE_KINDS, type MatchRequest } from '@wardkeep/protocol';
+import { type CaseView, DEATH_CHECKS, EVIDENCE_KINDS, type MatchRequest } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { findCase, getCase, CLAIM_ARGUMENT, decide } from '../cases/find-case.js';

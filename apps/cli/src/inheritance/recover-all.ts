@@ -6,7 +6,7 @@ import {
   WrongMemorableError,
   type ClaimedBackupStatus,
   type OpenedItems,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';

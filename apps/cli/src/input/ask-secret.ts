@@ -5,7 +5,7 @@ import {
   parseTextFile,
   findPassphraseFault,
   normalizePassphrase,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { readText, readWith } from './text-input.js';

@@ -5,7 +5,7 @@ import {
   normalizeIdentity,
   type IdentityInput,
   type NormalizedIdentity,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

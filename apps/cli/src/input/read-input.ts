@@ -1,5 +1,5 @@
 import { open } from 'node:fs/promises';
-import { SecretBytes } from '@wardkeep/crypto';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import { CliError } from '../command/cli-error.js';
 import { type Terminal, readUpTo } from '../terminal/terminal.js';
 import { toFileError } from './file-error.js';

@@ -1,4 +1,4 @@
-import { isProtocolError, parseTextFile, visibleLines } from '@wardkeep/protocol';
+import { isProtocolError, parseTextFile, visibleLines } from '@wardkeep/protocol/internal';
 import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import type { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,5 +1,5 @@
-import type { EpochFingerprint } from '@wardkeep/client';
-import type { ConfigView, FederationPolicies, TermsProposalView, WindingDownView } from '@wardkeep/protocol';
+import type { EpochFingerprint } from '@wardkeep/client/internal';
+import type { ConfigView, FederationPolicies, TermsProposalView, WindingDownView } from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { table } from '../terminal/table.js';
 

@@ -1,5 +1,5 @@
-import { fingerprintOf } from '@wardkeep/protocol';
-import { earlierFingerprints, inviteVia, join } from '@wardkeep/client';
+import { fingerprintOf } from '@wardkeep/protocol/internal';
+import { earlierFingerprints, inviteVia, join } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

@@ -1,4 +1,9 @@
-import { ADMIN_ROUTES, conditionsResponse, type ConditionsResponse, type ConditionView } from '@wardkeep/protocol';
+import {
+  ADMIN_ROUTES,
+  conditionsResponse,
+  type ConditionsResponse,
+  type ConditionView,
+} from '@wardkeep/protocol/internal';
 import { NodeError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';

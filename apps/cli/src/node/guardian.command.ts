@@ -7,7 +7,7 @@ import {
   nodeRequest,
   parseNodeAddress,
   type FederationStatus,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { addHealthCommands, findBackupHealth } from '../backups/health.command.js';

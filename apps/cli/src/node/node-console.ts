@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { join, resolve } from 'node:path';
 import { EARLY_FORMAT_GUIDE, isEarlyCardBundle } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
-import { findText } from '@wardkeep/protocol';
+import { findText } from '@wardkeep/protocol/internal';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { codeOf, toFileError } from '../input/file-error.js';
 

@@ -1,4 +1,4 @@
-import type { FederationStatus, PeerView } from '@wardkeep/protocol';
+import type { FederationStatus, PeerView } from '@wardkeep/protocol/internal';
 
 type Status = Pick<FederationStatus, 'self' | 'outdatedKeysEpoch'> & {
   readonly peers: readonly Pick<PeerView, 'index' | 'name' | 'problem'>[];

@@ -1,4 +1,4 @@
-import type { MailResponse, MailQueue } from '@wardkeep/protocol';
+import type { MailResponse, MailQueue } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 
 const QUEUE_NAMES: Readonly<Record<MailQueue['name'], string>> = Object.freeze({

@@ -9,8 +9,8 @@ import {
   readState,
   sendMailCode,
   type StoredBackup,
-} from '@wardkeep/client';
-import { LIMITS, type BackupId } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from '../backups/choose-backup.js';

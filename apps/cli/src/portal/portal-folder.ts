@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isStrayFile, portalDigest, type PortalFile } from '@wardkeep/protocol';
+import { isStrayFile, portalDigest, type PortalFile } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { toFileError } from '../input/file-error.js';
 

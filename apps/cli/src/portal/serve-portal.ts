@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { ANY_GUARDIAN, NONCE_MARK, pagePolicy } from '@wardkeep/protocol';
+import { ANY_GUARDIAN, NONCE_MARK, pagePolicy } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { codeOf } from '../input/file-error.js';
 import type { PortalFolder } from './portal-folder.js';

@@ -1,5 +1,5 @@
-import { readState, recover, type ClientContext, type Ownership, type Recovered } from '@wardkeep/client';
-import { parseEnvelopeOf } from '@wardkeep/protocol';
+import { readState, recover, type ClientContext, type Ownership, type Recovered } from '@wardkeep/client/internal';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';

@@ -1,5 +1,5 @@
-import { claimStatus, sendEvidence, type ClaimStatusReport, type ClientContext } from '@wardkeep/client';
-import { LIMITS } from '@wardkeep/protocol';
+import { claimStatus, sendEvidence, type ClaimStatusReport, type ClientContext } from '@wardkeep/client/internal';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { isReleasable } from '../claims/claim.view.js';
 

@@ -1,4 +1,4 @@
-import type { ReshareView, Misconduct } from '@wardkeep/protocol';
+import type { ReshareView, Misconduct } from '@wardkeep/protocol/internal';
 import type { GuardianNamer } from './waits.view.js';
 
 /** The choices of a manual settlement, each guardian's choice so far, and instructions. */

@@ -7,7 +7,7 @@ import {
   membersResponse,
   resharesResponse,
   type ReshareView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CliError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';

@@ -8,7 +8,7 @@ import {
   type ReshareRequest,
   reshareView,
   type ReshareView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -6,7 +6,7 @@ import {
   RESHARE_STAGES,
   type ReshareStage,
   type ReshareView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { configLines } from '../membership/config.view.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { disputeLines, misconductLines } from './dispute.view.js';

@@ -1,4 +1,4 @@
-import { ADMIN_ROUTES, reshareView, type ReshareView } from '@wardkeep/protocol';
+import { ADMIN_ROUTES, reshareView, type ReshareView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';

@@ -1,4 +1,4 @@
-import type { LeftBehindBackup, ReshareView, ReshareWait, SourceProblem } from '@wardkeep/protocol';
+import type { LeftBehindBackup, ReshareView, ReshareWait, SourceProblem } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 
 export type GuardianNamer = (index: number) => string;

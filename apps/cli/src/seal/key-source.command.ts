@@ -6,7 +6,7 @@ import {
   keySourceView,
   MAX_UNSEAL_KEYS,
   type NewKeySource,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

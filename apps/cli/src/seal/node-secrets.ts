@@ -1,4 +1,4 @@
-import { findPassphraseFault, findText, visibleLines } from '@wardkeep/protocol';
+import { findPassphraseFault, findText, visibleLines } from '@wardkeep/protocol/internal';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { askSecret } from '../input/ask-secret.js';
 import { readWith } from '../input/text-input.js';

@@ -12,7 +12,7 @@ import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { isEncryptedShareFile } from '@wardkeep/protocol';
+import { isEncryptedShareFile } from '@wardkeep/protocol/internal';
 import { incompleteLine } from '../command/advice.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';

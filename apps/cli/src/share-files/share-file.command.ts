@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { resolve, join } from 'node:path';
-import { parseNodeAddress, type ShareFileHeader } from '@wardkeep/protocol';
+import { parseNodeAddress, type ShareFileHeader } from '@wardkeep/protocol/internal';
 import { EARLY_FORMAT_GUIDE, isEarlyExport } from '@wardkeep/protocol/early-format';
 import type { Command } from 'commander';
 import { z } from 'zod';

@@ -1,4 +1,4 @@
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Terminal } from './terminal.js';
 
 /** A terminal without a person, that keeps what was said. */

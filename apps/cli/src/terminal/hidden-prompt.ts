@@ -1,4 +1,4 @@
-import { SecretBytes } from '@wardkeep/crypto';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import type { Readable } from 'node:stream';
 import { CliError } from '../command/cli-error.js';
 

@@ -1,4 +1,4 @@
-import type { ProgressEvent, ProgressListener, ProgressStep } from '@wardkeep/client';
+import type { ProgressEvent, ProgressListener, ProgressStep } from '@wardkeep/client/internal';
 import type { Terminal } from './terminal.js';
 
 const WORDS: Readonly<Partial<Record<ProgressStep, string>>> = Object.freeze({

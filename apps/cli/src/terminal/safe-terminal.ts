@@ -1,4 +1,4 @@
-import { escapeControls } from '@wardkeep/protocol';
+import { escapeControls } from '@wardkeep/protocol/internal';
 import type { Terminal } from './terminal.js';
 
 /** Progress lines begin by erasing the current line. It is the only control sequence that the CLI writes. */

@@ -1,4 +1,4 @@
-import type { SecretBytes } from '@wardkeep/crypto';
+import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { createInterface } from 'node:readline/promises';
 import type { Readable } from 'node:stream';
 import { CliError } from '../command/cli-error.js';

@@ -1,6 +1,6 @@
 // The node's part of the early-format reader. The formats are in `@wardkeep/protocol/early-format`.
-import { cryptoReady, encodeBase64url } from '@wardkeep/crypto';
-import { encryptShareFile, type ShareFileHeader, writeShareFile } from '@wardkeep/protocol';
+import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { encryptShareFile, type ShareFileHeader, writeShareFile } from '@wardkeep/protocol/internal';
 import {
   EARLY_TABLES,
   earlyExportHeader,

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json, text } from 'node:stream/consumers';
-import type { ShareFileHeader } from '@wardkeep/protocol';
+import type { ShareFileHeader } from '@wardkeep/protocol/internal';
 import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { writeNewFile } from '../platform/files/atomic-file.js';

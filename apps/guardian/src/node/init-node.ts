@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto';
-import { FOUNDING_EPOCH } from '@wardkeep/protocol';
+import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto/internal';
+import { FOUNDING_EPOCH } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { OperatorsRepository } from '../modules/auth/operators.repository.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';

@@ -1,5 +1,5 @@
 // Opens a node's keys and membership for commands that do not start it.
-import { cryptoReady, systemRng } from '@wardkeep/crypto';
+import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { ConfigRepository } from '../modules/membership/config.repository.js';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { MembershipRepository } from '../modules/membership/membership.repository.js';

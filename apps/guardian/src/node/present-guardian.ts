@@ -1,6 +1,6 @@
 // Decides whether a restore may overwrite the guardian that a machine already holds, with its shares and keys.
-import { type OpenShareFile, type ShareFileHeader, verifyCard } from '@wardkeep/protocol';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { type OpenShareFile, type ShareFileHeader, verifyCard } from '@wardkeep/protocol/internal';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { BackupPartRepository } from '../modules/backups/storage/backup-part.repository.js';
 import { isLive } from '../modules/backups/storage/backup-rows.js';
 import { BackupRepository } from '../modules/backups/storage/backup.repository.js';

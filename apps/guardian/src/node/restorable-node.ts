@@ -1,6 +1,6 @@
 import type { RequestListener } from 'node:http';
 import type { INestApplication } from '@nestjs/common';
-import { openShareFile, type OpenShareFile, type RestoreResult } from '@wardkeep/protocol';
+import { openShareFile, type OpenShareFile, type RestoreResult } from '@wardkeep/protocol/internal';
 import { isFreshNode } from '../modules/auth/fresh-node.js';
 import { RestoreUploadService, type UploadedFile } from '../modules/share-files/upload/restore-upload.service.js';
 import { notFresh } from '../modules/share-files/upload/upload-problems.js';

@@ -1,5 +1,5 @@
 // Seals and unseals all processes of a guardian together, through a setting in their shared database (ADR 36).
-import { encodeBase64url, type Rng } from '@wardkeep/crypto';
+import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import type { Database } from '../platform/database/index.js';
 import type { KeySource, RootKey } from '../platform/keystore/index.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';

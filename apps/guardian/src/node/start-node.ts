@@ -1,5 +1,5 @@
 import type { INestApplication } from '@nestjs/common';
-import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto';
+import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto/internal';
 import type { MetricsResources, NodeMetrics } from '../modules/monitoring/metrics/node-metrics.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';
 import { FolderLock } from '../platform/config/folder-lock.js';

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer, request, type Server } from 'node:http';
 import { join } from 'node:path';
-import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol';
+import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { FederationNode } from '../testing/test-federation.js';
 import type { TestResponse, CallOptions } from '../testing/test-node.js';

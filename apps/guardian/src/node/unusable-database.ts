@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, renameSync } from 'node:fs';
 import { mkdtemp, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { type SecretBytes, systemRng } from '@wardkeep/crypto';
+import { type SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { withTemporary } from '../platform/files/temporary-files.js';
 import { writeFileAtomically } from '../platform/files/atomic-file.js';

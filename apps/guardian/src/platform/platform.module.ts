@@ -1,5 +1,5 @@
 import { type DynamicModule, Global, Module, type Provider } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
+import type { Rng } from '@wardkeep/crypto/internal';
 import { AuditRepository } from './audit/audit.repository.js';
 import { Clock } from './clock/clock.js';
 import { RNG } from './clock/rng.js';

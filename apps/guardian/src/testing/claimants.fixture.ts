@@ -10,7 +10,7 @@ import {
   systemRng,
   utf8,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   buildClaim,
   derivePathKeys,
@@ -27,7 +27,7 @@ import {
   type InheritancePolicy,
   type Plan,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   movedFederation,

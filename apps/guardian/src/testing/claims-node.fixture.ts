@@ -1,5 +1,5 @@
 // The recovery flow of one node over a real database.
-import { encodeBase64url, systemRng, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   parseEnvelopeOf,
@@ -8,7 +8,7 @@ import {
   verifyReceipt,
   type BuiltClaim,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   type EpochChoices,
   moveOf,

@@ -7,7 +7,7 @@ import {
   sha256,
   systemRng,
   utf8,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   backupIdField,
   buildClaim,
@@ -20,7 +20,7 @@ import {
   type SealedBackup,
   type StatementId,
   type VoteRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { signAsClaimant } from '@wardkeep/testing';
 import { guessesOf } from '../modules/release/attempts/guesses.fixture.js';
 import { codeOf, IDENTITY } from './claimants.fixture.js';

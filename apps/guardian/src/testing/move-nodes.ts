@@ -1,5 +1,5 @@
 // Moves running nodes into their next epoch without a reshare, signing each step with the nodes' own keys.
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type Body,
   Membership,
@@ -9,7 +9,7 @@ import {
   verifyCommitCertificate,
   verifySuccessorConfig,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../modules/membership/announcement.repository.js';
 import { ConfigRepository } from '../modules/membership/config.repository.js';
 import { EpochTransitionService } from '../modules/membership/epoch-transition.service.js';

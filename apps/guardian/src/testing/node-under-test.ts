@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { ModuleMetadata } from '@nestjs/common';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { Test } from '@nestjs/testing';
-import { type Rng, SecretBytes, sha256, systemRng, utf8 } from '@wardkeep/crypto';
+import { type Rng, SecretBytes, sha256, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import { guardianAt, type TestFederation } from '@wardkeep/testing';
 import express from 'express';
 import { pino } from 'pino';

@@ -1,4 +1,4 @@
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { eventually } from './test-federation.js';
 import type { TestNode, TestResponse } from './test-node.js';
 

@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import type { BackupHealth, HoldingStatus } from '@wardkeep/client';
+import type { BackupHealth, HoldingStatus } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { Icon, type IconName } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';

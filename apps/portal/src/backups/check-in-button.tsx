@@ -1,5 +1,5 @@
 import { Alert, Button, Stack } from '@mantine/core';
-import type { CheckUpResult } from '@wardkeep/client';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint, Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';

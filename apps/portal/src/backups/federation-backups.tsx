@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { BackupHealth, CheckUpResult, EpochTransition } from '@wardkeep/client';
+import type { BackupHealth, CheckUpResult, EpochTransition } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect } from 'react';

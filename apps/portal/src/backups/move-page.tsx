@@ -3,7 +3,7 @@ import { AS_TYPED, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { findText } from '@wardkeep/protocol';
+import { findText } from '@wardkeep/protocol/internal';
 import { SecretInput } from '../shell/secret-input.js';
 import KeyFileForm from '../transfer/key-file-form.js';
 import { TakenOver, TakeOverForm } from '../transfer/take-over.js';

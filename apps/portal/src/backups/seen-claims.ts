@@ -1,6 +1,6 @@
-import type { CheckUpResult } from '@wardkeep/client';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { isClosedStatus, verificationWords } from '@wardkeep/protocol';
+import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 
 /** A claim on one of the owner's backups that may still be released. */
 export interface LiveClaim {

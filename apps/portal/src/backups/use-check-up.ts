@@ -1,5 +1,5 @@
 import { skipToken, useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
-import type { CheckUpResult, EpochTransition } from '@wardkeep/client';
+import type { CheckUpResult, EpochTransition } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { useCallback, useId } from 'react';
 import { portalClient } from '../device/client.js';

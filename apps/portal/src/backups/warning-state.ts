@@ -1,4 +1,4 @@
-import type { BackupHealth, OwnMail } from '@wardkeep/client';
+import type { BackupHealth, OwnMail } from '@wardkeep/client/internal';
 
 /** Whether the owner of a backup will get an e-mail about a claim, the most serious obstacle first. */
 type WarningState = 'noAddress' | 'fromContact' | 'noSender' | 'unconfirmed' | 'unknown' | 'ready';

@@ -1,5 +1,5 @@
 import { Stack, Text } from '@mantine/core';
-import { findMailAddress } from '@wardkeep/protocol';
+import { findMailAddress } from '@wardkeep/protocol/internal';
 import { Form, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

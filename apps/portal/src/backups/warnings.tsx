@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text, TextInput } from '@mantine/core';
-import type { BackupHealth } from '@wardkeep/client';
+import type { BackupHealth } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Form, Icon } from '@wardkeep/ui';
 import { useState } from 'react';

@@ -1,4 +1,4 @@
-import type { ProgressEvent, ProgressStep } from '@wardkeep/client';
+import type { ProgressEvent, ProgressStep } from '@wardkeep/client/internal';
 
 type Answer = Extract<ProgressEvent, { state: 'answered' }>['outcome'] | 'renewing';
 

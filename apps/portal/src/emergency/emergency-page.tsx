@@ -1,5 +1,5 @@
 import { Alert, Button, List, Loader, PasswordInput, Stack, Switch, Text } from '@mantine/core';
-import { checkSecretPhrase } from '@wardkeep/client';
+import { checkSecretPhrase } from '@wardkeep/client/internal';
 import {
   type EmergencyFindings,
   type IncompleteVersion,

@@ -1,5 +1,5 @@
 import type { FederationView } from '@wardkeep/client/browser';
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   encodeInvite,
   type Invite,
@@ -7,7 +7,7 @@ import {
   type PaperCode,
   printableCode,
   type PrintableCode,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { portalUrl } from '../links/portal-url.js';
 
 /** What kits and letters say about a federation. None of it is secret or grants access. */

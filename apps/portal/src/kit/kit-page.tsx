@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import type { IdentityInput } from '@wardkeep/protocol';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Checkbox, Stack, Text } from '@mantine/core';
-import type { IdentityInput } from '@wardkeep/protocol';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NOBODY } from '../backups/enrolment/draft.js';

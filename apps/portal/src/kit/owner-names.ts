@@ -1,5 +1,5 @@
 /** Groups backups by the name that they were enrolled under, because a claim finds the backups of one name. */
-import { type IdentityInput, normalizeIdentity } from '@wardkeep/protocol';
+import { type IdentityInput, normalizeIdentity } from '@wardkeep/protocol/internal';
 
 export interface OwnerGroup<T> {
   /** Null if this device knows the name of none of the backups. */

@@ -1,5 +1,5 @@
 /** The one-sheet layout that kits and letters share. */
-import type { IdentityInput, PrintableCode } from '@wardkeep/protocol';
+import type { IdentityInput, PrintableCode } from '@wardkeep/protocol/internal';
 import { PublicWords, QrCode, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

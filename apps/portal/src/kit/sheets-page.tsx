@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Text, Textarea } from '@mantine/core';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   fingerprintOf,
   KitError,
@@ -14,7 +14,7 @@ import {
   readKitLines,
   type StatementId,
   type TypedKitLines,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AS_TYPED, Form, Hint, Icon, Page, PublicWords, QrCode, QrReader, SectionCard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

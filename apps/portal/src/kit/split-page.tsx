@@ -1,7 +1,7 @@
 import { Button, Group, NativeSelect, Stack, Text, Textarea, Title } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { systemRng } from '@wardkeep/crypto';
-import { encodePaperKit, KIT_NOTE_CHARACTERS, KitError, type KitSheet, splitKit } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { encodePaperKit, KIT_NOTE_CHARACTERS, KitError, type KitSheet, splitKit } from '@wardkeep/protocol/internal';
 import { AS_TYPED, Form, Icon, Page, PublicWords, QrCode } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

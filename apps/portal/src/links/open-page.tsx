@@ -1,5 +1,5 @@
 import { Alert, Button } from '@mantine/core';
-import { encodeClaimCode, findClaimCode, verificationWords } from '@wardkeep/protocol';
+import { encodeClaimCode, findClaimCode, verificationWords } from '@wardkeep/protocol/internal';
 import { CopyText, Icon, Page, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 /** Reads what an invite, a recovery kit or a letter carries. */
-import { encodeInvite, type PaperCode, parsePaperCode, ProtocolError } from '@wardkeep/protocol';
+import { encodeInvite, type PaperCode, parsePaperCode, ProtocolError } from '@wardkeep/protocol/internal';
 
 export type Flow = 'protect' | 'recover' | 'inherit';
 

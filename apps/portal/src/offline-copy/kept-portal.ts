@@ -1,6 +1,6 @@
 /** The portal's offline copy, which `public/worker-2.js` serves. */
 import { queryOptions } from '@tanstack/react-query';
-import { encodeHex, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeHex, sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
   ANY_GUARDIAN,
   NONCE_MARK,
@@ -10,7 +10,7 @@ import {
   portalDigest,
   type PortalFile,
   ProtocolError,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { servedDigest } from './portal-digest.js';
 
 /** Cache with the current version's page. Its digest header names the cache with the other files. */

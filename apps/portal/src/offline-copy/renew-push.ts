@@ -1,5 +1,5 @@
-import { decodeBase64url } from '@wardkeep/crypto';
-import { pushKeyResponse } from '@wardkeep/protocol';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { pushKeyResponse } from '@wardkeep/protocol/internal';
 import { portalClient } from '../device/client.js';
 import { upgradeWorker } from './kept-portal.js';
 import { freshEndpoint } from './push-subscription.js';

@@ -1,5 +1,5 @@
 import { Box, Button, Stack, Text } from '@mantine/core';
-import type { EvidenceReport } from '@wardkeep/client';
+import type { EvidenceReport } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, LeaveQuestion } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';

@@ -1,7 +1,7 @@
 import { Button, Stack, Text } from '@mantine/core';
-import type { ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
-import { parseClaimContact } from '@wardkeep/protocol';
+import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { Countdown, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,6 +1,6 @@
-import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
+import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
 /** `unknown`: the claim was approved, and the guardians have not yet said where it stands now. */
 export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'nothing-found' | ClosedStatus;

@@ -1,6 +1,6 @@
-import type { ClaimStatusReport, GuardianDecision } from '@wardkeep/client';
+import type { ClaimStatusReport, GuardianDecision } from '@wardkeep/client/internal';
 import type { ClaimOverview } from '@wardkeep/client/browser';
-import { isClosedStatus } from '@wardkeep/protocol';
+import { isClosedStatus } from '@wardkeep/protocol/internal';
 import { waitEndsAt } from './claim-stage.js';
 
 /** `at` is null if this device does not know the time. */

@@ -1,4 +1,4 @@
-import { encodeClaimContact, parseClaimContact } from '@wardkeep/protocol';
+import { encodeClaimContact, parseClaimContact } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { NOBODY } from '../backups/enrolment/draft.js';

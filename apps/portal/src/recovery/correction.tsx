@@ -1,4 +1,4 @@
-import type { OpenClaimInput } from '@wardkeep/client';
+import type { OpenClaimInput } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Page, UnsavedInputGuard } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';

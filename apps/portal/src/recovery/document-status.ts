@@ -1,4 +1,4 @@
-import type { EvidenceReport } from '@wardkeep/client';
+import type { EvidenceReport } from '@wardkeep/client/internal';
 
 /**
  * - `waiting`: on this device, because no guardian has admitted the claim.

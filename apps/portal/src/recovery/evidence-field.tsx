@@ -1,5 +1,5 @@
 import { Button, FileButton, NativeSelect, Stack } from '@mantine/core';
-import type { EvidenceInput } from '@wardkeep/protocol';
+import type { EvidenceInput } from '@wardkeep/protocol/internal';
 import { ErrorText, Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

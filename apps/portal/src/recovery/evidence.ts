@@ -1,5 +1,5 @@
 import { withoutMetadata } from '@wardkeep/client/browser';
-import { findEvidenceType, LIMITS, type EvidenceInput } from '@wardkeep/protocol';
+import { findEvidenceType, LIMITS, type EvidenceInput } from '@wardkeep/protocol/internal';
 
 export type EvidenceFault = 'type' | 'size' | 'count' | 'empty' | 'damaged';
 

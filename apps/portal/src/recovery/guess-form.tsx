@@ -1,5 +1,5 @@
 import { Checkbox, Radio, Stack, Text } from '@mantine/core';
-import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { errorCode, Form, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { GuardianDecision } from '@wardkeep/client';
+import type { GuardianDecision } from '@wardkeep/client/internal';
 import { useTranslation } from 'react-i18next';
 
 /** A guardian's reason for rejecting a claim. */

@@ -1,6 +1,6 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { encodeClaimContact } from '@wardkeep/protocol';
+import { encodeClaimContact } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Hint, Page, UnsavedInputGuard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

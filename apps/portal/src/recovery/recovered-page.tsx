@@ -1,6 +1,6 @@
 import { Alert, Button, Stack } from '@mantine/core';
-import type { Ownership } from '@wardkeep/client';
-import type { BackupSecret } from '@wardkeep/protocol';
+import type { Ownership } from '@wardkeep/client/internal';
+import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { Icon, LeaveQuestion, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Button, Group, Text } from '@mantine/core';
-import type { BackupSecret } from '@wardkeep/protocol';
+import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { Hint, Icon, saveFile, SecretWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,4 @@
-import type { BackupSecret } from '@wardkeep/protocol';
+import type { BackupSecret } from '@wardkeep/protocol/internal';
 
 /** Larger secrets can only be downloaded. */
 const SHOWN_BYTES = 100_000;

@@ -1,5 +1,5 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import type { ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { useCallback } from 'react';
 import { portalClient } from '../device/client.js';
 

@@ -1,7 +1,7 @@
 import { Progress, Stack, Text } from '@mantine/core';
-import type { ClaimSummary, GuardianDecision } from '@wardkeep/client';
+import type { ClaimSummary, GuardianDecision } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
-import { codeLink, encodeClaimCode } from '@wardkeep/protocol';
+import { codeLink, encodeClaimCode } from '@wardkeep/protocol/internal';
 import { Hint, Icon, type IconName, PublicWords, QrCode, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Contact } from '../backups/enrolment/federation-check.js';

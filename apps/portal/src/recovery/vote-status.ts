@@ -1,4 +1,4 @@
-import type { ClaimSummary } from '@wardkeep/client';
+import type { ClaimSummary } from '@wardkeep/client/internal';
 
 /** `open` and `offline` mean that the vote is still wanted; `undecided`, that the claim no longer needs it. */
 export type VoteStatus = 'approved' | 'rejected' | 'offline' | 'open' | 'undecided';

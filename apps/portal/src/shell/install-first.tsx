@@ -1,5 +1,5 @@
 import { Button, List } from '@mantine/core';
-import { encodeClaimCode, statementIdField } from '@wardkeep/protocol';
+import { encodeClaimCode, statementIdField } from '@wardkeep/protocol/internal';
 import { CopyText, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { isClosedStatus } from '@wardkeep/protocol';
+import { isClosedStatus } from '@wardkeep/protocol/internal';
 import { isOfHeirs } from '../recovery/of-heirs.js';
 
 /** A key that exists only in this browser: an owner's, which stops claims, or a claimant's, which finishes one. */

@@ -1,4 +1,4 @@
-import type { CheckUpResult } from '@wardkeep/client';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { liveClaims } from '../backups/seen-claims.js';
 

@@ -1,5 +1,5 @@
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
+import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 import { isReviewDue } from '../inheritance/plan/silence.js';
 import { isOfHeirs } from '../recovery/of-heirs.js';
 

@@ -1,5 +1,5 @@
 /** Encodes a text as QR frames, `wt1/<transfer>/<place>/<count>/<part>`; decodes them in any order, with repeats. */
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 
 /** Maximum characters per frame that a camera can still resolve. */
 const PART = 700;

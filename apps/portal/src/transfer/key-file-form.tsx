@@ -2,7 +2,7 @@ import { Alert, Button, Group, Stack } from '@mantine/core';
 import { ErrorNotice, Form, Icon, saveFile } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { normalizePassphrase } from '@wardkeep/protocol';
+import { normalizePassphrase } from '@wardkeep/protocol/internal';
 import { useTask } from '../device/use-task.js';
 import { SecretInput } from '../shell/secret-input.js';
 import { useSavedKeys } from '../shell/use-saved-keys.js';

@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
-import { sixWords, systemRng } from '@wardkeep/crypto';
+import { sixWords, systemRng } from '@wardkeep/crypto/internal';
 import { ErrorNotice, Icon, Page, QrCode, SecretWords, SectionCard } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

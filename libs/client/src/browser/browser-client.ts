@@ -1,5 +1,5 @@
 /** The page's side of the browser client: forwards every operation to a worker. */
-import type { BackupSecret } from '@wardkeep/protocol';
+import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { expose, wrap } from 'comlink';
 import type { Recovered, RecoverInput } from '../claimant/recover.js';
 import type { ProgressListener } from '../internal/index.js';

@@ -1,5 +1,5 @@
 /** The operations that a page can call in the worker. */
-import type { BackupId, FederationId, IdentityInput, Plan } from '@wardkeep/protocol';
+import type { BackupId, FederationId, IdentityInput, Plan } from '@wardkeep/protocol/internal';
 import type { ChangeOwnerContactInput } from '../owner/change-owner-contact.js';
 import type { CheckInResult } from '../owner/check-in.js';
 import type { MailCodeSent } from '../owner/send-mail-code.js';

@@ -1,5 +1,5 @@
 /** Runs one operation in the worker. */
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import { addEvidence } from '../claimant/add-evidence.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { dropClaim } from '../claimant/drop-claim.js';

@@ -1,5 +1,5 @@
 /** The worker's side of the browser client. */
-import type { SecretBytes } from '@wardkeep/crypto';
+import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { expose, wrap } from 'comlink';
 import type { ClientContext } from '../internal/index.js';
 import { decodeValue } from './channel/codec.js';

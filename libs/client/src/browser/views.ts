@@ -14,7 +14,7 @@ import {
   type Membership,
   type PathHeader,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   openFederation,
   readState,

@@ -1,5 +1,5 @@
 /** Adds documents to an open claim. */
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { ClientContext } from '../internal/index.js';
 import { loadClaim } from './claim/claim-session.js';
 import { type DocumentInput, type EvidenceReport, saveDocuments, sealDocuments } from './claim/documents.js';

@@ -1,6 +1,12 @@
 /** Queries the status of a claim. */
-import { cryptoReady } from '@wardkeep/crypto';
-import { claimedPath, parseEnvelopeOf, verificationWords, type ClaimKind, type PathHeader } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import {
+  claimedPath,
+  parseEnvelopeOf,
+  verificationWords,
+  type ClaimKind,
+  type PathHeader,
+} from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   withProgress,

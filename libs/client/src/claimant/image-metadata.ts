@@ -1,5 +1,5 @@
 /** Strips image metadata: location, time, device, and thumbnails that may show cropped content. */
-import type { EvidenceInput } from '@wardkeep/protocol';
+import type { EvidenceInput } from '@wardkeep/protocol/internal';
 
 /**
  * Removes everything from a JPEG or PNG that is not needed to draw it, but keeps its orientation. The image is not

@@ -1,5 +1,5 @@
 /** Opens a claim. */
-import { cryptoReady, SecretBytes } from '@wardkeep/crypto';
+import { cryptoReady, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildClaim,
   plainIdentity,
@@ -10,7 +10,7 @@ import {
   type Heir,
   type IdentityInput,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   changeState,
   collect,

@@ -1,6 +1,6 @@
 /** What specs of a claim begin with: a device that has joined, and its claim, which all guardians approve. */
-import { cryptoReady } from '@wardkeep/crypto';
-import type { SealedBackup, StatementId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import type { SealedBackup, StatementId } from '@wardkeep/protocol/internal';
 import type { BuildFederation, TestFederation } from '@wardkeep/testing';
 import { memoryStore, type DeviceStore } from '../internal/index.js';
 import { join } from '../join.js';

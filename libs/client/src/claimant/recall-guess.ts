@@ -1,6 +1,6 @@
 /** Compares a phrase with the guesses that this device has stored, without spending one. */
-import { blind, cryptoReady, decodeBase64url, encodeBase64url } from '@wardkeep/crypto';
-import { normalizeMemorable, stretchMemorable, wipeStretched } from '@wardkeep/protocol';
+import { blind, cryptoReady, decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
+import { normalizeMemorable, stretchMemorable, wipeStretched } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   hasEpochMismatch,

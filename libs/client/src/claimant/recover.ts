@@ -1,5 +1,5 @@
 /** Recovers the secrets of a backup with an approved claim. */
-import { cryptoReady, decodeBase64url, type SecretBytes } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   claimedPath,
   claimRules,
@@ -11,7 +11,7 @@ import {
   wipeStretched,
   type BackupSecret,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { buildStatusReport } from './claim-status.js';
 import {
   ClaimClosedError,

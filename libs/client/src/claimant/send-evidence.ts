@@ -1,5 +1,5 @@
 /** Uploads a claim's documents once a guardian has admitted the claim. */
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   collect,
   Transfer,

@@ -1,6 +1,6 @@
 /** Withdraws a claim. */
-import { cryptoReady } from '@wardkeep/crypto';
-import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/protocol/internal';
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';

@@ -6,7 +6,7 @@ import {
   verifyManifest,
   type ProtocolError,
   type VerifiedManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { InputError } from '../internal/index.js';
 import type { Candidate } from './open-version.js';
 import { withFileName, type HeldVersion, type ReadShare } from './read-share.js';

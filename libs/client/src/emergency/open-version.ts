@@ -9,7 +9,7 @@ import {
   multiplyBase,
   type ScalarBytes,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   derivePathKeys,
   isProtocolError,
@@ -29,7 +29,7 @@ import {
   type PathHeader,
   type VerifiedManifest,
   type StretchedMemorable,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { InputError, requireManifestMac } from '../internal/index.js';
 import { partKey, type HeldVersion, type ReadShare } from './read-share.js';
 

@@ -7,7 +7,7 @@ import {
   openAead,
   type Chunks,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   deriveFromRoot,
   groupInstances,
@@ -26,7 +26,7 @@ import {
   type ShareCell,
   type ShareFileHeader,
   type ShareRow,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { earlyLookupIds, isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
 import { InputError } from '../internal/index.js';
 

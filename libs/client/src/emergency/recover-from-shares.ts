@@ -1,6 +1,6 @@
 /** Offline recovery from the share files of t guardians (docs/protocol/release.md). */
-import { cryptoReady } from '@wardkeep/crypto';
-import { isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
 import {
   EARLY_FORMAT_GUIDE,
   EarlyBackupError,

@@ -1,5 +1,5 @@
 /** Share files as guardians make them, without the rows that emergency recovery has no use for. */
-import { hmacSha256, sealAead, SecretBytes, systemRng, type Chunks } from '@wardkeep/crypto';
+import { hmacSha256, sealAead, SecretBytes, systemRng, type Chunks } from '@wardkeep/crypto/internal';
 import {
   atRestAad,
   deriveFromRoot,
@@ -14,7 +14,7 @@ import {
   type ShareCell,
   type ShareFileHeader,
   type ShareTable,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { guardianAt, openParcels, type HeldBackup, type TestFederation } from '@wardkeep/testing';
 
 /** A committed version as the guardians of a federation hold it. */

@@ -1,5 +1,5 @@
 /** Joins an inheritance claim that another heir has opened. */
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   buildJoin,
   findClaimCode,
@@ -9,7 +9,7 @@ import {
   type FederationId,
   type IdentityInput,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   changeState,
   InputError,

@@ -1,6 +1,6 @@
 /** Queries the status of a joined claim. */
-import { cryptoReady, signingKeyPairFromSeed } from '@wardkeep/crypto';
-import { parseEnvelopeOf, verificationWords } from '@wardkeep/protocol';
+import { cryptoReady, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, verificationWords } from '@wardkeep/protocol/internal';
 import {
   withProgress,
   InputError,

@@ -1,5 +1,5 @@
 /** Repeats an operation when the federation changes epoch during it. */
-import type { Membership } from '@wardkeep/protocol';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { refreshFederation } from '../refresh-federation.js';
 import type { ClientContext } from './context.js';
 import { TooFewGuardiansError } from './errors.js';

@@ -1,12 +1,12 @@
 /** Verifies URL announcements and derives guardians' addresses from them. */
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   type Membership,
   type UrlAnnouncement,
   verifyUrlAnnouncement,
   parseEnvelopeOf,
   newestAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { announcerKeys } from './merge-memberships.js';
 /** URLs by guardian index. If a guardian's newest key has no announcement yet, that of an older key is used. */
 export function guardianUrlsOf(

@@ -1,5 +1,5 @@
 /** Confirms that a membership is current, with freshness proofs from q guardians. */
-import { CryptoError, encodeBase64url } from '@wardkeep/crypto';
+import { CryptoError, encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   assembleCurrentConfig,
   collectWindingDown,
@@ -9,7 +9,7 @@ import {
   type FederationResponse,
   type Membership,
   type UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { collect } from './collect.js';
 import type { ClientContext } from './context.js';
 import { TooFewGuardiansError } from './errors.js';

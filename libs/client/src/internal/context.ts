@@ -1,5 +1,5 @@
 /** The dependencies of every operation: clock, randomness, transport, store and retry policy. */
-import { systemRng, type Rng } from '@wardkeep/crypto';
+import { systemRng, type Rng } from '@wardkeep/crypto/internal';
 import type { ProgressEvent, ProgressListener, ProgressStep } from './progress.js';
 import type { DeviceStore } from './state/store.js';
 import { fetchTransport, type GuardianTransport } from './transport.js';

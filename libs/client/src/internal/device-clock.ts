@@ -1,5 +1,5 @@
 /** Detects that the device's clock caused a rejection. */
-import { LIMITS } from '@wardkeep/protocol';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { median } from './agree.js';
 import { collect } from './collect.js';
 import type { ClientContext } from './context.js';

@@ -1,5 +1,5 @@
 /** Errors of whole operations. The class tells the caller what to do, and the code gives the reason. */
-import type { ClosedStatus, FederationId, MembershipRecord, StatementId } from '@wardkeep/protocol';
+import type { ClosedStatus, FederationId, MembershipRecord, StatementId } from '@wardkeep/protocol/internal';
 import type { ClientErrorCode } from './error-codes.js';
 import type { Outcome } from './outcome.js';
 import { ClientError, nameOf, type UnreachableError } from './guardian-errors.js';

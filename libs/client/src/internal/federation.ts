@@ -5,7 +5,7 @@ import {
   type Membership,
   type SealedConfig,
   type UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { guardianUrlsOf, contactsOf, learnAnnouncements } from './announcements.js';
 import type { ClientContext } from './context.js';
 import { InputError } from './errors.js';

@@ -1,5 +1,5 @@
 /** Typed client for one guardian's public API. */
-import * as protocol from '@wardkeep/protocol';
+import * as protocol from '@wardkeep/protocol/internal';
 import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
 import type * as z from 'zod';
 import type { ClientContext } from './context.js';

@@ -5,7 +5,7 @@ import type {
   Membership,
   MembershipRecord,
   UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { learnAnnouncements, guardianUrlsOf } from './announcements.js';
 import { collect, type GuardianCall } from './collect.js';
 import type { ClientContext } from './context.js';

@@ -5,7 +5,7 @@ import {
   type PathKeys,
   type Path,
   type VerifiedManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { InputError } from './errors.js';
 
 /**

@@ -1,5 +1,5 @@
 /** Verifies and merges the memberships that different nodes return. */
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   membershipRecord,
   parseEnvelopeOf,
@@ -11,7 +11,7 @@ import {
   type Instance,
   type Membership,
   type MembershipRecord,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { FederationSplitError } from './errors.js';
 
 /** Memoized, because a record has dozens of signatures and honest nodes return identical records. */

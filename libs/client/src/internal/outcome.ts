@@ -1,6 +1,6 @@
 /** The outcome of a request to one guardian. */
-import { CryptoError } from '@wardkeep/crypto';
-import { ProtocolError } from '@wardkeep/protocol';
+import { CryptoError } from '@wardkeep/crypto/internal';
+import { ProtocolError } from '@wardkeep/protocol/internal';
 import { InvalidAnswerError, MovedError, RefusedError, UnreachableError } from './guardian-errors.js';
 
 /** A valid response. */

@@ -1,5 +1,5 @@
 /** Submits signed statements to the guardians. */
-import type { SubmitStatementsRequest, FederationSize } from '@wardkeep/protocol';
+import type { SubmitStatementsRequest, FederationSize } from '@wardkeep/protocol/internal';
 import { acrossEpochs, isEpochMismatch } from './across-epochs.js';
 import { collect, type Collected } from './collect.js';
 import { type ClientContext, withProgress } from './context.js';

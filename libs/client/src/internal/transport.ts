@@ -1,5 +1,5 @@
 /** HTTP transport to guardian nodes. */
-import { decodeFrame, encodeBody, FRAME_TYPE, JSON_TYPE, LIMITS, type WireBody } from '@wardkeep/protocol';
+import { decodeFrame, encodeBody, FRAME_TYPE, JSON_TYPE, LIMITS, type WireBody } from '@wardkeep/protocol/internal';
 import { StallTimer } from './stall-timer.js';
 import { findUpload, type UploadInit } from './upload.js';
 

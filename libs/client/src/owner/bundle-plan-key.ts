@@ -4,7 +4,7 @@
  * Earlier releases reject a device state with new members, so the key is stored among the backup's `words`: as the content key of a
  * policy with an empty plan, which is never sent.
  */
-import { signingKeyPairFromSeed, type Rng, type SecretBytes } from '@wardkeep/crypto';
+import { signingKeyPairFromSeed, type Rng, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
   deriveContentKey,
@@ -14,7 +14,7 @@ import {
   planKeyOf,
   type Body,
   type Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { StoredBackup } from '../internal/index.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 

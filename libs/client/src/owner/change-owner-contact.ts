@@ -5,7 +5,7 @@ import {
   type BackupId,
   type FederationId,
   type OwnerContactChange,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { InputError, type ClientContext, type GuardianOutcome } from '../internal/index.js';
 import { amendPolicy } from './change-policy.js';
 

@@ -1,5 +1,5 @@
 /** Changes the policy (release conditions) and plan (information for guardians) of a backup. */
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
   parseEnvelopeOf,
@@ -8,7 +8,7 @@ import {
   type Body,
   type FederationId,
   type Plan,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import type { ClientContext, GuardianOutcome } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';

@@ -1,6 +1,6 @@
 /** Records an owner's sign of life. */
-import { cryptoReady, encodeBase64url } from '@wardkeep/crypto';
-import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol';
+import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext, GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 

@@ -1,5 +1,5 @@
 /** The owner's check-up: proofs of possession, open claims and epoch transitions. */
-import { cryptoReady, CryptoError } from '@wardkeep/crypto';
+import { cryptoReady, CryptoError } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
   isHeld,
@@ -16,7 +16,7 @@ import {
   type PathHeader,
   type VerifiedEpochPart,
   type VerifiedManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   groupByAgreement,

@@ -1,6 +1,6 @@
 /** Deletes a backup. */
-import { cryptoReady, encodeBase64url } from '@wardkeep/crypto';
-import { LIMITS, parseEnvelopeOf, signStatement, type BackupId, type FederationId } from '@wardkeep/protocol';
+import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { LIMITS, parseEnvelopeOf, signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext, GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields, changeBackup } from './owner-statement.js';
 

@@ -1,5 +1,5 @@
 /** Discards an interrupted enrolment. */
-import type { BackupId } from '@wardkeep/protocol';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import { type ClientContext, InputError, openFederation, changeState } from '../internal/index.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';

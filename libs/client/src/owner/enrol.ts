@@ -1,6 +1,6 @@
 /** Enrols a backup: encrypts it on the device, stages it with every guardian, then commits it. */
-import { cryptoReady } from '@wardkeep/crypto';
-import { backupIdOf, type FederationId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
 import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../internal/index.js';
 import {
   stageAndCommit,

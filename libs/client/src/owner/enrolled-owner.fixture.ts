@@ -1,6 +1,6 @@
 /** What specs of an owner's words begin with: a device that has joined and enrolled a backup. */
-import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto';
-import type { BackupId } from '@wardkeep/protocol';
+import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import type { HoldingNodes, TestFederation } from '@wardkeep/testing';
 import { memoryStore } from '../internal/index.js';
 import { enrol } from './enrol.js';

@@ -1,6 +1,6 @@
 /** Fetches the newest policy of a backup from the guardians. */
-import { cryptoReady } from '@wardkeep/crypto';
-import type { BackupId, FederationId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../internal/index.js';
 import { withNewest, fetchLatestVersion } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';

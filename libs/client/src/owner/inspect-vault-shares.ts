@@ -3,7 +3,7 @@
  * Recovering several shares of one vault from one federation would allow spending, so the device records where each
  * share is.
  */
-import type { BackupId, BackupSecret, FederationId } from '@wardkeep/protocol';
+import type { BackupId, BackupSecret, FederationId } from '@wardkeep/protocol/internal';
 import {
   InputError,
   openFederation,

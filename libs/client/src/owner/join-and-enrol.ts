@@ -1,6 +1,6 @@
 /** Joins a federation and enrols a backup in one call. */
-import { cryptoReady } from '@wardkeep/crypto';
-import type { BackupSecret, IdentityInput } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import type { BackupSecret, IdentityInput } from '@wardkeep/protocol/internal';
 import { federationOf, type ClientContext } from '../internal/index.js';
 import { type EnrolRequest, sealAndEnrol } from './enrol.js';
 import { FIRST_NUMBERS } from './enrolment/seal-version.js';

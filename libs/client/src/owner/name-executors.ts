@@ -1,5 +1,5 @@
 /** Prepares the executors of an inheritance policy. */
-import { cryptoReady, decodeBase64url, encodeBase64url } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   identityDigest,
   type CanonicalIdentity,
@@ -12,7 +12,7 @@ import {
   type IdentityInput,
   type InheritancePolicy,
   type Plan,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { openFederation, type ClientContext } from '../internal/index.js';
 
 /** A person whom the owner names as executor. */

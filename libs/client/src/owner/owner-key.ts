@@ -1,6 +1,11 @@
 /** Selects and creates owner keys. */
-import { encodeBase64url, generateSigningKeyPair, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto';
-import type { FederationId, SigningKeyText } from '@wardkeep/protocol';
+import {
+  encodeBase64url,
+  generateSigningKeyPair,
+  signingKeyPairFromSeed,
+  type SigningKey,
+} from '@wardkeep/crypto/internal';
+import type { FederationId, SigningKeyText } from '@wardkeep/protocol/internal';
 import {
   InputError,
   type ClientContext,

@@ -1,12 +1,12 @@
 /** Submits an owner's veto, check-in or deletion. */
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   type BackupId,
   type FederationId,
   type ParsedStatement,
   type SigningKeyText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   changeState,
   InputError,

@@ -3,8 +3,8 @@
  *
  * The salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from random bytes.
  */
-import { concatBytes, equalBytes, hkdfSha512, utf8, type Rng, type SecretBytes } from '@wardkeep/crypto';
-import { stretchMemorable, wipeStretched } from '@wardkeep/protocol';
+import { concatBytes, equalBytes, hkdfSha512, utf8, type Rng, type SecretBytes } from '@wardkeep/crypto/internal';
+import { stretchMemorable, wipeStretched } from '@wardkeep/protocol/internal';
 
 const NONCE_BYTES = 8;
 /** Tells a salt with a check from a random one. */

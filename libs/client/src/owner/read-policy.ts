@@ -1,5 +1,5 @@
 /** Reads the policy and plan of a backup from the device state. */
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   openOwnPlan,
   parseEnvelopeOf,
@@ -8,7 +8,7 @@ import {
   type Body,
   type FederationId,
   type Plan,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { ClientContext, StoredBackup } from '../internal/index.js';
 import { findBundlePlanKey } from './bundle-plan-key.js';
 import type { DeviceOwnerKey } from './owner-key.js';

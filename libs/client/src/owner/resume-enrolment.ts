@@ -1,6 +1,6 @@
 /** Resumes an interrupted enrolment. */
-import { cryptoReady } from '@wardkeep/crypto';
-import type { BackupId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { type ClientContext, openFederation } from '../internal/index.js';
 import { refreshIfStale } from '../refresh-federation.js';

@@ -1,6 +1,6 @@
 /** Replaces a backup with a new version. */
-import { cryptoReady } from '@wardkeep/crypto';
-import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../internal/index.js';
 import { enrolVersion, type EnrolRequest } from './enrol.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';

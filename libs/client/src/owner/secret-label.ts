@@ -1,5 +1,5 @@
 /** Labels of secrets. A file is recovered under its label, so the label keeps the file's extension. */
-import { lineField } from '@wardkeep/protocol';
+import { lineField } from '@wardkeep/protocol/internal';
 
 /** Maximum length of a secret's label, in characters. */
 export const MAX_LABEL_LENGTH = 80;

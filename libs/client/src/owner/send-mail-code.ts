@@ -1,5 +1,5 @@
 /** Has a guardian mail a confirmation code to the owner. */
-import { cryptoReady, type Rng } from '@wardkeep/crypto';
+import { cryptoReady, type Rng } from '@wardkeep/crypto/internal';
 import {
   EMPTY_PLAN,
   findOwnerMail,
@@ -8,7 +8,7 @@ import {
   type Body,
   type FederationId,
   type MailCodeResult,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { type ClientContext, InputError, ClientError, type JoinedFederation, changeState } from '../internal/index.js';
 import { signCheckUp } from './check-up/request.js';

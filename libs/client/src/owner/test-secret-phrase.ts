@@ -1,6 +1,12 @@
 /** Lets the owner test a secret phrase against a backup without storing the phrase. */
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
-import { normalizeMemorable, parseEnvelopeOf, planKeyOf, type BackupId, type FederationId } from '@wardkeep/protocol';
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
+import {
+  normalizeMemorable,
+  parseEnvelopeOf,
+  planKeyOf,
+  type BackupId,
+  type FederationId,
+} from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../internal/index.js';
 import { findBundlePlanKey } from './bundle-plan-key.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';

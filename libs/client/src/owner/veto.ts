@@ -1,6 +1,6 @@
 /** Lets an owner stop a claim. */
-import { cryptoReady } from '@wardkeep/crypto';
-import { backupIdField, signStatement, statementIdField, type FederationId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { backupIdField, signStatement, statementIdField, type FederationId } from '@wardkeep/protocol/internal';
 import { InputError, type ClientContext, type GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 

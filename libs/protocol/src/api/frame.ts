@@ -1,5 +1,5 @@
 /** Framing for HTTP bodies with binary data: one line of JSON, a line feed, then the raw bytes. */
-import { concatBytes, utf8, type Bytes } from '@wardkeep/crypto';
+import { concatBytes, utf8, type Bytes } from '@wardkeep/crypto/internal';
 
 /** Media type of a framed body. */
 export const FRAME_TYPE = 'application/octet-stream';

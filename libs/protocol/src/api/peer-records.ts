@@ -1,5 +1,5 @@
 /** Peer API schemas for transferring the records of backups and claims (docs/protocol/replication.md). */
-import { canonicalize } from '@wardkeep/crypto';
+import { canonicalize } from '@wardkeep/crypto/internal';
 import {
   backupIdField,
   digestField,

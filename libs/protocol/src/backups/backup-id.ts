@@ -1,5 +1,5 @@
 /** Self-certifying backup ids: only the holder of the first owner key can create a backup under a given id. */
-import { concatBytes, decodeBase64url, encodeBase64url, sha256, utf8, type Rng } from '@wardkeep/crypto';
+import { concatBytes, decodeBase64url, encodeBase64url, sha256, utf8, type Rng } from '@wardkeep/crypto/internal';
 import type { BackupOrigin } from '../statements/backups.js';
 import { backupIdField, type BackupId, type SigningKeyText } from '../statements/fields.js';
 

@@ -1,5 +1,5 @@
 /** Builds and signs a backup's policy on the owner's device. */
-import { hkdfSha512, SecretBytes, utf8, type Rng, type SigningKey } from '@wardkeep/crypto';
+import { hkdfSha512, SecretBytes, utf8, type Rng, type SigningKey } from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import type { Membership } from '../membership/membership.js';
 import type { InheritancePolicy } from '../statements/backups.js';

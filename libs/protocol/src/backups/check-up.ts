@@ -9,7 +9,7 @@ import {
   utf8,
   verifyScalarProof,
   type Rng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import type { HeldParts } from '../encryption/parcel.js';
 import type { FederationId, Path, StatementId } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';

@@ -12,7 +12,7 @@ import {
   utf8,
   type Rng,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   foundedFederation,
   guardianStatement,

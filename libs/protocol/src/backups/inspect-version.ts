@@ -1,5 +1,5 @@
 /** Checks a guardian's stored copy of a backup version against what its owner signed (docs/protocol/repair.md). */
-import { CryptoError } from '@wardkeep/crypto';
+import { CryptoError } from '@wardkeep/crypto/internal';
 import { requirePayload } from '../encryption/open-backup.js';
 import type { Parcel } from '../encryption/parcel.js';
 import { isProtocolError } from '../errors.js';

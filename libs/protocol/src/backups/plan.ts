@@ -14,7 +14,7 @@ import {
   utf8,
   type Rng,
   type SealingKeyPair,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { sealToEach, type NamedParcels } from '../encryption/attached-parcels.js';
 import { openSealed, sealTo, type SealContext } from '../encryption/hpke-seal.js';
 import { typedIdentity, typedText } from '../encryption/identity/typed-identity.js';

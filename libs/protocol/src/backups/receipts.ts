@@ -1,5 +1,5 @@
 /** Guardians' receipts, and the owner's commit that completes the two-phase enrolment (docs/protocol/backups.md). */
-import type { SigningKey } from '@wardkeep/crypto';
+import type { SigningKey } from '@wardkeep/crypto/internal';
 import { sealedDigest } from '../encryption/hpke-seal.js';
 import { ProtocolError } from '../errors.js';
 import type { SealedConfig } from '../membership/config.js';

@@ -8,7 +8,7 @@ import {
   sha256,
   type Rng,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import { encodeBundle, maxSecretBytes, type BackupSecret } from '../encryption/bundle.js';
 import { headerHash, manifestMac, payloadAad } from '../encryption/header.js';

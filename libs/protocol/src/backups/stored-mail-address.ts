@@ -2,7 +2,7 @@
  * The form of an email address inside a plan. Earlier releases discard a whole plan whose address is not simple ASCII,
  * so any other address is wrapped in one that is. Those releases then lose only the mail to that address.
  */
-import { CryptoError, decodeBase64url, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto';
+import { CryptoError, decodeBase64url, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 import { parseMailAddress } from '../input/mail-address.js';
 

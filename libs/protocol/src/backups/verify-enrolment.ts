@@ -1,5 +1,5 @@
 /** The checks that a guardian makes before it stores a backup version (docs/protocol/backups.md). */
-import { encodeBase64url, sha256, verifyPart, type SealingKeyPair } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, verifyPart, type SealingKeyPair } from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import { identityDigest } from '../encryption/identity/lookup-id.js';
 import { requirePayload } from '../encryption/open-backup.js';

@@ -11,7 +11,7 @@ import {
   verifyInclusion,
   type Bytes,
   type PointBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';

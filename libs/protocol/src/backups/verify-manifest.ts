@@ -1,5 +1,5 @@
 /** Verifies a manifest in isolation. */
-import { decodeBase64url, parsePoint } from '@wardkeep/crypto';
+import { decodeBase64url, parsePoint } from '@wardkeep/crypto/internal';
 import { requireKdfInBounds } from '../encryption/stretch.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';

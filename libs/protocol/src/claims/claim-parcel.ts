@@ -9,7 +9,7 @@ import {
   utf8,
   type Rng,
   type SealingKeyPair,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { openSealed, sealTo } from '../encryption/hpke-seal.js';
 import { identityDigest, lookupId, type LookupId } from '../encryption/identity/lookup-id.js';
 import { isTruncationOf } from '../encryption/identity/mrz-name.js';

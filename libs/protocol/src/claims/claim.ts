@@ -12,7 +12,7 @@ import {
   type Rng,
   type SealingKeyPair,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { requireParcelForEach, type ClaimParcel } from '../encryption/attached-parcels.js';
 import { identityDigest, lookupId, type LookupId } from '../encryption/identity/lookup-id.js';
 import { normalizeIdentity, type IdentityInput } from '../encryption/identity/normalize-identity.js';

@@ -1,5 +1,5 @@
 /** Decides which step of a claim to report to its claimant by mail (docs/protocol/claims.md). */
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import type { FederationSize } from '../membership/federation-size.js';
 import type { ClaimKind } from './claim-rules.js';

@@ -1,5 +1,5 @@
 /** Claims, votes and keys of the specs of a recovery. */
-import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8, type Rng } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8, type Rng } from '@wardkeep/crypto/internal';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
 import { verifyVote, type Vote } from './vote.js';

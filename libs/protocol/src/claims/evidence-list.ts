@@ -1,5 +1,5 @@
 /** The `evidence` statement, which lists a claim's documents, and their keys sealed to each guardian. */
-import { fromUtf8, utf8, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto';
+import { fromUtf8, utf8, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   requireParcelForEach,
   sealToEach,

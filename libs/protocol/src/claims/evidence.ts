@@ -8,7 +8,7 @@ import {
   sha256,
   utf8,
   type Rng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import { evidenceItem } from '../statements/claims.js';

@@ -1,5 +1,5 @@
 /** Decides which notifications about a claim are due to owners, executors and informed people. */
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
 import type { BackupState } from './backup-state.js';

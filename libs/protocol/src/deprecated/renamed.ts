@@ -326,8 +326,6 @@ export {
   ticketResponse as ticketAnswer,
   /** @deprecated Use `unlockResponse`. */
   unlockResponse as unlockAnswer,
-  /** @deprecated Use `verifyFreshnessProof`. */
-  verifyFreshnessProof as verifyCurrency,
   /** @deprecated Use `versionListResponse`. */
   versionListResponse as versionListAnswer,
   /** @deprecated Use `VersionListResponse`. */
@@ -343,6 +341,10 @@ export {
   /** @deprecated Use `WebhookSetResponse`. */
   type WebhookSetResponse as WebhookSetAnswer,
 } from '../current.js';
+export {
+  /** @deprecated Use `verifyFreshnessProof`. */
+  verifyFreshnessProof as verifyCurrency,
+} from './with-config.js';
 
 export {
   /** @deprecated Internal. */

@@ -2,7 +2,7 @@
  * Version 1 of both normalisers. Their output is hashed into stored backups, so it must never change. The transliteration and
  * case-folding tables are shared with version 2, whose backups freeze them too.
  */
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { parseDateOfBirth } from '../encryption/identity/date-of-birth.js';
 import { requireNameLength } from '../encryption/identity/name-words.js';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';

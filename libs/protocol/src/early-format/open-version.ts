@@ -15,7 +15,7 @@ import {
   sha256,
   unpadPadme,
   utf8,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { requireParts } from '../backups/verify-enrolment.js';
 import { openHeldParts } from '../encryption/at-rest.js';
 import type { BackupSecret } from '../encryption/bundle.js';

@@ -1,5 +1,13 @@
 /** Reads one person's backups from the export of an early-format node. */
-import { argon2id, CryptoError, decodeBase64url, equalBytes, hmacSha256, openAead, utf8 } from '@wardkeep/crypto';
+import {
+  argon2id,
+  CryptoError,
+  decodeBase64url,
+  equalBytes,
+  hmacSha256,
+  openAead,
+  utf8,
+} from '@wardkeep/crypto/internal';
 import { deriveFromRoot } from '../encryption/at-rest.js';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';
 import { ProtocolError } from '../errors.js';

@@ -10,7 +10,7 @@ import {
   sha256,
   utf8,
   verifyEd25519,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { base64urlOf, perPath } from '../statements/fields.js';
 import * as z from 'zod';

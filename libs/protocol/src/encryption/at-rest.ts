@@ -2,7 +2,7 @@
  * Keys and associated data for encryption at rest, in a guardian's database and share files. Nodes write this format,
  * and emergency recovery reads it without a node.
  */
-import { concatBytes, hkdfSha512, openAead, parseScalar, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { concatBytes, hkdfSha512, openAead, parseScalar, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Path } from '../statements/fields.js';
 import type { HeldParts } from './parcel.js';
 

@@ -8,7 +8,7 @@ import {
   SecretBytes,
   utf8,
   type Bytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import { base64urlOf, base64urlUpTo, lineField, timestampField } from '../statements/fields.js';

@@ -10,7 +10,7 @@ import {
   utf8,
   type Bytes,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import type { ManifestHeader } from '../statements/backups.js';
 import type { FederationId, Path } from '../statements/fields.js';

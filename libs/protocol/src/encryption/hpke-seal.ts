@@ -12,7 +12,7 @@ import {
   unpadPadme,
   utf8,
   type SealingKeyPair,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 
 const EPHEMERAL_BYTES = 32;
 

@@ -10,7 +10,7 @@ import {
   type Bytes,
   type ScalarBytes,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import type { Path } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';

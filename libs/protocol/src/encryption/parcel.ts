@@ -8,7 +8,7 @@ import {
   utf8,
   type ScalarBytes,
   type SealingKeyPair,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import {
   base64urlOf,

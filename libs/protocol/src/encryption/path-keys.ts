@@ -7,7 +7,7 @@ import {
   utf8,
   type ScalarBytes,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import type { Path } from '../statements/fields.js';
 import type { StretchedMemorable } from './stretch.js';
 

@@ -1,5 +1,5 @@
 /** Stretches memorable information with Argon2id, within bounded parameters. */
-import { argon2id, SecretBytes } from '@wardkeep/crypto';
+import { argon2id, SecretBytes } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { KDF_CEILING, KDF_FLOOR } from '../limits.js';
 

@@ -1,5 +1,5 @@
 /** Death notices: a guardian reports a death before any heir has opened a claim (docs/protocol/inheritance.md). */
-import type { Rng, SealingKeyPair } from '@wardkeep/crypto';
+import type { Rng, SealingKeyPair } from '@wardkeep/crypto/internal';
 import { openClaimParcel, sealPerson, type ClaimantDetails } from '../claims/claim-parcel.js';
 import { requireParcelForEach, verifyClaimParcels, type ClaimParcel } from '../encryption/attached-parcels.js';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';

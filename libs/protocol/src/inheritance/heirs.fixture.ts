@@ -1,5 +1,5 @@
 /** Inheritance claims of the specs: what guardians say of them, and what owners ask. */
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, NOW, voteOf } from '../claims/claims.fixture.js';
 import { ballotsOf, type KnownVouch } from '../claims/vote.js';
 import type { KnownVote } from '../claims/backup-state.js';

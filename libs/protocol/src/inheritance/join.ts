@@ -1,5 +1,5 @@
 /** Joins, by which further heirs take part in a claim from their own devices. */
-import { generateSigningKeyPair, type Rng, type SigningKey } from '@wardkeep/crypto';
+import { generateSigningKeyPair, type Rng, type SigningKey } from '@wardkeep/crypto/internal';
 import { sealPerson } from '../claims/claim-parcel.js';
 import { requireParcelForEach, verifyClaimParcels, type ClaimParcel } from '../encryption/attached-parcels.js';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';

@@ -1,5 +1,5 @@
 /** Adding, merging and counting guardians' signatures on a proposed config. */
-import { decodeBase64url, encodeBase64url, verifyEd25519, type SigningKey } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, verifyEd25519, type SigningKey } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { assembleEnvelope, signingBytes, type Signature } from '../statements/envelope.js';
 import { publicKeyText } from '../statements/fields.js';

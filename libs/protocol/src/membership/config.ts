@@ -1,5 +1,5 @@
 /** Configs, which list an epoch's guardians, and the founding one's verification. See also `successor-config.ts`. */
-import { decodeBase64url, wordsFromEntropy } from '@wardkeep/crypto';
+import { decodeBase64url, wordsFromEntropy } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { isSignedBy, parseEnvelopeOf, type ParsedStatement } from '../statements/envelope.js';
 import type { FederationId, StatementId } from '../statements/fields.js';

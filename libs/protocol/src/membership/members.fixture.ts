@@ -9,7 +9,7 @@ import {
   utf8,
   type SealingKeyPair,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { verifyCommitCertificate } from './commit-certificate.js';
 import { assembleInstance } from './instances.js';
 import { Membership, membershipOf } from './membership.js';

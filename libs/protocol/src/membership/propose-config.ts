@@ -1,5 +1,5 @@
 /** Creates and signs proposed configs. */
-import { encodeBase64url, utf8, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, utf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import { signStatement } from '../statements/envelope.js';

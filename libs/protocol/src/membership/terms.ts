@@ -1,5 +1,5 @@
 /** Terms: q guardians amend a federation's name and policies within one epoch (docs/protocol/membership.md). */
-import { canonicalize } from '@wardkeep/crypto';
+import { canonicalize } from '@wardkeep/crypto/internal';
 import { parseGuardianIndex, type GuardianIndex } from './federation-size.js';
 import { verifyGuardianStatement, type ExpectedSigner, type GuardianStatement } from './guardian-statement.js';
 import type { Membership } from './membership.js';

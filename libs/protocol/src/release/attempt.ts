@@ -1,5 +1,5 @@
 /** Attempts: one guess at the memorable information is one blinded α under one number (docs/protocol/release.md). */
-import { encodeBase64url, sha256, type PointBytes, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, type PointBytes, type SigningKey } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import type { SealedConfig } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';

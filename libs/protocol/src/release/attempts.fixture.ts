@@ -1,4 +1,4 @@
-import { sha256, utf8 } from '@wardkeep/crypto';
+import { sha256, utf8 } from '@wardkeep/crypto/internal';
 import { CLAIM_ID } from '../claims/claims.fixture.js';
 import { FIRST } from '../membership/members.fixture.js';
 import { alphaDigestOf, type AttemptFields } from './attempt.js';

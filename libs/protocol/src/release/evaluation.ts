@@ -12,7 +12,7 @@ import {
   SecretBytes,
   verifyEvaluation as verifyProof,
   type PointBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../membership/guardian-statement.js';

@@ -1,5 +1,5 @@
 /** Release requests and owner key changes, which a claimant signs with both the session key and the claim key. */
-import { encodeBase64url, type Rng, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type Rng, type SigningKey } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import type { SealedConfig } from '../membership/config.js';
 import { requireEpochStarted } from '../membership/guardian-statement.js';

@@ -15,7 +15,7 @@ import {
   type ScalarBytes,
   type SealingKeyPair,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { openSealed, sealedDigest, sealTo, type SealContext } from '../encryption/hpke-seal.js';
 import { ProtocolError } from '../errors.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';

@@ -1,5 +1,5 @@
 /** Range digests, which two guardians compare to find where their sets of ids differ (docs/protocol/repair.md). */
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 
 /** Number of ranges that a set is divided into. */
 export const ID_RANGES = 256;

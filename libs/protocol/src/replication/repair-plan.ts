@@ -1,5 +1,5 @@
 /** When a guardian proposes or signs a refresh, a reshare that restores missing shares (docs/protocol/repair.md). */
-import { canonicalize } from '@wardkeep/crypto';
+import { canonicalize } from '@wardkeep/crypto/internal';
 import type { ProposedConfig } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
 import type { Replication } from './replication-tally.js';

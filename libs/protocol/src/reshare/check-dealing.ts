@@ -8,7 +8,7 @@ import {
   parsePoint,
   type PointBytes,
   type SealingKeyPair,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { requireParcel } from '../backups/verify-enrolment.js';
 import type { PathCommitments } from '../backups/verify-epoch-part.js';
 import type { VerifiedManifest } from '../backups/verify-manifest.js';

@@ -13,7 +13,7 @@ import {
   type Bytes,
   type ScalarBytes,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { sealedDigest, sealTo } from '../encryption/hpke-seal.js';
 import { toParcelFields, type HeldParts, type Parcel } from '../encryption/parcel.js';
 import {

@@ -8,7 +8,7 @@ import {
   sha256,
   type Bytes,
   type PointBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import type { EpochPartFields, PathCommitments } from '../backups/verify-epoch-part.js';
 import { combineEncryptedKey } from '../encryption/open-backup.js';
 import type { HeldParts, Parcel } from '../encryption/parcel.js';

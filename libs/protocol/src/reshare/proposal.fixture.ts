@@ -1,5 +1,5 @@
 /** Proposals of a reshare, and agreements to them, as guardians of the specs sign them. */
-import { encodeBase64url, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   generationKey,
   guardianStatement,

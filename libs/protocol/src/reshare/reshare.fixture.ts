@@ -1,5 +1,5 @@
 /** Reshares of the specs: a federation, its backups, and all that its guardians deal to those that follow. */
-import { encodeBase64url, generateSealingKeyPair, SecretBytes, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, generateSealingKeyPair, SecretBytes, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { newOrigin } from '../backups/backup-id.js';
 import { backupOf, federationOf, OWNER, seatOf, seededRng, type Federation } from '../backups/enrolment.fixture.js';
 import { openParcel, type Parcel } from '../encryption/parcel.js';

@@ -8,7 +8,7 @@ import {
   isArmoredAge,
   utf8,
   type Chunks,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { normalizePassphrase, passphraseForms } from '../input/passphrase.js';
 
 /** Enough to detect the file type after a few blank lines. */

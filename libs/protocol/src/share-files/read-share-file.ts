@@ -8,7 +8,7 @@ import {
   encodeBase64url,
   runningSha256,
   SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import type { z } from 'zod';
 import { isEarlyExport, unrestorableExport } from '../early-format/export-format.js';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';

@@ -1,5 +1,5 @@
 /** Writes share files as JSON Lines, so that `age -d` and any JSON tool can read them. */
-import { encodeBase64url, runningSha256, utf8, type SecretBytes } from '@wardkeep/crypto';
+import { encodeBase64url, runningSha256, utf8, type SecretBytes } from '@wardkeep/crypto/internal';
 import type { ShareFileHeader } from './header.js';
 
 /** A database value. */

@@ -8,7 +8,7 @@ import {
   utf8,
   verifyEd25519,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import {

@@ -1,5 +1,5 @@
 /** Field schemas of statements, and accessors for per-path fields. Every value has exactly one encoding. */
-import { encodeBase64url, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import * as z from 'zod';
 

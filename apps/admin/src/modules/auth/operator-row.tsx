@@ -1,5 +1,5 @@
 import { Badge, Button, Group, NativeSelect, Stack, Text } from '@mantine/core';
-import { OPERATOR_ROLES, type OperatorView } from '@wardkeep/protocol';
+import { OPERATOR_ROLES, type OperatorView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

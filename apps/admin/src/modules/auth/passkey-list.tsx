@@ -1,5 +1,5 @@
 import { Group, Text } from '@mantine/core';
-import type { PasskeyView } from '@wardkeep/protocol';
+import type { PasskeyView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';

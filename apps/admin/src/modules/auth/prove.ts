@@ -1,5 +1,5 @@
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
-import { loginResponse, passkeyView, stepUpResponse, webauthnOptions } from '@wardkeep/protocol';
+import { loginResponse, passkeyView, stepUpResponse, webauthnOptions } from '@wardkeep/protocol/internal';
 import { ApiError, call } from '../../api/request.js';
 
 type RequestOptions = Parameters<typeof startAuthentication>[0]['optionsJSON'];

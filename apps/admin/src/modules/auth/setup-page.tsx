@@ -1,7 +1,7 @@
 import { Button, Code, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { setupCompletedResponse, setupRequest, type SetupResponse } from '@wardkeep/protocol';
+import { setupCompletedResponse, setupRequest, type SetupResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { call } from '../../api/request.js';

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, Progress, Text } from '@mantine/core';
-import { backupHealthResponse, type BackupHealthResponse } from '@wardkeep/protocol';
+import { backupHealthResponse, type BackupHealthResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

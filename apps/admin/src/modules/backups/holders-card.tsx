@@ -1,5 +1,5 @@
 import { Alert, Stack, Table, Text } from '@mantine/core';
-import type { ReplicationView } from '@wardkeep/protocol';
+import type { ReplicationView } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useGuardianName } from './use-guardian-name.js';

@@ -1,4 +1,4 @@
-import { findUrl } from '@wardkeep/protocol';
+import { findUrl } from '@wardkeep/protocol/internal';
 
 /**
  * Identifies a case in mail and on the phone. The six words must not be used for that: anyone who read them in a mail

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Fieldset, Stack, Text, TextInput } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Form } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,4 @@
-import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/protocol';
+import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
 
 /** Cases with a task come first, and the others by stage. */
 function rankOf(one: CaseSummary): number {

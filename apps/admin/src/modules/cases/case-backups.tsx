@@ -1,5 +1,5 @@
 import { Alert, Badge, Button, Group, List, Stack, Text } from '@mantine/core';
-import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol';
+import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol/internal';
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,6 +1,6 @@
 import { Alert, Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { caseView, type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol';
+import { caseView, type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';

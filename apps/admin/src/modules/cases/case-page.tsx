@@ -1,5 +1,5 @@
 import { Alert, Button, Group } from '@mantine/core';
-import { type CaseTaskKind, type CaseView, progressOfCase } from '@wardkeep/protocol';
+import { type CaseTaskKind, type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, useNow } from '@wardkeep/ui';
 import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';

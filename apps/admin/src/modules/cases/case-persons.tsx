@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol';
+import { type CaseView, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
 import { CopyText, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,11 @@
 /** Derives the case page's actions and messages from a case's status. */
-import { type CaseBackup, type CaseView, isFinalClaimStatus, LIMITS, progressOfCase } from '@wardkeep/protocol';
+import {
+  type CaseBackup,
+  type CaseView,
+  isFinalClaimStatus,
+  LIMITS,
+  progressOfCase,
+} from '@wardkeep/protocol/internal';
 
 /** Includes vetoed claims, because only an approver can override a stolen key. */
 export const isDecidable = ({ status }: Pick<CaseView, 'status'>): boolean => !isFinalClaimStatus(status);

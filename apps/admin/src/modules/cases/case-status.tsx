@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/protocol';
+import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
 import { Countdown, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

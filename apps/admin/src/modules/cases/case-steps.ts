@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 
 type Vote = CaseView['votes'][number];
 type Entry = CaseView['timeline'][number];

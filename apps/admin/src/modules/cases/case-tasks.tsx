@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/protocol';
+import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { backupsWithTask } from './case-state.js';

@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 import { Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';

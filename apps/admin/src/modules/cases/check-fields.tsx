@@ -1,5 +1,5 @@
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
-import { VOTE_METHODS, type VoteRequest } from '@wardkeep/protocol';
+import { VOTE_METHODS, type VoteRequest } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 
 interface CheckDraft {

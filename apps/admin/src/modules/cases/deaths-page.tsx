@@ -1,5 +1,5 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
-import { type DeathNoticeView, LIMITS, plainText } from '@wardkeep/protocol';
+import { type DeathNoticeView, LIMITS, plainText } from '@wardkeep/protocol/internal';
 import {
   ConfirmByHold,
   ErrorNotice,

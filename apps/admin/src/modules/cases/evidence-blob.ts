@@ -1,4 +1,4 @@
-import { findEvidenceType, type CaseView } from '@wardkeep/protocol';
+import { findEvidenceType, type CaseView } from '@wardkeep/protocol/internal';
 
 type MediaType = CaseView['evidence'][number]['mediaType'];
 

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { findClaimCode } from '@wardkeep/protocol';
+import { findClaimCode } from '@wardkeep/protocol/internal';
 import { Icon, Page, QrScanner, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -7,7 +7,7 @@ import {
   normalizeIdentity,
   plainText,
   type VoteRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AS_TYPED, BirthDateInput, Hint, Icon, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

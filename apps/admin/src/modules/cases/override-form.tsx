@@ -1,5 +1,5 @@
 import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
-import { type CaseView, LIMITS } from '@wardkeep/protocol';
+import { type CaseView, LIMITS } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Alert, Button, List, Stack } from '@mantine/core';
-import { practiceResponse } from '@wardkeep/protocol';
+import { practiceResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Button, Group, NumberInput, Stack, Text } from '@mantine/core';
-import { type CaseBackup, type CaseView, LIMITS, unlockResponse } from '@wardkeep/protocol';
+import { type CaseBackup, type CaseView, LIMITS, unlockResponse } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

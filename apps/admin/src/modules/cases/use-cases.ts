@@ -13,7 +13,7 @@ import {
   isClosedStatus,
   isInCaseGroup,
   progressOfCase,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { call } from '../../api/request.js';
 
 /** The node's maximum page size. */

@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query';
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 import { useEffect } from 'react';
 
 /** Maximum delay of `setTimeout`. */

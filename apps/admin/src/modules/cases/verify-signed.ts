@@ -1,5 +1,5 @@
-import { canonicalize, cryptoReady } from '@wardkeep/crypto';
-import { isSignedBy, parseEnvelope } from '@wardkeep/protocol';
+import { canonicalize, cryptoReady } from '@wardkeep/crypto/internal';
+import { isSignedBy, parseEnvelope } from '@wardkeep/protocol/internal';
 
 export type SignatureVerdict = 'good' | 'bad' | 'unknown-signer';
 

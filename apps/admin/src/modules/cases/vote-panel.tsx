@@ -1,5 +1,5 @@
 import { Alert, Radio, SegmentedControl, Stack, Text, TextInput } from '@mantine/core';
-import { type CaseView, REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol';
+import { type CaseView, REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Icon, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
 import { Activity, useState } from 'react';
 import { useTranslation } from 'react-i18next';

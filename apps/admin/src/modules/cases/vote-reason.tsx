@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { VoteReason } from '@wardkeep/protocol';
+import type { VoteReason } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 
 export function VoteReasonText({ reason }: { readonly reason: VoteReason }): React.JSX.Element {

@@ -1,5 +1,5 @@
 import { useLocalStorage } from '@mantine/hooks';
-import { type CardBundle, parseCardBundle } from '@wardkeep/protocol';
+import { type CardBundle, parseCardBundle } from '@wardkeep/protocol/internal';
 import { isEarlyCardBundle } from '@wardkeep/protocol/early-format';
 
 /** A guardian card that this browser has verified. */

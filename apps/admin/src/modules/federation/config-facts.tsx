@@ -1,4 +1,4 @@
-import { type ConfigView, FederationSize } from '@wardkeep/protocol';
+import { type ConfigView, FederationSize } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';
 import { SizeFacts } from './size-facts.js';

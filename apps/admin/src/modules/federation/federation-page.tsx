@@ -1,5 +1,5 @@
 import { Alert, Badge, Button, Group, Stack, Text, TextInput } from '@mantine/core';
-import { type FederationStatus, urlsRequest } from '@wardkeep/protocol';
+import { type FederationStatus, urlsRequest } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Form, Hint, Icon, Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

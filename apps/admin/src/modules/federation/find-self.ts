@@ -1,4 +1,4 @@
-import type { ConfigView } from '@wardkeep/protocol';
+import type { ConfigView } from '@wardkeep/protocol/internal';
 
 /** This node's entry in a config. Undefined without a config, or after the node has left. */
 export const findSelf = (

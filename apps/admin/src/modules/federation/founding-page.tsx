@@ -1,5 +1,5 @@
 import { Alert, Button, Group, SimpleGrid, Stack, Text, Title } from '@mantine/core';
-import type { CardResponse } from '@wardkeep/protocol';
+import type { CardResponse } from '@wardkeep/protocol/internal';
 import {
   CopyText,
   ErrorNotice,

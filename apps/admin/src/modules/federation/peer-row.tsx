@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import { LIMITS, type PeerView } from '@wardkeep/protocol';
+import { LIMITS, type PeerView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';

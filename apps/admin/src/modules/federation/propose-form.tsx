@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { FederationSize, LIMITS, proposalView, proposeRequest } from '@wardkeep/protocol';
+import { FederationSize, LIMITS, proposalView, proposeRequest } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

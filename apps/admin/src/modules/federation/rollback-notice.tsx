@@ -4,7 +4,7 @@ import {
   type ConfigView,
   type FederationStatus,
   type NewInstanceView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { FederationSize } from '@wardkeep/protocol';
+import type { FederationSize } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 
 /** Fault tolerance: how many guardians may be lost, offline or Byzantine. */

@@ -1,4 +1,4 @@
-import type { TermsContent } from '@wardkeep/protocol';
+import type { TermsContent } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

@@ -1,5 +1,5 @@
 import { Checkbox, NumberInput, SimpleGrid, TextInput } from '@mantine/core';
-import type { TermsContent } from '@wardkeep/protocol';
+import type { TermsContent } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,4 @@
-import { FederationSize } from '@wardkeep/protocol';
+import { FederationSize } from '@wardkeep/protocol/internal';
 
 export type Thresholds = Pick<FederationSize, 'recoverThreshold' | 'approvalThreshold'>;
 

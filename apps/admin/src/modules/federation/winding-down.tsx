@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text, TextInput } from '@mantine/core';
-import { type ConfigView, windingDownView, type WindingDownView } from '@wardkeep/protocol';
+import { type ConfigView, windingDownView, type WindingDownView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

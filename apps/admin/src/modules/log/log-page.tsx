@@ -1,7 +1,7 @@
 import { Alert, Button, Collapse, Group, NativeSelect, NumberInput, SimpleGrid, Text, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
-import { logResponse, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol';
+import { logResponse, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
 import { EmptyState, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
-import { decodeBase64url, equalBytes, MerkleFrontier, utf8, verifyCheckpoint } from '@wardkeep/crypto';
-import { isSignedBy, logExportLine, parseEnvelope } from '@wardkeep/protocol';
+import { decodeBase64url, equalBytes, MerkleFrontier, utf8, verifyCheckpoint } from '@wardkeep/crypto/internal';
+import { isSignedBy, logExportLine, parseEnvelope } from '@wardkeep/protocol/internal';
 
 export interface LogVerdict {
   readonly size: number;

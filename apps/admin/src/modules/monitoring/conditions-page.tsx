@@ -1,5 +1,5 @@
 import { Alert, Badge, Button, Group, Text, Title } from '@mantine/core';
-import { type ConditionId, CONDITIONS, type ConditionView } from '@wardkeep/protocol';
+import { type ConditionId, CONDITIONS, type ConditionView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

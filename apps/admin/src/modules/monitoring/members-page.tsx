@@ -1,5 +1,5 @@
 import { Alert, Button, Progress, Table, Text } from '@mantine/core';
-import type { MembersResponse } from '@wardkeep/protocol';
+import type { MembersResponse } from '@wardkeep/protocol/internal';
 import { EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -8,7 +8,7 @@ import {
   type MailResponse,
   mailTestRequest,
   mailTestResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { FederationSize, type InvitationView } from '@wardkeep/protocol';
+import { FederationSize, type InvitationView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';

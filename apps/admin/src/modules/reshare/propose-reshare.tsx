@@ -1,6 +1,12 @@
 import { Alert, Badge, Button, Checkbox, Group, Radio, Stack, Title } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type ConfigView, FederationSize, type PeerView, RESHARE_REASONS, reshareView } from '@wardkeep/protocol';
+import {
+  type ConfigView,
+  FederationSize,
+  type PeerView,
+  RESHARE_REASONS,
+  reshareView,
+} from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import { reshareView, type ReshareView } from '@wardkeep/protocol';
+import { reshareView, type ReshareView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

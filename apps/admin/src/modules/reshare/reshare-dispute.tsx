@@ -1,5 +1,5 @@
 import { Alert, Checkbox, List, Radio, Stack, Text } from '@mantine/core';
-import { type ReshareView, reshareView } from '@wardkeep/protocol';
+import { type ReshareView, reshareView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,4 @@
-import type { ConfigView, FederationSize, ReshareRequest } from '@wardkeep/protocol';
+import type { ConfigView, FederationSize, ReshareRequest } from '@wardkeep/protocol/internal';
 import type { TakenCard } from '../federation/card-draft.js';
 import { sizeOf, type Thresholds, thresholdsOf, type ThresholdsDraft } from '../federation/thresholds.js';
 

@@ -1,5 +1,5 @@
 import { Alert, Code, List, ScrollArea, Stack, Text } from '@mantine/core';
-import { type ConfigView, FederationSize, reshareView, type ReshareView } from '@wardkeep/protocol';
+import { type ConfigView, FederationSize, reshareView, type ReshareView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';

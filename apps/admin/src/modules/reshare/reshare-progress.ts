@@ -1,4 +1,9 @@
-import { type FederationStatus, RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/protocol';
+import {
+  type FederationStatus,
+  RESHARE_STAGES,
+  type ReshareStage,
+  type ReshareView,
+} from '@wardkeep/protocol/internal';
 import { findSelf } from '../federation/find-self.js';
 
 export const RESHARE_STEPS = RESHARE_STAGES.filter((stage) => stage !== 'aborted');

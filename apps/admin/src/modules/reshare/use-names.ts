@@ -1,4 +1,4 @@
-import type { ReshareView } from '@wardkeep/protocol';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import { useAdminQuery } from '../../api/queries.js';
 import { guardianName } from '../federation/find-self.js';
 

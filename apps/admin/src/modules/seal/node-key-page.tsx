@@ -1,5 +1,10 @@
 import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
-import { type KeySourceKind, type KeySourceResponse, keySourceView, type KeySourceView } from '@wardkeep/protocol';
+import {
+  type KeySourceKind,
+  type KeySourceResponse,
+  keySourceView,
+  type KeySourceView,
+} from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice, Form, Hint, Icon, Page, QrCode, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

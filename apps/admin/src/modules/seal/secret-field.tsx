@@ -1,5 +1,5 @@
 import { PasswordInput, Stack } from '@mantine/core';
-import { findPassphraseFault, type KeySourceKind } from '@wardkeep/protocol';
+import { findPassphraseFault, type KeySourceKind } from '@wardkeep/protocol/internal';
 import { QrReader } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

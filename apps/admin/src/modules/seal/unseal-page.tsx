@@ -1,6 +1,6 @@
 import { Alert, Button, Code, Progress, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { sealStatus, type SealStatus } from '@wardkeep/protocol';
+import { sealStatus, type SealStatus } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Form, Hint, Icon, Page } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

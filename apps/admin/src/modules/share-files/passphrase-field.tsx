@@ -1,6 +1,6 @@
 import { Button, Group, PasswordInput, Stack, Text } from '@mantine/core';
-import { sixWords } from '@wardkeep/crypto';
-import { assessMemorable } from '@wardkeep/protocol';
+import { sixWords } from '@wardkeep/crypto/internal';
+import { assessMemorable } from '@wardkeep/protocol/internal';
 import { CopyText, SecretWords } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

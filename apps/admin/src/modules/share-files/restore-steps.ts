@@ -1,4 +1,4 @@
-import type { ShareFilesResponse } from '@wardkeep/protocol';
+import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
 
 type Setup = ShareFilesResponse['setup'];
 

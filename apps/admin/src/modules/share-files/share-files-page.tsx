@@ -1,7 +1,7 @@
 import { Alert, Button, Code, List, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { encodeHex, sha256 } from '@wardkeep/crypto';
-import type { ShareFilesResponse } from '@wardkeep/protocol';
+import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
+import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';

@@ -1,5 +1,5 @@
 import { Button, Group, NumberInput, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { shareFilesResponse, type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/protocol';
+import { shareFilesResponse, type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

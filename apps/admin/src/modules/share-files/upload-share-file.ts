@@ -6,7 +6,7 @@ import {
   restoreStartedResponse,
   type RestoreStatus,
   restoreStatus,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { ApiError, call, send } from '../../api/request.js';
 
 /** Longer than the node waits for a piece: committing a large database can keep it from responding for minutes. */

@@ -16,7 +16,7 @@ import {
   type StepUpResponse,
   type StepUpRequest,
   stepUpRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import {
   Access,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { OPERATOR_ROLES } from '@wardkeep/protocol';
+import { OPERATOR_ROLES } from '@wardkeep/protocol/internal';
 import { columnsOf, Database, kysely } from '../../platform/database/index.js';
 import type { Ask, NewRow, RowOf, Tx } from '../../platform/database/index.js';
 

@@ -11,7 +11,7 @@ import {
   operatorRoleRequest,
   type OperatorView,
   type PasskeyView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { type AuditLine, AuditRepository } from '../../platform/audit/audit.repository.js';
 import {
   Access,

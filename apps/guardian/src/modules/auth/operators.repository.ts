@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { OPERATOR_ROLES, type OperatorRole } from '@wardkeep/protocol';
+import { OPERATOR_ROLES, type OperatorRole } from '@wardkeep/protocol/internal';
 import { Database, insertIfAbsent, kysely, selectRows, TABLES } from '../../platform/database/index.js';
 import type { Reads, RowOf, Tx } from '../../platform/database/index.js';
 

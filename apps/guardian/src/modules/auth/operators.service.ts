@@ -6,7 +6,7 @@ import type {
   OperatorRole,
   OperatorView,
   OwnPasswordRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

@@ -10,7 +10,7 @@ import {
   passkeyRegistration,
   type PasskeyView,
   type WebauthnOptions,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import {
   Access,

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { hash, verify } from 'argon2';
-import { normalizePassphrase, passphraseForms } from '@wardkeep/protocol';
+import { normalizePassphrase, passphraseForms } from '@wardkeep/protocol/internal';
 
 /** RFC 9106 §4, second recommended option: 64 MiB, 3 passes, 4 lanes. */
 const OPTIONS = { memoryCost: 65_536, timeCost: 3, parallelism: 4 } as const;

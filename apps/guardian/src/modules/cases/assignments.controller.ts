@@ -1,5 +1,5 @@
 import { Controller, Get, HttpCode, Put } from '@nestjs/common';
-import { type AssigneeRequest, assigneeRequest, statementIdField } from '@wardkeep/protocol';
+import { type AssigneeRequest, assigneeRequest, statementIdField } from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, ZodBody, ZodParam } from '../../platform/http/index.js';
 import { AssignmentsService } from './assignments.service.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, guessesLeft } from '@wardkeep/protocol';
+import { type CaseView, guessesLeft } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../backups/policies/owner-key-override.repository.js';
 import { PlanService } from '../backups/policies/plan.service.js';

@@ -1,5 +1,5 @@
 import { Controller, Delete, HttpCode, Post } from '@nestjs/common';
-import { type CaseNoteRequest, caseNoteRequest, noteIdParam, statementIdField } from '@wardkeep/protocol';
+import { type CaseNoteRequest, caseNoteRequest, noteIdParam, statementIdField } from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, ZodBody, ZodParam } from '../../platform/http/index.js';
 import { CaseNotesService } from './case-notes.service.js';
 

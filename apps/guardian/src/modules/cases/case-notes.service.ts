@@ -1,6 +1,6 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url, type Rng, utf8 } from '@wardkeep/crypto';
-import { CASE_NOTES, type CaseView } from '@wardkeep/protocol';
+import { encodeBase64url, type Rng, utf8 } from '@wardkeep/crypto/internal';
+import { CASE_NOTES, type CaseView } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';

@@ -7,7 +7,7 @@ import {
   guessesLeft,
   heirsTermsOn,
   unlockOf,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol';
+import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';

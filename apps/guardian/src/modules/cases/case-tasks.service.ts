@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { sha256, utf8 } from '@wardkeep/crypto';
+import { sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
   type CaseGroup,
   type CaseProgress,
@@ -9,7 +9,7 @@ import {
   isInCaseGroup,
   type Membership,
   undecidedProgress,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';

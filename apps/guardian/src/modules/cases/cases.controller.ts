@@ -22,7 +22,7 @@ import {
   unlockRequest,
   type VoteRequest,
   voteRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
 import {
   Access,

@@ -10,7 +10,7 @@ import {
   type CaseView,
   type ClaimantDetails,
   type ClaimStatus,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { LIVE } from '../claims/claim-queries.js';

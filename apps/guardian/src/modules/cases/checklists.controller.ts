@@ -1,5 +1,5 @@
 import { Controller, Get } from '@nestjs/common';
-import type { ChecklistsResponse } from '@wardkeep/protocol';
+import type { ChecklistsResponse } from '@wardkeep/protocol/internal';
 import { Access } from '../../platform/http/index.js';
 import { ChecklistsService } from './checklists.service.js';
 

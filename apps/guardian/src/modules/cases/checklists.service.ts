@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { checklist, type Checklist, type ChecklistsResponse, isProtocolError, isStrayFile } from '@wardkeep/protocol';
+import {
+  checklist,
+  type Checklist,
+  type ChecklistsResponse,
+  isProtocolError,
+  isStrayFile,
+} from '@wardkeep/protocol/internal';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseJsonFile } from '@wardkeep/protocol/json-file';

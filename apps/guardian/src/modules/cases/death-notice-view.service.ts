@@ -5,7 +5,7 @@ import {
   type GuardianStatement,
   Membership,
   LIMITS,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { DeathNoticeRepository } from '../inheritance/death-notices/death-notice.repository.js';

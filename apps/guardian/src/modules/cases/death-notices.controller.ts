@@ -4,7 +4,7 @@ import {
   type DeathNoticeResponse,
   type DeathNoticeRequest,
   type DeathNoticesResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, StepUp, ZodBody, type OperatorCaller } from '../../platform/http/index.js';
 import { DeathNoticeService } from '../inheritance/death-notices/death-notice.service.js';
 import { DeathNoticeViewService } from './death-notice-view.service.js';

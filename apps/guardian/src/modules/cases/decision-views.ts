@@ -6,7 +6,7 @@ import {
   type Membership,
   type SignedBy,
   type Unlock,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { type ClaimSnapshot, admittingGuardians, findApproval } from '../claims/status/claim-snapshot.js';
 import type { StatementRow } from '../statements/statement.repository.js';
 

@@ -4,7 +4,7 @@ import {
   normalizeIdentity,
   type CaseView,
   type ClaimantDetails,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 /** @param now - Unix time in milliseconds. */
 export function identityView(

@@ -10,7 +10,7 @@ import {
   type CaseView,
   type ClaimantDetails,
   type Plan,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';

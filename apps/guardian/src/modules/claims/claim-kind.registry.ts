@@ -11,7 +11,7 @@ import {
   type BackupState,
   type ClaimantDetails,
   type VoteRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import type { StatementRow } from '../statements/statement.repository.js';

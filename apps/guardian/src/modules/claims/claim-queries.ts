@@ -1,5 +1,5 @@
 // The queries of `ClaimRepository` that look into other tables. Its methods document them.
-import type { ClaimStatus } from '@wardkeep/protocol';
+import type { ClaimStatus } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { columnsOf, kysely, precompile, selectRows, TABLES, type Tables } from '../../platform/database/index.js';
 

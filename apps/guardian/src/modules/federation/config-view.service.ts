@@ -9,7 +9,7 @@ import {
   type ProposedConfig,
   signersOfConfig,
   type UrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';
 import { FederationService } from '../membership/federation.service.js';

@@ -25,7 +25,7 @@ import {
   type WindDownRequest,
   windDownRequest,
   type WindingDownView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, StepUp, ZodBody, ZodQuery } from '../../platform/http/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { cardResponseOf } from '../membership/card-responses.js';

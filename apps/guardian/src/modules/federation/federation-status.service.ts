@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { FederationStatus, Membership, PeerView } from '@wardkeep/protocol';
+import type { FederationStatus, Membership, PeerView } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { HelloClient, HelloError } from '../peers/hello.client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';

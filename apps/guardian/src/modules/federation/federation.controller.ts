@@ -1,5 +1,5 @@
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
-import { freshnessProofRequest, type FederationResponse, toMembershipRecord } from '@wardkeep/protocol';
+import { freshnessProofRequest, type FederationResponse, toMembershipRecord } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
 import { Access, ZodBody } from '../../platform/http/index.js';

@@ -1,5 +1,5 @@
 import { Controller, Get } from '@nestjs/common';
-import type { HelloResponse } from '@wardkeep/protocol';
+import type { HelloResponse } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Access } from '../../platform/http/index.js';
 import { helloResponseOf } from '../membership/card-responses.js';

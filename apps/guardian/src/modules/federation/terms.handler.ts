@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type GuardianStatement, type ParsedStatement, verifyTermsVote } from '@wardkeep/protocol';
+import { type GuardianStatement, type ParsedStatement, verifyTermsVote } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { FederationService } from '../membership/federation.service.js';
 import { MembershipRepository } from '../membership/membership.repository.js';

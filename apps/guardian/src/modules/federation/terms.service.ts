@@ -7,7 +7,7 @@ import {
   type TermsProposal,
   type TermsRequest,
   type TermsVote,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database, type Reads } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type ParsedStatement, type UrlAnnouncement, verifyUrlAnnouncement } from '@wardkeep/protocol';
+import { type ParsedStatement, type UrlAnnouncement, verifyUrlAnnouncement } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { federationProblem } from '../membership/membership-problems.js';

@@ -5,7 +5,7 @@ import {
   verifyGuardianStatement,
   type Certified,
   type ParsedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Tx } from '../../platform/database/index.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';

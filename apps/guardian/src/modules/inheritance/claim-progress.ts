@@ -1,5 +1,5 @@
 // The inheritance part of the response to a claim query.
-import { type ClaimQueryResponse, MAX_JOINS_PER_RESPONSE, LIMITS } from '@wardkeep/protocol';
+import { type ClaimQueryResponse, MAX_JOINS_PER_RESPONSE, LIMITS } from '@wardkeep/protocol/internal';
 import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { inheritanceFactsOf } from './inheritance-facts.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyGuardianStatement, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
+import { verifyGuardianStatement, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { URGENT_CLAIM_TRAITS } from '../claims/claim-traits.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
   LIMITS,
@@ -16,7 +16,7 @@ import {
   backupIdField,
   effectiveApprovalIds,
   statementIdField,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Reads, Tx } from '../../platform/database/index.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';

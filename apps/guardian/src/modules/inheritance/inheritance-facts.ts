@@ -1,4 +1,4 @@
-import type { Match, Certified, KnownHold } from '@wardkeep/protocol';
+import type { Match, Certified, KnownHold } from '@wardkeep/protocol/internal';
 import type { KnownFacts } from '../claims/status/claim-snapshot.js';
 import { memoizeAccepted } from '../statements/accepted-statements.js';
 import type { StatementRow } from '../statements/statement.repository.js';

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type Body, type ClaimantDetails, parseEnvelopeOf, getGuardian, type DeathProof } from '@wardkeep/protocol';
+import {
+  type Body,
+  type ClaimantDetails,
+  parseEnvelopeOf,
+  getGuardian,
+  type DeathProof,
+} from '@wardkeep/protocol/internal';
 import type { DetailsPurpose, ApprovalRequest } from '../claims/claim-kind.registry.js';
 import type { ClaimRow } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';

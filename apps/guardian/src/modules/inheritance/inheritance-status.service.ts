@@ -13,7 +13,7 @@ import {
   parseGuardianIndex,
   type BackupState,
   type EarlierClaim,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Reads } from '../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MAX_JOINS, verifyJoin, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol';
+import { MAX_JOINS, verifyJoin, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { claimProblem } from '../claims/claim-problems.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyGuardianStatement, type Match, type ParsedStatement } from '@wardkeep/protocol';
+import { verifyGuardianStatement, type Match, type ParsedStatement } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { URGENT_CLAIM_TRAITS } from '../claims/claim-traits.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';

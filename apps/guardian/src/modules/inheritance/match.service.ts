@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { HoldRequest, MatchRequest, StatementId } from '@wardkeep/protocol';
+import type { HoldRequest, MatchRequest, StatementId } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { claimProblem } from '../claims/claim-problems.js';

@@ -1,5 +1,5 @@
-import { memoize } from '@wardkeep/crypto';
-import { parseEnvelope } from '@wardkeep/protocol';
+import { memoize } from '@wardkeep/crypto/internal';
+import { parseEnvelope } from '@wardkeep/protocol/internal';
 import type { StatementRow } from '../statements/statement.repository.js';
 
 /** Statement types that only a living owner signs. */

@@ -6,7 +6,7 @@ import {
   type LogExportLine,
   type LogQuery,
   logQuery,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
 import { Access, streamResponse, ZodQuery } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';

@@ -1,5 +1,5 @@
 import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, MerkleFrontier, signCheckpoint, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, MerkleFrontier, signCheckpoint, utf8 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';

@@ -1,6 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { memoize } from '@wardkeep/crypto';
-import { type Membership, newestAnnouncement, type UrlAnnouncement, verifyUrlAnnouncement } from '@wardkeep/protocol';
+import { memoize } from '@wardkeep/crypto/internal';
+import {
+  type Membership,
+  newestAnnouncement,
+  type UrlAnnouncement,
+  verifyUrlAnnouncement,
+} from '@wardkeep/protocol/internal';
 import { Database, kysely, precompile, type Tx, upsert } from '../../platform/database/index.js';
 
 /** Covers all signing keys that a federation may have in use. */

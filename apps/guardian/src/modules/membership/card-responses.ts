@@ -6,7 +6,7 @@ import {
   type HelloResponse,
   type Membership,
   PROTOCOL_VERSION,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { SOFTWARE_VERSION } from './software-version.js';
 
 /** Builds the response to `/peer/v1/hello`. `time` is in milliseconds since the Unix epoch. */

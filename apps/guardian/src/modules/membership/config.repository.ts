@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { FOUNDING_EPOCH, type ProposedConfig, type SealedConfig } from '@wardkeep/protocol';
+import { FOUNDING_EPOCH, type ProposedConfig, type SealedConfig } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, insertIfAbsent, kysely, precompile, selectRows } from '../../platform/database/index.js';
 import type { Reads, Row, RowOf, Tx } from '../../platform/database/index.js';

@@ -1,6 +1,6 @@
 // Hooks for modules that store data under an epoch's storage key, called before that key is erased.
 import { DiscoveryService } from '@nestjs/core';
-import { CryptoError } from '@wardkeep/crypto';
+import { CryptoError } from '@wardkeep/crypto/internal';
 import type { Tx } from '../../platform/database/index.js';
 import type { Keystore } from '../../platform/keystore/keystore.js';
 

@@ -1,6 +1,6 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
-import { hasGuardian, type Membership } from '@wardkeep/protocol';
+import { hasGuardian, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';

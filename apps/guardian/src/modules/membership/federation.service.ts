@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
   parseGuardianIndex,
@@ -13,7 +13,7 @@ import {
   type ParsedStatement,
   type SealedConfig,
   type ProposedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';

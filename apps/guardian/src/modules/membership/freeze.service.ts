@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { StatementId } from '@wardkeep/protocol';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { federationProblem } from './membership-problems.js';

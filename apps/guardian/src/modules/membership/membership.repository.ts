@@ -9,7 +9,7 @@ import {
   type StatementType,
   verifyMembership,
   verifySuccessorConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';

@@ -1,5 +1,5 @@
-import { memoize } from '@wardkeep/crypto';
-import { verifyCard, verifyProposedConfig } from '@wardkeep/protocol';
+import { memoize } from '@wardkeep/crypto/internal';
+import { verifyCard, verifyProposedConfig } from '@wardkeep/protocol/internal';
 
 /** Memoized, because peers resend the same configs. The cache is small: a config takes up to half a megabyte. */
 export const verifyProposedConfigCached = memoize(verifyProposedConfig, 16);

@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   type Body,
   type CardBundle,
@@ -13,7 +13,7 @@ import {
   type UrlsRequest,
   verifyCard,
   verifyUrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { NodeConfig } from '../../platform/config/node-config.js';

@@ -1,5 +1,5 @@
 import { Controller, Get } from '@nestjs/common';
-import type { MembersResponse } from '@wardkeep/protocol';
+import type { MembersResponse } from '@wardkeep/protocol/internal';
 import { Access } from '../../platform/http/index.js';
 import { UsageService } from './usage.service.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { BackupStatus } from '@wardkeep/protocol';
+import type { BackupStatus } from '@wardkeep/protocol/internal';
 import { countRows, Database, kysely, type RowOf } from '../../platform/database/index.js';
 
 const MAX_INVITES = 1000;

@@ -1,6 +1,6 @@
 // People who are reached by mail in tests, and the mail server that they are reached by.
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { EMPTY_PLAN, type InheritancePolicy, type Plan, type SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { EMPTY_PLAN, type InheritancePolicy, type Plan, type SealedBackup } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import type { Database } from '../../platform/database/index.js';
 import { OutboxService } from '../../platform/outbox/outbox.service.js';

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { encodeBase64url, utf8 } from '@wardkeep/crypto';
-import { findOwnerMail, type MailCodeResult } from '@wardkeep/protocol';
+import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
+import { findOwnerMail, type MailCodeResult } from '@wardkeep/protocol/internal';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';

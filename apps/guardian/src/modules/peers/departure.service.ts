@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { hasGuardian, type Membership } from '@wardkeep/protocol';
+import { hasGuardian, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { FederationService } from '../membership/federation.service.js';

@@ -7,7 +7,7 @@ import {
   PROTOCOL_VERSION,
   type UrlAnnouncement,
   verifyUrlAnnouncement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { isEarlyCard } from '@wardkeep/protocol/early-format';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

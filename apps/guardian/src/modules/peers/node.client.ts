@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { problemResponse } from '@wardkeep/protocol';
+import { problemResponse } from '@wardkeep/protocol/internal';
 import {
   type PeerResponse,
   PeerRejectedError,

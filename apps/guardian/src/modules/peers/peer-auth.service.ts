@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type Guardian,
   hasGuardian,
@@ -8,7 +8,7 @@ import {
   PEER_HEADER,
   PROTOCOL_VERSION,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { type Admitted, type AuthenticationRequest, AuthenticationService } from '../../platform/http/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';

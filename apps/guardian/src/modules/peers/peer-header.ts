@@ -1,5 +1,12 @@
-import { decodeBase64url, encodeBase64url, sha256, type SigningKey, utf8, verifyEd25519 } from '@wardkeep/crypto';
-import { peerSigningText, PROTOCOL_VERSION } from '@wardkeep/protocol';
+import {
+  decodeBase64url,
+  encodeBase64url,
+  sha256,
+  type SigningKey,
+  utf8,
+  verifyEd25519,
+} from '@wardkeep/crypto/internal';
+import { peerSigningText, PROTOCOL_VERSION } from '@wardkeep/protocol/internal';
 
 /** The authentication header of a peer request. */
 export interface PeerHeader {

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
-import { encodeBodyWhole, hasGuardian, type Membership, PEER_HEADER, PUBLIC_ROUTES } from '@wardkeep/protocol';
+import type { Rng } from '@wardkeep/crypto/internal';
+import { encodeBodyWhole, hasGuardian, type Membership, PEER_HEADER, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
 import { Keystore } from '../../platform/keystore/keystore.js';

@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import type { Membership } from '@wardkeep/protocol';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { ReadinessService } from '../../platform/health/readiness.service.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { RollbackService } from '../../platform/rollback/rollback.service.js';

@@ -1,5 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { verifyOwnerKey, type ParsedStatement, type PathHeader, type VerifiedStatement } from '@wardkeep/protocol';
+import {
+  verifyOwnerKey,
+  type ParsedStatement,
+  type PathHeader,
+  type VerifiedStatement,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';

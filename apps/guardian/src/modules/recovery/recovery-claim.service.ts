@@ -7,7 +7,7 @@ import {
   Membership,
   tallyBallot,
   hasOverrideQuorum,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerTakeOver } from '../backups/enrolment/owner-claims.registry.js';

@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { PUBLIC_ROUTES, claimQueryBody, type ClaimQueryResponse } from '@wardkeep/protocol';
+import { PUBLIC_ROUTES, claimQueryBody, type ClaimQueryResponse } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Access, ZodBody } from '../../platform/http/index.js';
 import { ClaimQueryService } from './claim-query.service.js';

@@ -9,7 +9,7 @@ import {
   LIMITS,
   type ClaimedBackup,
   highestAttempt,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';

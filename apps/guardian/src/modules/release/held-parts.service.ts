@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { CryptoError } from '@wardkeep/crypto';
-import type { HeldParts, Path } from '@wardkeep/protocol';
+import { CryptoError } from '@wardkeep/crypto/internal';
+import type { HeldParts, Path } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CryptoError, memoize } from '@wardkeep/crypto';
+import { CryptoError, memoize } from '@wardkeep/crypto/internal';
 import {
   type PathCommitments,
   Membership,
@@ -8,7 +8,7 @@ import {
   isProtocolError,
   verifyEpochPart,
   verifyManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Reads } from '../../platform/database/index.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import { DamageMarkService } from '../backups/storage/damage-mark.service.js';

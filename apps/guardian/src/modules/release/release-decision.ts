@@ -1,7 +1,7 @@
 // Where a node decides a release. The rule is the protocol's `releaseDecision`, and its inputs come from
 // `ClaimStatusService`. Tickets, evaluations and releases all call `requireReleasable` inside the transaction that
 // records them.
-import { releaseDecision, type QuorumCertificate } from '@wardkeep/protocol';
+import { releaseDecision, type QuorumCertificate } from '@wardkeep/protocol/internal';
 import { requireAllowed } from '../../platform/problem/index.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';

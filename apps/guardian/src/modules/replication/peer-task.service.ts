@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
+import type { Rng } from '@wardkeep/crypto/internal';
 import { RNG } from '../../platform/clock/rng.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { pullResponse } from '@wardkeep/protocol';
+import { pullResponse } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { offerResponse, pushResponse } from '@wardkeep/protocol';
+import { offerResponse, pushResponse } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { LogService } from '../log/log.service.js';
 import { PeerClient } from '../peers/peer.client.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { type PeerStatement, pullResponse } from '@wardkeep/protocol';
+import { type PeerStatement, pullResponse } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { FederationService } from '../membership/federation.service.js';

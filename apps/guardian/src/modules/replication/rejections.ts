@@ -1,5 +1,5 @@
-import { CryptoError } from '@wardkeep/crypto';
-import { isProtocolError } from '@wardkeep/protocol';
+import { CryptoError } from '@wardkeep/crypto/internal';
+import { isProtocolError } from '@wardkeep/protocol/internal';
 import { ProblemError } from '../../platform/problem/index.js';
 
 /** @returns The code of a statement's rejection, or `INTERNAL` for a failure of this node. */

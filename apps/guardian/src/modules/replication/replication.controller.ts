@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { quorumReadBody, offerBody, type pullResponse, pullBody, pushBody } from '@wardkeep/protocol';
+import { quorumReadBody, offerBody, type pullResponse, pullBody, pushBody } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
 import { Access, BodyLimit, Caller, ZodBody } from '../../platform/http/index.js';

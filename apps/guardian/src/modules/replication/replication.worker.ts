@@ -1,5 +1,5 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import type { Membership } from '@wardkeep/protocol';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { OutboxService } from '../../platform/outbox/outbox.service.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';

@@ -5,7 +5,7 @@ import {
   MAX_KNOWN_IDS,
   type pullResponse,
   type StatementType,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
 import { StatementRegistryService } from '../statements/statement-registry.service.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { PeerStatement } from '@wardkeep/protocol';
+import type { PeerStatement } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { StatementService } from '../statements/statement.service.js';
 import { ParkedStatementService } from './parked-statement.service.js';

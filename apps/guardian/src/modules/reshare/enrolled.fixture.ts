@@ -7,7 +7,7 @@ import {
   type SigningKey,
   systemRng,
   utf8,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   EMPTY_PLAN,
   lookupId,
@@ -19,7 +19,7 @@ import {
   signCommit,
   type SigningKeyText,
   verifyReceipt,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { heldPayload } from '../../testing/held-payload.js';
 import type { FederationNode } from '../../testing/test-federation.js';
 import { CommitService } from '../backups/enrolment/commit.service.js';

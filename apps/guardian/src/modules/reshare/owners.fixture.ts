@@ -7,7 +7,7 @@ import {
   type SigningKey,
   systemRng,
   utf8,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   type BackupId,
   buildClaim,
@@ -34,7 +34,7 @@ import {
   signStatement,
   stretchMemorable,
   verifyReceipt,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { Database } from '../../platform/database/index.js';
 import { codeOf, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReshareAction, ReshareRecord } from '@wardkeep/protocol';
+import type { ReshareAction, ReshareRecord } from '@wardkeep/protocol/internal';
 import { BallotService } from './consensus/ballot.service.js';
 import { CoordinatorService } from './consensus/coordinator.service.js';
 import { FreezeCallService } from './consensus/freeze-call.service.js';

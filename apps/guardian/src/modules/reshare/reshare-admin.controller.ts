@@ -8,7 +8,7 @@ import {
   reshareSettlementRequest,
   type ReshareSettlementRequest,
   type ReshareView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, Operator, type OperatorCaller, StepUp, ZodBody } from '../../platform/http/index.js';
 import { OperatorDecisionService } from './consensus/operator-decision.service.js';

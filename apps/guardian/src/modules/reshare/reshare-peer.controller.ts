@@ -12,7 +12,7 @@ import {
   resharePartsBody,
   nextEpochKeysBody,
   reshareConsentBody,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
 import { Access, Caller, ZodBody } from '../../platform/http/index.js';

@@ -1,5 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { type ReshareRecord, type ReshareStage, type ReshareView, parseGuardianIndex } from '@wardkeep/protocol';
+import {
+  type ReshareRecord,
+  type ReshareStage,
+  type ReshareView,
+  parseGuardianIndex,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { viewConfig } from '../federation/config-view.service.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';

@@ -5,7 +5,7 @@ import {
   type ReshareRecord,
   type ReshareWait,
   reshareWaits,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';

@@ -1,12 +1,12 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   isReshareType,
   planReshare,
   type ReshareAction,
   type ReshareLocalState,
   type ReshareRecord,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';

@@ -8,7 +8,7 @@ import {
   type KeySourceView,
   type KeyVerification,
   keyVerification,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, RateLimit, StepUp, ZodBody } from '../../platform/http/index.js';
 import { SealService } from './seal.service.js';
 

@@ -1,5 +1,5 @@
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
-import { type SealStatus, type UnsealRequest, unsealRequest } from '@wardkeep/protocol';
+import { type SealStatus, type UnsealRequest, unsealRequest } from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, RateLimit, StepUp, ZodBody } from '../../platform/http/index.js';
 import { SealService } from './seal.service.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type CardResponse,
   type CardBundle,
@@ -7,7 +7,7 @@ import {
   type HelloResponse,
   type Membership,
   verifyCard,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database } from '../../platform/database/index.js';

@@ -5,7 +5,7 @@ import {
   type SealStatus,
   type UnsealRequest,
   unsealRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../platform/http/index.js';
 import { problem } from '../../platform/problem/index.js';
 import { SealedCardService } from './sealed-card.service.js';

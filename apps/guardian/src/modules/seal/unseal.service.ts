@@ -1,6 +1,6 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import type { SecretBytes } from '@wardkeep/crypto';
-import type { SealStatus, UnsealRequest } from '@wardkeep/protocol';
+import type { SecretBytes } from '@wardkeep/crypto/internal';
+import type { SealStatus, UnsealRequest } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

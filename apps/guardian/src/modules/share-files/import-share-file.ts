@@ -1,5 +1,5 @@
-import type { OpenShareFile, ShareCell, SharedTable } from '@wardkeep/protocol';
-import { ProtocolError } from '@wardkeep/protocol';
+import type { OpenShareFile, ShareCell, SharedTable } from '@wardkeep/protocol/internal';
+import { ProtocolError } from '@wardkeep/protocol/internal';
 import type { DatabaseLocation } from '../../platform/database/index.js';
 import type { Migration } from '../../platform/database/migrations.js';
 import { rebuildDatabase } from '../../platform/database/rebuild.js';

@@ -1,5 +1,5 @@
 // Records the most recent share file, so that the admin app can show its age.
-import { FOUNDING_EPOCH, type ShareFileHeader } from '@wardkeep/protocol';
+import { FOUNDING_EPOCH, type ShareFileHeader } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
 import type { SettingsRepository } from '../../platform/settings/settings.repository.js';

@@ -9,7 +9,7 @@ import {
   type ShareTable,
   verifyCard,
   writeShareFile,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database, type TableName, TABLES } from '../../platform/database/index.js';

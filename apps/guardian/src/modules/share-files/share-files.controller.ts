@@ -1,12 +1,12 @@
 import { Controller, Get, HttpCode, Post, Put, Res } from '@nestjs/common';
-import { encodeHex, sha256 } from '@wardkeep/crypto';
+import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import {
   type ShareFileRequest,
   shareFileRequest,
   type ShareFilesResponse,
   type ShareScheduleRequest,
   shareScheduleRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
 import { readFile } from 'node:fs/promises';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';

@@ -1,13 +1,13 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import {
   FOUNDING_EPOCH,
   SHARE_FILE_SUFFIX,
   type ShareFilesResponse,
   type ShareScheduleRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';

@@ -1,5 +1,5 @@
 // Reads stored statements back without verifying them again.
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   acceptedStatement,
   type GuardianStatement,
@@ -7,7 +7,7 @@ import {
   parseEnvelope,
   parseGuardianIndex,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { isFromPeer } from './statement-handler.js';
 import type { StatementRow } from './statement-queries.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { conflictKey, type ParsedStatement } from '@wardkeep/protocol';
+import { conflictKey, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { type Reads, together } from '../../platform/database/index.js';
 import type { StatementBound, StatementOrigin, StatementTraits } from './statement-handler.js';

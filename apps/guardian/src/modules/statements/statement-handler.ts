@@ -7,7 +7,7 @@ import type {
   ParsedStatement,
   StatementType,
   VerifiedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 
 /** A peer by index: `peer` if the statement entered the federation there, `relay` if it came from another node. */

@@ -1,5 +1,5 @@
 // Row shapes and select queries of `StatementRepository`, whose methods document them.
-import type { StatementType } from '@wardkeep/protocol';
+import type { StatementType } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { countRows, kysely, precompile, selectRows } from '../../platform/database/index.js';
 import type { Row, RowOf, Tables } from '../../platform/database/index.js';

@@ -1,4 +1,4 @@
-import type { AnyBody, ParsedStatement } from '@wardkeep/protocol';
+import type { AnyBody, ParsedStatement } from '@wardkeep/protocol/internal';
 
 /** The subjects of a statement, stored as indexed columns. */
 interface StatementRefs {

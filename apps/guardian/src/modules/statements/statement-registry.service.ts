@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
-import type { StatementType } from '@wardkeep/protocol';
+import type { StatementType } from '@wardkeep/protocol/internal';
 import { HandlesStatement, type StatementHandler, type StatementTraits } from './statement-handler.js';
 
 interface Registered extends StatementTraits {

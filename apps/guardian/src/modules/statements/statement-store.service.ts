@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { conflictKey, type ParsedStatement, type SignedBy } from '@wardkeep/protocol';
+import { conflictKey, type ParsedStatement, type SignedBy } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { together, type Tx } from '../../platform/database/index.js';
 import { EquivocationRepository } from './equivocation.repository.js';

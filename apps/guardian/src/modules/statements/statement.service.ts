@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelope, type PeerStatement, type ParsedStatement } from '@wardkeep/protocol';
+import { parseEnvelope, type PeerStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import type { Acceptance, StatementOrigin } from './statement-handler.js';

@@ -1,5 +1,5 @@
 import { statfs } from 'node:fs/promises';
-import { conditionsResponse, type ConditionView } from '@wardkeep/protocol';
+import { conditionsResponse, type ConditionView } from '@wardkeep/protocol/internal';
 import type { Setup } from './check-configuration.js';
 import { needsNode, type NodeState } from './check-node.js';
 import { conditionFinding, failed, type Finding, formatTime, ok, skipped } from './finding.js';

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { isProtocolError } from '@wardkeep/protocol';
+import { isProtocolError } from '@wardkeep/protocol/internal';
 import { checkJsonFile } from '@wardkeep/protocol/json-file';
 import { z } from 'zod';
 import {

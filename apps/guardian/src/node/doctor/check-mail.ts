@@ -1,4 +1,4 @@
-import { mailResponse } from '@wardkeep/protocol';
+import { mailResponse } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import {
   type MailSettings,

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { CONDITIONS } from '@wardkeep/protocol';
+import { CONDITIONS } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { CONSOLE_SOCKET } from '../../platform/config/node-config.js';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';

@@ -1,4 +1,4 @@
-import { cardResponse, helloResponse, isNodeUrl, verifyCard } from '@wardkeep/protocol';
+import { cardResponse, helloResponse, isNodeUrl, verifyCard } from '@wardkeep/protocol/internal';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';
 import { codeOf } from '../../platform/system-fault.js';
 import { DeadlineError } from '../../platform/tasks/deadline.js';

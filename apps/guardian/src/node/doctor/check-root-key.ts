@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { systemRng } from '@wardkeep/crypto';
+import { systemRng } from '@wardkeep/crypto/internal';
 import type { Reads } from '../../platform/database/index.js';
 import { quoted } from '../../platform/files/shell-word.js';
 import { KeySource, Keystore } from '../../platform/keystore/index.js';

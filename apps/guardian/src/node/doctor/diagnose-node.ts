@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { cryptoReady, systemRng } from '@wardkeep/crypto';
+import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { AlertKeystore } from '../../modules/monitoring/conditions/alert-secrets.js';
 import type { StartOptions } from '../../platform/config/node-config.js';
 import { withDeadline } from '../../platform/tasks/deadline.js';

@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { isNodeUrl, isProtocolError, lineField } from '@wardkeep/protocol';
+import { isNodeUrl, isProtocolError, lineField } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import type { DatabaseLocation } from '../database/index.js';

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
-import { findText } from '@wardkeep/protocol';
+import { findText } from '@wardkeep/protocol/internal';
 import { StartError } from '../start-error.js';
 import { toStartError } from '../system-fault.js';
 import type { NodeConfig, NodeFile } from './node-config.js';

@@ -1,7 +1,7 @@
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import type { Request, Response } from 'express';
-import { OPERATOR_ROLES } from '@wardkeep/protocol';
+import { OPERATOR_ROLES } from '@wardkeep/protocol/internal';
 import { Clock } from '../clock/clock.js';
 import { problem } from '../problem/index.js';
 import {

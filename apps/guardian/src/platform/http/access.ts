@@ -1,6 +1,6 @@
 import { createParamDecorator, type ExecutionContext, SetMetadata } from '@nestjs/common';
 import type { Request } from 'express';
-import type { OperatorRole } from '@wardkeep/protocol';
+import type { OperatorRole } from '@wardkeep/protocol/internal';
 import type { Payload } from './body-reader.service.js';
 import { callerOf } from './client-address.js';
 import { contextOf, type OperatorCaller } from './request-context.js';

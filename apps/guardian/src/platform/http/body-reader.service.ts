@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { FRAME_TYPE } from '@wardkeep/protocol';
+import { FRAME_TYPE } from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import { problem } from '../problem/index.js';
 import { BodyBudgetService, type BodyPool } from './body-budget.service.js';

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { LIMITS } from '@wardkeep/protocol';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
 import { problem } from '../problem/index.js';
 import type { Charge } from './body-budget.service.js';

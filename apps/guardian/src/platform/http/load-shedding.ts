@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import { type CallHandler, type ExecutionContext, Injectable, type NestInterceptor } from '@nestjs/common';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol';
+import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
 import { from, lastValueFrom, type Observable } from 'rxjs';
 import * as z from 'zod';

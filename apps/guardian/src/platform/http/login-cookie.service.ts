@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, utf8 } from '@wardkeep/crypto';
-import { CSRF_HEADER } from '@wardkeep/protocol';
+import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
+import { CSRF_HEADER } from '@wardkeep/protocol/internal';
 import type { CookieOptions, Request, Response } from 'express';
 import { Keystore } from '../keystore/keystore.js';
 import { problem } from '../problem/index.js';

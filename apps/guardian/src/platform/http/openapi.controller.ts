@@ -1,5 +1,5 @@
 import { Controller, Get, Header, type INestApplication } from '@nestjs/common';
-import { JSON_TYPE } from '@wardkeep/protocol';
+import { JSON_TYPE } from '@wardkeep/protocol/internal';
 import { Access } from './access.js';
 
 /** Serves the OpenAPI document. It is built on the first request, so that it costs no start-up time or idle memory. */

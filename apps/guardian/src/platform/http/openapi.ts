@@ -1,6 +1,6 @@
 /** Builds the OpenAPI document from the controllers' request schemas and the route table's responses. */
 import type { INestApplication } from '@nestjs/common';
-import { FRAME_TYPE, JSON_TYPE, PEER_HEADER, problemResponse } from '@wardkeep/protocol';
+import { FRAME_TYPE, JSON_TYPE, PEER_HEADER, problemResponse } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { type DescribedResponse, ROUTE_TABLE } from '../../routes.table.js';
 import { describeCaller, listRoutes, type Route } from './routes.js';

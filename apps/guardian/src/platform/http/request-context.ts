@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import type { OperatorRole } from '@wardkeep/protocol';
+import type { OperatorRole } from '@wardkeep/protocol/internal';
 import type { Payload } from './body-reader.service.js';
 import type { RequestQueue } from './request-queue.js';
 

@@ -1,7 +1,7 @@
 import type { Response } from 'express';
 import { Readable } from 'node:stream';
 import { StreamableFile } from '@nestjs/common';
-import { encodeBody, FRAME_TYPE } from '@wardkeep/protocol';
+import { encodeBody, FRAME_TYPE } from '@wardkeep/protocol/internal';
 
 /** Long, because a slow connection can take minutes to drain the kernel's buffer, and shows no progress until then. */
 const IDLE_TIMEOUT_MS = 5 * 60_000;

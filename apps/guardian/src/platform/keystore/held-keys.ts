@@ -4,7 +4,7 @@ import {
   SecretBytes,
   type SigningKey,
   signingKeyPairFromSeed,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import type { NodeKeyRow } from './node-key.repository.js';
 
 /** The keys of one epoch. Signing keys are indexed by generation, ascending. */

@@ -11,8 +11,8 @@ import {
   type SigningKey,
   signingKeyPairFromSeed,
   utf8,
-} from '@wardkeep/crypto';
-import { atRestAad, nodeKeyAad } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import { atRestAad, nodeKeyAad } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../database/index.js';
 import { problem } from '../problem/index.js';
 import { StartError } from '../start-error.js';

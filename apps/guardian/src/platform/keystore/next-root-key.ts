@@ -1,7 +1,7 @@
 // Replaces the root key in two phases during a restore: key file and database cannot be replaced atomically together.
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
-import { type SecretBytes, systemRng } from '@wardkeep/crypto';
+import { type SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import { join } from 'node:path';
 import type { FolderLock } from '../config/folder-lock.js';
 import type { NodeConfig } from '../config/node-config.js';

@@ -1,7 +1,7 @@
 import { constants, existsSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
-import { type Rng, SecretBytes } from '@wardkeep/crypto';
-import { deriveFromRoot } from '@wardkeep/protocol';
+import { type Rng, SecretBytes } from '@wardkeep/crypto/internal';
+import { deriveFromRoot } from '@wardkeep/protocol/internal';
 import { writeFileAtomically } from '../files/atomic-file.js';
 import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';

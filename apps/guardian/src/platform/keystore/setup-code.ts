@@ -1,4 +1,4 @@
-import { encodeBase64url, type Rng, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, type Rng, sha256, utf8 } from '@wardkeep/crypto/internal';
 
 /** Crockford's base 32, which omits letters that resemble digits. */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';

@@ -16,8 +16,13 @@ import {
   sha256,
   splitShards,
   utf8,
-} from '@wardkeep/crypto';
-import { findPassphraseFault, type NewKeySource, normalizePassphrase, parseNewPassphrase } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import {
+  findPassphraseFault,
+  type NewKeySource,
+  normalizePassphrase,
+  parseNewPassphrase,
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { keyProblem } from './key-problems.js';
 import { moveToSecret, RootKey } from './root-key.js';

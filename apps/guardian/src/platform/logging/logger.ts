@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
 import type { LoggerService } from '@nestjs/common';
 import pino from 'pino';
-import { escapeControls } from '@wardkeep/protocol';
+import { escapeControls } from '@wardkeep/protocol/internal';
 import { codeOf } from '../system-fault.js';
 
 /** The node's log. Bodies and headers are never logged, and fields with secret-like names are redacted. */

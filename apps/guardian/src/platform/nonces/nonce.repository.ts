@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { Clock } from '../clock/clock.js';
 import { countRows, Database, insertIfAbsent, kysely, type NewRow, precompile, type Tx } from '../database/index.js';
 

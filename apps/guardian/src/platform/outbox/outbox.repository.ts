@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { fromUtf8, utf8 } from '@wardkeep/crypto';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import type { Compilable } from 'kysely';
 import { columnsOf, countRows, Database, insertIfAbsent, kysely, precompile, selectRows } from '../database/index.js';
 import type { RowOf, Tx } from '../database/index.js';

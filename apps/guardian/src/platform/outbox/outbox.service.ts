@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
+import type { Rng } from '@wardkeep/crypto/internal';
 import { Clock, ClockWatch } from '../clock/clock.js';
 import { RNG } from '../clock/rng.js';
 import type { Tx } from '../database/index.js';

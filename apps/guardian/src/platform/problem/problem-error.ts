@@ -1,4 +1,4 @@
-import type { Verdict } from '@wardkeep/protocol';
+import type { Verdict } from '@wardkeep/protocol/internal';
 
 /** Extension members of an RFC 9457 problem document, such as `guessesLeft`. */
 type ProblemExtras = Readonly<Record<string, unknown>>;

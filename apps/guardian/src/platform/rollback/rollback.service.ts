@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url, type Rng } from '@wardkeep/crypto';
+import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { RNG } from '../clock/rng.js';
 import { NodeConfig } from '../config/node-config.js';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isStrayFile, PORTAL_MAXIMUM_FILES, portalFile, type PortalFile } from '@wardkeep/protocol';
+import { isStrayFile, PORTAL_MAXIMUM_FILES, portalFile, type PortalFile } from '@wardkeep/protocol/internal';
 
 const INDEX = 'index.html';
 

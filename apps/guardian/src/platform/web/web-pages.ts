@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import { encodeBase64url, type Rng } from '@wardkeep/crypto';
-import { pagePolicy, type PortalFile } from '@wardkeep/protocol';
+import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
+import { pagePolicy, type PortalFile } from '@wardkeep/protocol/internal';
 import type { Request, RequestHandler, Response } from 'express';
 import { callerOf } from '../http/client-address.js';
 import type { RateLimitService } from '../http/rate-limit.service.js';

@@ -1,6 +1,6 @@
-import { withExtension, type SecretToEnrol, type VaultShareConflict } from '@wardkeep/client';
-import type { SecretBytes } from '@wardkeep/crypto';
-import { normalizeMemorableText, type IdentityInput } from '@wardkeep/protocol';
+import { withExtension, type SecretToEnrol, type VaultShareConflict } from '@wardkeep/client/internal';
+import type { SecretBytes } from '@wardkeep/crypto/internal';
+import { normalizeMemorableText, type IdentityInput } from '@wardkeep/protocol/internal';
 
 export interface DraftSecret {
   /** `bip39` is a checked seed in its standard form; `seed` is any other kind, as typed. */

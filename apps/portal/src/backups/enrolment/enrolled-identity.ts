@@ -3,7 +3,7 @@
  *
  * They are kept beside the device state, which earlier releases must still read. Callers ask the owner if they are missing.
  */
-import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } from '@wardkeep/protocol';
+import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } from '@wardkeep/protocol/internal';
 
 const PREFIX = 'wardkeep-identity-';
 

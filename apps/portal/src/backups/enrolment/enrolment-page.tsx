@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
-import type { BackupId } from '@wardkeep/protocol';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,6 +1,6 @@
 /** Estimates guesses with zxcvbn-ts. The library and each list are separate chunks, loaded on first use. */
 import type { Match, OptionsDictionary, OptionsGraph } from '@zxcvbn-ts/core';
-import type { IdentityInput, MemorableAssessment } from '@wardkeep/protocol';
+import type { IdentityInput, MemorableAssessment } from '@wardkeep/protocol/internal';
 
 type Warning = MemorableAssessment['warnings'][number];
 

@@ -1,5 +1,10 @@
 import { Alert, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
-import { CYRILLIC_LANGUAGES, type CyrillicLanguage, normalizeIdentity, ProtocolError } from '@wardkeep/protocol';
+import {
+  CYRILLIC_LANGUAGES,
+  type CyrillicLanguage,
+  normalizeIdentity,
+  ProtocolError,
+} from '@wardkeep/protocol/internal';
 import { AS_TYPED, BirthDateInput, ErrorNotice, Form, Hint, Icon, useNow } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

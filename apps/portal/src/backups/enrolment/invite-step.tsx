@@ -1,6 +1,6 @@
 import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { type DeviceOverview, type FederationView, inviteVia } from '@wardkeep/client/browser';
-import { looksLikeAddress } from '@wardkeep/protocol';
+import { looksLikeAddress } from '@wardkeep/protocol/internal';
 import { AS_TYPED, errorCode, ErrorNotice, Icon, QrScanner, SectionCard } from '@wardkeep/ui';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';

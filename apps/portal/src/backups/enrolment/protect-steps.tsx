@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Stack, Textarea } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
-import { findMailAddress } from '@wardkeep/protocol';
+import { findMailAddress } from '@wardkeep/protocol/internal';
 import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import type { FederationView } from '@wardkeep/client/browser';
-import { normalizeIdentity } from '@wardkeep/protocol';
+import { normalizeIdentity } from '@wardkeep/protocol/internal';
 import { useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { draftOf } from '../../inheritance/plan/family-draft.js';

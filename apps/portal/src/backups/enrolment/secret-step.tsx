@@ -1,7 +1,7 @@
 import { Group, Radio, Stack, Textarea, TextInput } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/browser';
-import { otherMnemonicLists, SecretBytes } from '@wardkeep/crypto';
+import { otherMnemonicLists, SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

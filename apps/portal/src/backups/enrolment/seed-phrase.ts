@@ -1,4 +1,4 @@
-import { ENGLISH_MNEMONICS, isElectrumSeed, type MnemonicList } from '@wardkeep/crypto';
+import { ENGLISH_MNEMONICS, isElectrumSeed, type MnemonicList } from '@wardkeep/crypto/internal';
 
 /** `words` are the words recognised so far, in order. */
 export type SeedPhraseCheck = { readonly words: readonly string[] } & (

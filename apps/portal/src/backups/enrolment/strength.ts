@@ -5,7 +5,7 @@ import {
   ProtocolError,
   type IdentityInput,
   type MemorableAssessment,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { GuessEstimator } from './guess-estimator.js';
 
 /** A duration in an everyday unit. `ages` means 1,000 years or more. */

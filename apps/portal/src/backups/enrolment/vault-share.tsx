@@ -1,8 +1,8 @@
 /** Detects and inspects Vultisig vault shares when a file is chosen. */
 import { Alert, Button, Checkbox, Group, PasswordInput, Stack, Text } from '@mantine/core';
-import type { VaultShareConflict, VaultShareInspection } from '@wardkeep/client';
-import { SecretBytes } from '@wardkeep/crypto';
-import type { BackupId, FederationId } from '@wardkeep/protocol';
+import type { VaultShareConflict, VaultShareInspection } from '@wardkeep/client/internal';
+import { SecretBytes } from '@wardkeep/crypto/internal';
+import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,8 +1,8 @@
 /** The folded sections of a claim's page. */
 import { Button, Stack, Text } from '@mantine/core';
-import type { JoinedHeir } from '@wardkeep/client';
+import type { JoinedHeir } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
-import { codeLink, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol';
+import { codeLink, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
 import { CopyText, QrCode, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,6 +1,11 @@
 /** Derives the status that the pages show for an inheritance claim. */
-import type { ClaimedBackupStatus, ClaimStatusReport, ClaimSummary, HeirsBackupStatus } from '@wardkeep/client';
-import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol';
+import type {
+  ClaimedBackupStatus,
+  ClaimStatusReport,
+  ClaimSummary,
+  HeirsBackupStatus,
+} from '@wardkeep/client/internal';
+import { type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
 /** A beneficiary who joined the claim receives neither `backups` nor `evidence`. */
 export type HeirsReport = Pick<

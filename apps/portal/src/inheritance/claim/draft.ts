@@ -1,4 +1,4 @@
-import type { OpenClaimInput } from '@wardkeep/client';
+import type { OpenClaimInput } from '@wardkeep/client/internal';
 import type { ClaimOverview } from '@wardkeep/client/browser';
 import {
   encodeClaimContact,
@@ -7,7 +7,7 @@ import {
   parseMailAddress,
   type IdentityInput,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { NOBODY } from '../../backups/enrolment/draft.js';
 import type { ScannedPaper } from '../../links/scanned-paper.js';
 

@@ -1,5 +1,5 @@
 import type { FederationView } from '@wardkeep/client/browser';
-import { encodeClaimCode, findClaimCode } from '@wardkeep/protocol';
+import { encodeClaimCode, findClaimCode } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Page, QrScanner, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

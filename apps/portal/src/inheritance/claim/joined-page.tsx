@@ -1,6 +1,6 @@
 import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { encodeClaimCode } from '@wardkeep/protocol';
+import { encodeClaimCode } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useNavigate, useParams } from 'react-router';

@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
-import type { ClaimedBackupStatus } from '@wardkeep/client';
+import type { ClaimedBackupStatus } from '@wardkeep/client/internal';
 import { checkSecretPhrase, type FederationView, type SecretPhraseCheck } from '@wardkeep/client/browser';
 import { ErrorNotice, Form, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';

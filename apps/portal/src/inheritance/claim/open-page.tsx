@@ -1,6 +1,6 @@
 import { Alert, Anchor, Button, Stack, Text, TextInput } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { findClaimCode, isClosedStatus } from '@wardkeep/protocol';
+import { findClaimCode, isClosedStatus } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Icon, Page, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,7 +1,7 @@
 import { Button, Stack, Text } from '@mantine/core';
-import type { ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
-import type { BackupSecret } from '@wardkeep/protocol';
+import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { Hint, Icon, LeaveQuestion, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

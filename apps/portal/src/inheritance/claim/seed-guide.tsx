@@ -1,5 +1,5 @@
 import { Alert, List, Text } from '@mantine/core';
-import type { BackupSecret } from '@wardkeep/protocol';
+import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

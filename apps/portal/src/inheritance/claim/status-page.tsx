@@ -1,6 +1,6 @@
 import { Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { LIMITS } from '@wardkeep/protocol';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Page, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,4 @@
-import type { ClaimedBackupStatus, OpenedItems, Recovered } from '@wardkeep/client';
+import type { ClaimedBackupStatus, OpenedItems, Recovered } from '@wardkeep/client/internal';
 import { openItems } from '@wardkeep/client/browser';
 import { useState } from 'react';
 import { useTask } from '../../device/use-task.js';

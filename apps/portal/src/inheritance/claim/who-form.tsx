@@ -1,5 +1,5 @@
 import { Alert, Button, Fieldset, Stack, TextInput } from '@mantine/core';
-import { isMailAddress } from '@wardkeep/protocol';
+import { isMailAddress } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Icon, useNow } from '@wardkeep/ui';
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

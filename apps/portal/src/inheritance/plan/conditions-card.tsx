@@ -1,6 +1,6 @@
 import { Checkbox, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import { HEIR_PAPERS, LIMITS } from '@wardkeep/protocol';
+import { HEIR_PAPERS, LIMITS } from '@wardkeep/protocol/internal';
 import { SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { DAY, dayOf } from './days.js';

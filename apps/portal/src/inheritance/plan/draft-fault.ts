@@ -1,5 +1,5 @@
 import type { FederationView } from '@wardkeep/client/browser';
-import { isMailAddress, normalizeIdentity } from '@wardkeep/protocol';
+import { isMailAddress, normalizeIdentity } from '@wardkeep/protocol/internal';
 import type { FamilyDraft, ReachDraft } from './family-draft.js';
 
 /** Whether the address is valid or empty. */

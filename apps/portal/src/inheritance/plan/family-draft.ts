@@ -1,4 +1,4 @@
-import type { ExecutorInput, NamedExecutors, OwnPolicy } from '@wardkeep/client';
+import type { ExecutorInput, NamedExecutors, OwnPolicy } from '@wardkeep/client/internal';
 import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
@@ -9,7 +9,7 @@ import {
   type IdentityInput,
   type InheritancePolicy,
   type Plan,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { dayOf, startOf } from './days.js';
 
 export interface ReachDraft {

@@ -1,6 +1,6 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { EMPTY_PLAN } from '@wardkeep/protocol';
+import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'react-router';

@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, Group, List, Stack, Text } from '@mantine/core';
-import type { OwnPolicy } from '@wardkeep/client';
-import { type InheritancePolicy, LIMITS } from '@wardkeep/protocol';
+import type { OwnPolicy } from '@wardkeep/client/internal';
+import { type InheritancePolicy, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorText, Icon, Page, SectionCard, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Button, Group, NativeSelect, Stack, Text, Textarea, TextInput } from '@mantine/core';
-import { MAX_PLAN_TEXT_LENGTH } from '@wardkeep/protocol';
+import { MAX_PLAN_TEXT_LENGTH } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { InformedDraft } from './family-draft.js';

@@ -1,7 +1,7 @@
 /** Who inherits a backup that is being enrolled, and the policy and plan that follow from it. */
-import type { InheritanceToEnrol, OwnPolicy } from '@wardkeep/client';
+import type { InheritanceToEnrol, OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, BrowserClient, CallOptions, FederationView } from '@wardkeep/client/browser';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
@@ -10,7 +10,7 @@ import {
   type BackupSecret,
   type InheritancePolicy,
   type Plan,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { type ExecutorDraft, executorsIn } from './family-draft.js';
 import { backupIdsOf, canGrow, findPlan, type InheritancePlan, personKey } from './plans.js';
 

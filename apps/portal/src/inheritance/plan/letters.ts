@@ -1,6 +1,6 @@
 /** Decides which letters to print, and what each must say. */
 import type { FederationView } from '@wardkeep/client/browser';
-import { type HeirPaper, type IdentityInput, LIMITS } from '@wardkeep/protocol';
+import { type HeirPaper, type IdentityInput, LIMITS } from '@wardkeep/protocol/internal';
 import { groupByOwner } from '../../kit/owner-names.js';
 import { draftOf } from './family-draft.js';
 import { type InheritancePlan, personKey, type PlanItem } from './plans.js';

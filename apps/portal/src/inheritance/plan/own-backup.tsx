@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { OwnPolicy } from '@wardkeep/client';
+import type { OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { Navigate, useParams } from 'react-router';
 import { portalClient } from '../../device/client.js';

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, NativeSelect, Text } from '@mantine/core';
-import { MAX_EXECUTORS } from '@wardkeep/protocol';
+import { MAX_EXECUTORS } from '@wardkeep/protocol/internal';
 import { Hint, Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { type FamilyDraft, fullName } from './family-draft.js';

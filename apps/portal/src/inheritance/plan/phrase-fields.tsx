@@ -1,6 +1,6 @@
 import { Alert, Checkbox, Radio, Stack, Text, Textarea } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import type { IdentityInput } from '@wardkeep/protocol';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorText, Icon, SecretWords } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,7 +1,12 @@
 /** Items and people for the specs of plans. */
-import type { NamedExecutors } from '@wardkeep/client';
+import type { NamedExecutors } from '@wardkeep/client/internal';
 import type { BackupOverview, BrowserClient, FederationView } from '@wardkeep/client/browser';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput, type InheritancePolicy } from '@wardkeep/protocol';
+import {
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  type IdentityInput,
+  type InheritancePolicy,
+} from '@wardkeep/protocol/internal';
 import { type InheritancePlan, type PlanItem, plansOf } from './plans.js';
 
 export const NOW = Date.UTC(2026, 0, 1);

@@ -1,7 +1,7 @@
 /** Derives inheritance plans from the policies of the owner's backups (ADR 40). */
-import type { OwnPolicy } from '@wardkeep/client';
+import type { OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import { LIMITS, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
+import { LIMITS, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
 import { draftOf, type ExecutorDraft, unreadableExecutors } from './family-draft.js';
 
 export interface PlanItem {

@@ -1,6 +1,6 @@
 /** Applies one set of release conditions to several items, each of which has its own policy (ADR 40). */
 import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
-import { plainText } from '@wardkeep/protocol';
+import { plainText } from '@wardkeep/protocol/internal';
 import { draftOf, executorsIn, type FamilyDraft, signedOf } from './family-draft.js';
 import { personKey, type PlanItem } from './plans.js';
 

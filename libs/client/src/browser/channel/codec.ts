@@ -1,5 +1,5 @@
 /** Encodes values for `postMessage` between page and worker, preserving their classes. */
-import { SecretBytes } from '@wardkeep/crypto';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import { deserializeError, serializeError, type SerializedError } from './errors.js';
 
 /*

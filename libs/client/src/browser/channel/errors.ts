@@ -1,6 +1,6 @@
 /** Serialises errors from the worker to the page. */
-import { CryptoError } from '@wardkeep/crypto';
-import { ProtocolError } from '@wardkeep/protocol';
+import { CryptoError } from '@wardkeep/crypto/internal';
+import { ProtocolError } from '@wardkeep/protocol/internal';
 import {
   ClaimClosedError,
   FederationSplitError,

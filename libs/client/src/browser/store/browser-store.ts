@@ -1,5 +1,5 @@
 /** Device state in IndexedDB, encrypted with a non-extractable key. */
-import { fromUtf8, utf8 } from '@wardkeep/crypto';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
 import { InputError, type DeviceStore } from '../../internal/index.js';
 import { BrowserError } from '../errors.js';

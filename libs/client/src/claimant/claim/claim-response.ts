@@ -1,5 +1,5 @@
 /** Verifies one guardian's response to a claim query. */
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   type Vote,
   type Vouch,
@@ -17,7 +17,7 @@ import {
   type ClaimQueryResponse,
   type VerifiedEpochPart,
   type VerifiedManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { JoinedFederation } from '../../internal/index.js';
 
 /** One guardian's response, with its statements verified. */

@@ -1,12 +1,12 @@
 /** Loads and updates a stored claim and its session keys. */
-import { encodeBase64url, sealingKeyPairFromSeed, signingKeyPairFromSeed, type Rng } from '@wardkeep/crypto';
+import { encodeBase64url, sealingKeyPairFromSeed, signingKeyPairFromSeed, type Rng } from '@wardkeep/crypto/internal';
 import {
   signStatement,
   type ClaimSession,
   type ParsedStatement,
   type SigningKeyText,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   changeState,
   InputError,

@@ -9,7 +9,7 @@ import {
   type Tally,
   type Vote,
   type VoteReason,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   groupByAgreement,
   culpritsOf,

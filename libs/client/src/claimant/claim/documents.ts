@@ -1,5 +1,5 @@
 /** Evidence documents of a claim: encryption, storage and delivery status. */
-import { encodeBase64url, SecretBytes, decodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url, SecretBytes, decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   admittersOf,
   buildEvidenceList,
@@ -11,7 +11,7 @@ import {
   type EvidenceItem,
   type GuardianIndex,
   type SealedEvidence,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { ClientContext, StoredClaim, StoredDocument, StoredEvidenceList } from '../../internal/index.js';
 import { changeClaim, type OpenedClaim } from './claim-session.js';
 import type { QueriedClaim } from './query-claim.js';

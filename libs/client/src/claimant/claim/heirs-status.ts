@@ -5,7 +5,7 @@ import {
   type GuardianIndex,
   type HeirsBackup,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { groupByAgreement, thresholdTime, median } from '../../internal/index.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
 

@@ -8,7 +8,7 @@ import {
   type VerifiedManifest,
   type Vote,
   type Vouch,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   groupByAgreement,
   collect,

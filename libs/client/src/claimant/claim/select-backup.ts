@@ -1,5 +1,5 @@
 /** Selects the backup to recover when guardians list several. */
-import type { FederationSize } from '@wardkeep/protocol';
+import type { FederationSize } from '@wardkeep/protocol/internal';
 import type { ClaimableVersion } from '../../internal/index.js';
 import type { AgreedBackup } from './query-claim.js';
 

@@ -1,5 +1,5 @@
 /** The claimant details that were sent to guardians. */
-import { identityInputOf, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol';
+import { identityInputOf, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { StoredClaim } from '../../internal/index.js';
 
 /** The details in a claim, for the claimant to review. */

@@ -1,5 +1,5 @@
 /** The release phase: collects the parts of t guardians and decrypts the backup. */
-import { decodeBase64url, parsePoint } from '@wardkeep/crypto';
+import { decodeBase64url, parsePoint } from '@wardkeep/crypto/internal';
 import {
   buildReleaseRequest,
   combineReleasedParts,
@@ -8,7 +8,7 @@ import {
   requirePayload,
   type Bundle,
   type ReleasedParts,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   collect,
   InputError,

@@ -10,7 +10,7 @@ import {
   verifyTickets,
   type GuardianIndex,
   type Ticket,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   collect,
   PathLockedError,

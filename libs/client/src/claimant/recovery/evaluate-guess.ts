@@ -1,12 +1,12 @@
 /** The evaluation phase: runs the threshold OPRF and checks the guess. */
-import { decodeBase64url, encodeBase64url, type SecretBytes } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   derivePathKeys,
   finishEvaluation,
   verifyGuardianEvaluation,
   type PathKeys,
   type ProvenEvaluation,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   collect,
   requireManifestMac,

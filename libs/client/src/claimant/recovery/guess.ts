@@ -6,7 +6,7 @@ import {
   equalBytes,
   type PointBytes,
   type SecretBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   firstAttempt,
@@ -16,7 +16,7 @@ import {
   type PathCommitments,
   type PathHeader,
   type StretchedMemorable,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { WrongMemorableError, type StoredAttempt, type ClientContext, median } from '../../internal/index.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';
 import type { AgreedBackup } from '../claim/query-claim.js';

@@ -9,7 +9,7 @@ import {
   SecretBytes,
   systemRng,
   utf8,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   attemptFieldsOf,
   decideTicket,
@@ -30,7 +30,7 @@ import {
   type SealedBackup,
   type SigningKeyText,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   guardianAt,
   honestNodes,

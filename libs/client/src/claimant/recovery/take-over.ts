@@ -1,5 +1,5 @@
 /** Takes over a recovered backup: installs a new owner key, then rotates. */
-import { encodeBase64url, generateSigningKeyPair, type SecretBytes } from '@wardkeep/crypto';
+import { encodeBase64url, generateSigningKeyPair, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
   openOwnPlan,
@@ -8,7 +8,7 @@ import {
   type BackupId,
   type BackupSecret,
   type SigningKeyText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { submitStatements } from '../../internal/submit.js';
 import {
   changeState,

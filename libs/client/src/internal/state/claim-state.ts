@@ -15,7 +15,7 @@ import {
   statementIdField,
   timestampField,
   typedIdentity,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 import { secretField } from './secret-field.js';
 

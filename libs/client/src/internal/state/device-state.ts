@@ -1,5 +1,11 @@
 /** The device state and its serialisation. */
-import { envelopeTextField, epochField, federationIdField, membershipRecord, timestampField } from '@wardkeep/protocol';
+import {
+  envelopeTextField,
+  epochField,
+  federationIdField,
+  membershipRecord,
+  timestampField,
+} from '@wardkeep/protocol/internal';
 import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/early-format';
 import * as z from 'zod';
 import { InputError } from '../errors.js';

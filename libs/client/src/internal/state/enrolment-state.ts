@@ -10,7 +10,7 @@ import {
   sealedField,
   signingKeyField,
   timestampField,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 import { secretField } from './secret-field.js';
 

@@ -1,6 +1,6 @@
 /** Schema for secrets in the stored state. */
-import { decodeBase64url, encodeBase64url, SecretBytes } from '@wardkeep/crypto';
-import { base64urlOf } from '@wardkeep/protocol';
+import { decodeBase64url, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
+import { base64urlOf } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 
 /** A fixed-length secret: base64url when stored, {@link SecretBytes} in memory. */

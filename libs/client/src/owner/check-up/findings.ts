@@ -5,7 +5,7 @@ import {
   parseGuardianIndex,
   type PathHeader,
   type CheckUpResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { groupByAgreement, type StoredBackup, median } from '../../internal/index.js';
 import type { AttendedRestores, BackupHealth, DeathReport, ReportedClaim, TakeOver } from './result.js';
 

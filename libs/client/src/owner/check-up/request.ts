@@ -1,6 +1,6 @@
 /** Signs and sends check-up requests. */
-import { encodeBase64url } from '@wardkeep/crypto';
-import { signStatement, verifyGuardianStatement, type Body, type SealedConfig } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { signStatement, verifyGuardianStatement, type Body, type SealedConfig } from '@wardkeep/protocol/internal';
 import type { ClientContext, GuardianApi, JoinedFederation, RequestOptions } from '../../internal/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 

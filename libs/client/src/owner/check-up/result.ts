@@ -1,5 +1,5 @@
 /** Result types of a check-up. */
-import type { Body, CheckUpResponse } from '@wardkeep/protocol';
+import type { Body, CheckUpResponse } from '@wardkeep/protocol/internal';
 import type { GuardianOutcome } from '../../internal/index.js';
 
 /** One guardian's status for one backup, as verified by the owner's device. */

@@ -1,5 +1,5 @@
 /** Resolves an enrolment that was interrupted before an epoch transition. */
-import { parseGuardianIndex, type StatementId } from '@wardkeep/protocol';
+import { parseGuardianIndex, type StatementId } from '@wardkeep/protocol/internal';
 import {
   collect,
   InputError,

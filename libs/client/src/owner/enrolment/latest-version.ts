@@ -7,7 +7,7 @@ import {
   type BackupOrigin,
   type Body,
   type RecoveryPolicy,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../../internal/across-epochs.js';
 import {
   groupByAgreement,

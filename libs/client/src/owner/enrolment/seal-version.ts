@@ -1,5 +1,5 @@
 /** Numbers, seals and stores one version of a backup. */
-import { decodeBase64url, encodeBase64url, SecretBytes } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   backupIdOf,
   DEFAULT_INHERITANCE,
@@ -24,7 +24,7 @@ import {
   type PathToSeal,
   type Plan,
   type RecoveryPolicy,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   changeState,
   withProgress,

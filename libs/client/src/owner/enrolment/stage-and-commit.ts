@@ -1,5 +1,5 @@
 /** Takes a stored enrolment through staging and commit. */
-import { parseEnvelopeOf, type BackupId, type SealedConfig, type StatementId } from '@wardkeep/protocol';
+import { parseEnvelopeOf, type BackupId, type SealedConfig, type StatementId } from '@wardkeep/protocol/internal';
 import {
   collect,
   withProgress,

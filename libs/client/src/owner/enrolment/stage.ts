@@ -1,5 +1,5 @@
 /** The first phase of an enrolment: each guardian verifies and stores its parts and signs a receipt. */
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
   ProtocolError,
@@ -7,7 +7,7 @@ import {
   verifyReceipt,
   type BackupVersion,
   type Receipt,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   collect,
   getFederationState,

@@ -7,7 +7,7 @@ import {
   type BackupVersion,
   type Receipt,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   changeState,
   InputError,

@@ -1,5 +1,5 @@
 /** Finds the vault shares in a secret: the secret itself, or files inside it if it is an archive. */
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 // Not through the index: bundlers would move all that it exports into a chunk shared with this lazily loaded file.
 import { InputError } from '../../internal/errors.js';
 import type { StoredVaultShare } from '../../internal/state/enrolment-state.js';

@@ -2,7 +2,7 @@
  * Lists the files of zip, tar and gzip archives. Declared sizes are never trusted: data is inflated in small steps and
  * charged to a budget, which is why fflate's `unzipSync` is not used.
  */
-import { concatBytes } from '@wardkeep/crypto';
+import { concatBytes } from '@wardkeep/crypto/internal';
 import { Gunzip, Inflate } from 'fflate';
 
 /** The work that is left for one secret, nested archives included. */

@@ -10,7 +10,7 @@ import {
   sha256,
   utf8,
   type Bytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 // Not through the index: bundlers would move all that it exports into a chunk shared with this lazily loaded file.
 import { InputError } from '../../internal/errors.js';
 import { vaultFileName } from './vault-file-name.js';

@@ -1,6 +1,6 @@
 /** Vault shares as Vultisig's apps write them, with key shares that open nothing. */
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { encodeBase64url, encodeHex, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, encodeHex, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { SecretToEnrol } from '../inspect-vault-shares.js';
 
 /** What tells one share from another. */

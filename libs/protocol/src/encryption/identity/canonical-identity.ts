@@ -1,5 +1,5 @@
 /** The canonical form of an identity, which is the input to the lookup id. */
-import { utf8, type Bytes } from '@wardkeep/crypto';
+import { utf8, type Bytes } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { parseDateOfBirth } from './date-of-birth.js';
 import { foldSpellings } from './spellings.js';

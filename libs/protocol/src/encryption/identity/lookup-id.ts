@@ -1,5 +1,5 @@
 /** Lookup ids, the slow hash of an identity that indexes backups, and the salted digests that hide them. */
-import { argon2id, sha256, type Bytes } from '@wardkeep/crypto';
+import { argon2id, sha256, type Bytes } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { encodeCanonicalIdentity, type CanonicalIdentity } from './canonical-identity.js';
 

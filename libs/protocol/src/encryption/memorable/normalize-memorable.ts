@@ -1,5 +1,5 @@
 /** Normalises memorable information, so that it hashes the same however it was typed (docs/protocol/encryption.md). */
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { foldCompatibilityCase } from './case-folding.js';
 import { dropGuillemetSpaces, dropTypedExtras, foldTypedMarks } from './keyboard-variants.js';

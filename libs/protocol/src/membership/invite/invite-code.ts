@@ -1,5 +1,13 @@
 /** Encodes and parses invite codes: tag-length-value fields in bech32m. */
-import { concatBytes, CryptoError, decodeBech32m, encodeBech32m, fromUtf8, utf8, type Bytes } from '@wardkeep/crypto';
+import {
+  concatBytes,
+  CryptoError,
+  decodeBech32m,
+  encodeBech32m,
+  fromUtf8,
+  utf8,
+  type Bytes,
+} from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { findCode, notAnInvite } from './find-code.js';
 import { INVITE_LIMITS, requireInvite, type Invite } from './invite.js';

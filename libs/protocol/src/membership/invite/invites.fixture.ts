@@ -1,6 +1,6 @@
 /** A whole invite, and the parts of the least one, for specs to take apart. */
 import { expect } from '@jest/globals';
-import { utf8 } from '@wardkeep/crypto';
+import { utf8 } from '@wardkeep/crypto/internal';
 import type { Invite } from './invite.js';
 import { encodeUint, type TaggedPart } from './invite-code.js';
 

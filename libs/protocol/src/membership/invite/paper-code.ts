@@ -1,5 +1,5 @@
 /** The code on a recovery kit or a letter: an invite with further fields, which `parseInvite` skips. */
-import { concatBytes, utf8 } from '@wardkeep/crypto';
+import { concatBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { IdentityInput } from '../../encryption/identity/normalize-identity.js';
 import { identityInputOf, typedIdentity } from '../../encryption/identity/typed-identity.js';
 import { ProtocolError } from '../../errors.js';

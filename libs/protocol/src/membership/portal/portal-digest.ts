@@ -1,5 +1,5 @@
 /** A digest over all portal files, for comparing the copies that guardians serve. */
-import { encodeHex, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeHex, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import * as z from 'zod';
 

@@ -2,7 +2,7 @@
  * The lines of a sheet: up to 16 bytes each in bech32m (BIP-350), whose checksum detects any four wrong characters. The
  * prefix is not printed. It encodes the set, sheet and line, so a misplaced line fails its checksum too.
  */
-import { CryptoError, decodeBech32m, encodeBech32m, encodeHex, type Bytes } from '@wardkeep/crypto';
+import { CryptoError, decodeBech32m, encodeBech32m, encodeHex, type Bytes } from '@wardkeep/crypto/internal';
 
 /** Bytes of a full line. */
 export const LINE_BYTES = 16;

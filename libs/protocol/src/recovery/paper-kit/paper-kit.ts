@@ -1,5 +1,5 @@
 /** The content of an owner's paper kit, and the errors in splitting or reassembling one. */
-import { fromUtf8, utf8, type Bytes } from '@wardkeep/crypto';
+import { fromUtf8, utf8, type Bytes } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 
 /** Maximum length of the owner's note, in characters. */

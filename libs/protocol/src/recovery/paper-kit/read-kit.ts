@@ -1,5 +1,13 @@
 /** Reassembles a split kit from scanned or typed sheets, in any order. */
-import { combineShards, concatBytes, CryptoError, equalBytes, openAead, sha256, type Bytes } from '@wardkeep/crypto';
+import {
+  combineShards,
+  concatBytes,
+  CryptoError,
+  equalBytes,
+  openAead,
+  sha256,
+  type Bytes,
+} from '@wardkeep/crypto/internal';
 import { KitError } from './paper-kit.js';
 import { LINE_BYTES, readLine } from './kit-line.js';
 import {

@@ -9,7 +9,7 @@ import {
   splitShards,
   type Bytes,
   type Rng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { KitError } from './paper-kit.js';
 import { LINE_BYTES, writeLine } from './kit-line.js';
 

@@ -1,5 +1,5 @@
 import { Alert, Button, Checkbox, Fieldset, Radio, Stack, TextInput } from '@mantine/core';
-import { DEATH_CHECKS, type VoteRequest } from '@wardkeep/protocol';
+import { DEATH_CHECKS, type VoteRequest } from '@wardkeep/protocol/internal';
 import { Hint, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { EMPTY_IDENTITY, type IdentityDraft, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';

@@ -1,4 +1,4 @@
-import type { CaseBackup, CaseView } from '@wardkeep/protocol';
+import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
 
 type Heirs = NonNullable<CaseView['heirs']>;
 type Match = Heirs['matches'][number];

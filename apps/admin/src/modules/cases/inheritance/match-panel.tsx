@@ -1,5 +1,5 @@
 import { Alert, Checkbox, Fieldset, List, NativeSelect, Stack, Text } from '@mantine/core';
-import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol';
+import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
 import {
   ConfirmByHold,
   ErrorNotice,

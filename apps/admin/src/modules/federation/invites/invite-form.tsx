@@ -1,6 +1,6 @@
 import { Button, NumberInput, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type CreatedInvite, createdInvite, newInvite } from '@wardkeep/protocol';
+import { type CreatedInvite, createdInvite, newInvite } from '@wardkeep/protocol/internal';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';

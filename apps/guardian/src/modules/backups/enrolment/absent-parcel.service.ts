@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
-import { fromUtf8, utf8 } from '@wardkeep/crypto';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   deliveryResponse,
   getGuardian,
@@ -8,7 +8,7 @@ import {
   verifyReceipt,
   type Body,
   type CommitRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type BackupCopy,
   type PeerStatement,
@@ -7,7 +7,7 @@ import {
   readCommit,
   type DeliveryBody,
   type BackupVersion,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { PlanKeyService } from '../policies/plan-key.service.js';
 import { BackupRepository, type BackupRow } from '../storage/backup.repository.js';

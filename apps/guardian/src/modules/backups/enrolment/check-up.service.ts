@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   LIMITS,
   parseEnvelopeOf,
@@ -8,7 +8,7 @@ import {
   type Body,
   type CheckUpResponse,
   type Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together } from '../../../platform/database/index.js';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';

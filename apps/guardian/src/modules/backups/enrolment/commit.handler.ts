@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyCommit, type Commit, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol';
+import { verifyCommit, type Commit, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';

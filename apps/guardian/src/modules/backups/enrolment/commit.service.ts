@@ -5,7 +5,7 @@ import {
   type CommitRequest,
   type DeliveryHead,
   verifyCommit,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';

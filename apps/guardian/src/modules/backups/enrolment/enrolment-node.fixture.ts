@@ -1,6 +1,6 @@
 // The enrolment flow of one node over a real database.
 import { Global, Module } from '@nestjs/common';
-import type { DeliveryBody, SealedBackup, StageRequest } from '@wardkeep/protocol';
+import type { DeliveryBody, SealedBackup, StageRequest } from '@wardkeep/protocol/internal';
 import type { TestFederation } from '@wardkeep/testing';
 import type { Database, SqlValue } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';

@@ -9,7 +9,7 @@ import {
   type StageHead,
   deliveryHead,
   type DeliveryHead,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, BodyLimit, type Payload, RawPayload, ZodBody, Caller } from '../../../platform/http/index.js';
 import type { PeerCaller } from '../../peers/peer-auth.service.js';

@@ -7,7 +7,7 @@ import {
   utf8,
   type Rng,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   backupIdOf as deriveBackupId,
   normalizeMemorable,
@@ -22,7 +22,7 @@ import {
   type FederationPolicies,
   type SealedBackup,
   type StageRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   moveOf,

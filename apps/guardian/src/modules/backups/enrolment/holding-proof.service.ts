@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
-import { backupIdField, type Body, type Membership, proveHeld, statementIdField } from '@wardkeep/protocol';
+import type { Rng } from '@wardkeep/crypto/internal';
+import { backupIdField, type Body, type Membership, proveHeld, statementIdField } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,4 +1,4 @@
-import type { Body, MailCodeResult } from '@wardkeep/protocol';
+import type { Body, MailCodeResult } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../storage/backup-rows.js';
 
 /** An owner's request for a code that confirms the mail address in a policy's plan. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CheckUpResponse } from '@wardkeep/protocol';
+import type { CheckUpResponse } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../storage/backup.repository.js';
 
 /** A claim as shown to the owner in a check-up. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyReceipt, type ParsedStatement, type Receipt, type GuardianStatement } from '@wardkeep/protocol';
+import { verifyReceipt, type ParsedStatement, type Receipt, type GuardianStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { AbsentParcelRepository } from '../storage/absent-parcel.repository.js';
 import { backupProblem } from '../storage/backup-problems.js';

@@ -7,7 +7,7 @@ import {
   occupiesVersionSlot,
   type GuardianIndex,
   Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';

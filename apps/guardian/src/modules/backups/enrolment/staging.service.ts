@@ -9,7 +9,7 @@ import {
   type Membership,
   type StageHead,
   type VerifiedEnrolment,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { DiskCapacityService } from '../../../platform/health/disk-capacity.service.js';

@@ -1,5 +1,5 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import type { Membership } from '@wardkeep/protocol';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

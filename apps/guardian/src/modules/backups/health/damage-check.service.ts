@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { evidenceDigest } from '@wardkeep/protocol';
+import { evidenceDigest } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { BackupRepository } from '../storage/backup.repository.js';

@@ -1,5 +1,9 @@
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
-import { automaticRepairRequest, type AutomaticRepairRequest, type BackupHealthResponse } from '@wardkeep/protocol';
+import {
+  automaticRepairRequest,
+  type AutomaticRepairRequest,
+  type BackupHealthResponse,
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, StepUp, ZodBody } from '../../../platform/http/index.js';
 import { HealthService } from './health.service.js';
 

@@ -11,7 +11,7 @@ import {
   type VersionListResponse,
   versionListBody,
   type VersionListBody,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Caller, ZodBody } from '../../../platform/http/index.js';
 import type { PeerCaller } from '../../peers/peer-auth.service.js';
 import { InventoryService } from './inventory.service.js';

@@ -1,6 +1,6 @@
 // Scrub, anti-entropy and repair state, as JSON settings that survive restarts and are shared between processes.
 import { Injectable } from '@nestjs/common';
-import { repairSignalBody, replicationView, scrubView } from '@wardkeep/protocol';
+import { repairSignalBody, replicationView, scrubView } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

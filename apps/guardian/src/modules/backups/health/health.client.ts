@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { type GuardianIndex, parseGuardianIndex, type ReplicationView } from '@wardkeep/protocol';
+import { type GuardianIndex, parseGuardianIndex, type ReplicationView } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { FederationService } from '../../membership/federation.service.js';

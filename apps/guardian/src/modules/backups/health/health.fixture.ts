@@ -1,6 +1,6 @@
 // Damage to the databases of in-process nodes, and what operators and owners do to find it.
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { type BackupHealthResponse, type Body, parseEnvelopeOf, signStatement } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { type BackupHealthResponse, type Body, parseEnvelopeOf, signStatement } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { eventually, type FederationNode } from '../../../testing/test-federation.js';
 import { CheckUpService } from '../enrolment/check-up.service.js';

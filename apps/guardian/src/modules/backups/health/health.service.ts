@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { BackupHealthResponse, Membership } from '@wardkeep/protocol';
+import type { BackupHealthResponse, Membership } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

@@ -13,7 +13,7 @@ import {
   type SealedConfig,
   type SummaryBody,
   summaryResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { FederationService } from '../../membership/federation.service.js';
 import { type Cause, HealthClient } from './health.client.js';
 import { InventoryService, type OwnVersions } from './inventory.service.js';

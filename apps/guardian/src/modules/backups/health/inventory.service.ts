@@ -9,7 +9,7 @@ import {
   type SummaryBody,
   type VersionListResponse,
   type VersionListBody,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Pacer } from '../../../platform/tasks/pacer.js';
 import { type HoldingRow, StoredVersionRepository } from '../storage/stored-version.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable, Inject } from '@nestjs/common';
-import { backupIdField } from '@wardkeep/protocol';
+import { backupIdField } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { PolicyIntegrityService } from '../policies/policy-integrity.service.js';

@@ -11,7 +11,7 @@ import {
   type RepairState,
   repairStateIn,
   type Replication,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { defineProblems } from '../../../platform/problem/index.js';

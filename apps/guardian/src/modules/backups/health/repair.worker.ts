@@ -1,5 +1,5 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { type Membership, type RepairPlan, type RepairSignal, reshareRequest } from '@wardkeep/protocol';
+import { type Membership, type RepairPlan, type RepairSignal, reshareRequest } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

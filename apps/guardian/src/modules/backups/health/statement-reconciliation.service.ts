@@ -6,7 +6,7 @@ import {
   type RangeDigests,
   statementListResponse,
   type SummaryResponse,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { SOFTWARE_VERSION } from '../../membership/software-version.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ParsedStatement, VerifiedStatement } from '@wardkeep/protocol';
+import type { ParsedStatement, VerifiedStatement } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { HandlesStatement, type StatementBound, type StatementHandler } from '../../statements/statement-handler.js';
 import { OwnerStatementService } from './owner-statement.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ownerDecision } from '@wardkeep/protocol';
+import { ownerDecision } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import { backupProblem } from '../storage/backup-problems.js';

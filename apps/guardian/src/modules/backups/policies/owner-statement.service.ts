@@ -6,7 +6,7 @@ import {
   verifyParsed,
   type ParsedStatement,
   type VerifiedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CryptoError, type SealingKeyPair, type SecretBytes } from '@wardkeep/crypto';
+import { CryptoError, type SealingKeyPair, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   copyPlanKey,
   openPlanKey,
@@ -7,7 +7,7 @@ import {
   parseEnvelopeOf,
   type Body,
   type ParsedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

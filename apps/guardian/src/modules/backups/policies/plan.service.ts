@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { readPlan, type Plan } from '@wardkeep/protocol';
+import { readPlan, type Plan } from '@wardkeep/protocol/internal';
 import { PlanKeyService } from './plan-key.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 

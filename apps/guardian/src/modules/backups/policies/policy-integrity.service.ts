@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CryptoError } from '@wardkeep/crypto';
+import { CryptoError } from '@wardkeep/crypto/internal';
 import {
   areNamedParcels,
   isProtocolError,
@@ -7,7 +7,7 @@ import {
   type ParsedStatement,
   parseEnvelopeOf,
   type RecordEntry,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { ZodError } from 'zod';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

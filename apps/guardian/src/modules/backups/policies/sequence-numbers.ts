@@ -1,5 +1,5 @@
 // Applies the protocol's rules for version and policy numbers to one backup's stored versions (at least one).
-import { policyDecision, policyStepDecision, versionDecision } from '@wardkeep/protocol';
+import { policyDecision, policyStepDecision, versionDecision } from '@wardkeep/protocol/internal';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import type { VersionRow } from '../storage/backup.repository.js';
 import { backupProblem } from '../storage/backup-problems.js';

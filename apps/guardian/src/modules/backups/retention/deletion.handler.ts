@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type ParsedStatement, ProtocolError, type VerifiedStatement } from '@wardkeep/protocol';
+import { type ParsedStatement, ProtocolError, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import {
   type AcceptContext,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type CommitFacts, deletionCovers, parseEnvelopeOf } from '@wardkeep/protocol';
+import { type CommitFacts, deletionCovers, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 import { isLive } from '../storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelopeOf, stagingCutoffs, type BackupStatus } from '@wardkeep/protocol';
+import { parseEnvelopeOf, stagingCutoffs, type BackupStatus } from '@wardkeep/protocol/internal';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { BackupContentService } from '../storage/backup-content.service.js';

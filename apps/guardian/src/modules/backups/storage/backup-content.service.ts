@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { GuardianStatement, Path, VerifiedEnrolment } from '@wardkeep/protocol';
+import type { GuardianStatement, Path, VerifiedEnrolment } from '@wardkeep/protocol/internal';
 import { together, type Tx } from '../../../platform/database/index.js';
 import { AbsentParcelRepository } from './absent-parcel.repository.js';
 import { BackupPartRepository } from './backup-part.repository.js';

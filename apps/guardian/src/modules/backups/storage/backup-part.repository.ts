@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type Path, PATHS } from '@wardkeep/protocol';
+import { type Path, PATHS } from '@wardkeep/protocol/internal';
 import { kysely, precompile, selectRows, upsert } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 

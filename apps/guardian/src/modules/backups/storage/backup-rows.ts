@@ -1,5 +1,5 @@
 // Column sets and statuses of the `backups` table.
-import { BACKUP_STATUSES, type BackupStatus } from '@wardkeep/protocol';
+import { BACKUP_STATUSES, type BackupStatus } from '@wardkeep/protocol/internal';
 import type { RowOf, Shape } from '../../../platform/database/index.js';
 
 export const VERSION = {

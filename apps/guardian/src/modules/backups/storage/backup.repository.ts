@@ -6,7 +6,7 @@ import {
   parseEnvelopeOf,
   retirementDueAt,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { columnsOf, countRows, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 import { liveVersions, queries, UNINDEXED_STATUS } from './backup-queries.js';

@@ -1,4 +1,4 @@
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   type CommitFacts,
   parseEnvelopeOf,
@@ -8,7 +8,7 @@ import {
   backupIdField,
   statementIdField,
   type VerifiedEnrolment,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { StatementRow } from '../../statements/statement.repository.js';
 import type { VersionRow } from './backup-rows.js';
 import type { EpochPartRow } from './epoch-part.repository.js';

@@ -12,7 +12,7 @@ import {
   requirePayload,
   verifyEpochPart,
   isProtocolError,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';

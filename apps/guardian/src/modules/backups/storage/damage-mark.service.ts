@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { VersionDamage } from '@wardkeep/protocol';
+import type { VersionDamage } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { VerifiedEpochPart } from '@wardkeep/protocol';
+import type { VerifiedEpochPart } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { kysely, precompile, selectRows, upsert } from '../../../platform/database/index.js';
 import type { Reads, Row, Tables, Tx } from '../../../platform/database/index.js';

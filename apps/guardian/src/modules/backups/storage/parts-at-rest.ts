@@ -1,4 +1,4 @@
-import { concatBytes, CryptoError } from '@wardkeep/crypto';
+import { concatBytes, CryptoError } from '@wardkeep/crypto/internal';
 import {
   decodeHeldParts,
   encodeHeldParts,
@@ -8,7 +8,7 @@ import {
   partsContext,
   type Path,
   type Parcel,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Keystore } from '../../../platform/keystore/keystore.js';
 import type { LookupRow } from './backup-rows.js';
 

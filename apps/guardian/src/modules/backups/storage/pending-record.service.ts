@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { backupIdField, type ParsedStatement, type RecordSubject, statementIdField } from '@wardkeep/protocol';
+import { backupIdField, type ParsedStatement, type RecordSubject, statementIdField } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

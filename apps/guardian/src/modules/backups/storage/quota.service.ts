@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { FederationPolicies } from '@wardkeep/protocol';
+import type { FederationPolicies } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 import { type InviteRow, InvitesRepository } from '../../federation/invites/invites.repository.js';
 import { backupProblem } from './backup-problems.js';

@@ -1,6 +1,6 @@
 // Read-only queries over stored versions, for integrity checks and for comparing holdings with peers.
 import { Injectable } from '@nestjs/common';
-import { BACKUP_STATUSES } from '@wardkeep/protocol';
+import { BACKUP_STATUSES } from '@wardkeep/protocol/internal';
 import { sql } from 'kysely';
 import { columnsOf, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { Reads, RowOf, Shape } from '../../../platform/database/index.js';

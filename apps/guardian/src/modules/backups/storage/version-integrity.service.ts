@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CryptoError } from '@wardkeep/crypto';
+import { CryptoError } from '@wardkeep/crypto/internal';
 import {
   type HeldParts,
   type Inspection,
@@ -8,7 +8,7 @@ import {
   type Parcel,
   type Path,
   PATHS,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, together } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { EpochPartRepository } from './epoch-part.repository.js';

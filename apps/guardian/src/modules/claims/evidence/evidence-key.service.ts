@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   isProtocolError,
   openEvidence,
@@ -7,7 +7,7 @@ import {
   openSealed,
   parseEnvelopeOf,
   sealTo,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { HoldsEpochContents, type EpochContents, reseal } from '../../membership/epoch-contents.js';

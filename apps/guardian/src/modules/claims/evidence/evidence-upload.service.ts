@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { evidenceDigest, type NameEvidenceRequest } from '@wardkeep/protocol';
+import { evidenceDigest, type NameEvidenceRequest } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { DiskCapacityService } from '../../../platform/health/disk-capacity.service.js';
 import type { Payload } from '../../../platform/http/index.js';

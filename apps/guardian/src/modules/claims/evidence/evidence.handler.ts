@@ -4,7 +4,7 @@ import {
   verifyEvidenceList,
   type ParsedStatement,
   type VerifiedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';

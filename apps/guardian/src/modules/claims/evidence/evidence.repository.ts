@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { EvidenceItem } from '@wardkeep/protocol';
+import type { EvidenceItem } from '@wardkeep/protocol/internal';
 import { columnsOf, insertIfAbsent, kysely, selectRows, TABLES } from '../../../platform/database/index.js';
 import type { Reads, Row, RowOf, Tx } from '../../../platform/database/index.js';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { openEvidence } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { openEvidence } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';

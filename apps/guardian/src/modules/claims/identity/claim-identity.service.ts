@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { fromUtf8, memoize, utf8 } from '@wardkeep/crypto';
+import { fromUtf8, memoize, utf8 } from '@wardkeep/crypto/internal';
 import {
   identityInputOf,
   isProtocolError,
@@ -13,7 +13,7 @@ import {
   type IdentityInput,
   type LookupId,
   parseEnvelope,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

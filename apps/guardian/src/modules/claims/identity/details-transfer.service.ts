@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import { CryptoError, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto';
+import { CryptoError, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   type Body,
   claimantDetails,
@@ -12,7 +12,7 @@ import {
   sealTo,
   type StatementId,
   statementIdField,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ClaimantDetails, OverrideRequest } from '@wardkeep/protocol';
+import type { ClaimantDetails, OverrideRequest } from '@wardkeep/protocol/internal';
 import { fromInput } from '../../../platform/problem/index.js';
 import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import type { ClaimantDetails } from '@wardkeep/protocol';
+import type { ClaimantDetails } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto';
-import type { ClaimantDetails } from '@wardkeep/protocol';
+import { fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import type { ClaimantDetails } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { HoldsEpochContents, type EpochContents, reseal } from '../../membership/epoch-contents.js';

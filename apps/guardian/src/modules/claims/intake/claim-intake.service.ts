@@ -6,7 +6,7 @@ import {
   verifyParsedClaim,
   type OpenClaimRequest,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';

@@ -9,7 +9,7 @@ import {
   verifyParsedClaim,
   type ParsedStatement,
   type VerifiedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -8,7 +8,7 @@ import {
   type NameEvidenceRequest,
   type OpenClaimRequest,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import {
   Access,

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8, type Rng } from '@wardkeep/crypto';
-import type { StatementId } from '@wardkeep/protocol';
+import { encodeBase64url, sha256, utf8, type Rng } from '@wardkeep/crypto/internal';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

@@ -1,6 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
-import { buildClaim, type PracticeResponse, type PracticeRequest, verificationWords } from '@wardkeep/protocol';
+import type { Rng } from '@wardkeep/crypto/internal';
+import {
+  buildClaim,
+  type PracticeResponse,
+  type PracticeRequest,
+  verificationWords,
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

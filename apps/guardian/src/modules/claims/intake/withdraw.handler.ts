@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyWithdrawal, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol';
+import { verifyWithdrawal, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LIMITS } from '@wardkeep/protocol';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { ParkedStatementService } from '../../replication/parked-statement.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';

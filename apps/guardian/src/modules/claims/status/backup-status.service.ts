@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isDeletionEffective } from '@wardkeep/protocol';
+import { isDeletionEffective } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup-rows.js';

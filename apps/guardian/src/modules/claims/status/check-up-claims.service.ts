@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { Database, together } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';

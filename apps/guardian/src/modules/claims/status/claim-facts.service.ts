@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { overrideOf, voteOf } from '@wardkeep/protocol';
+import { overrideOf, voteOf } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { memoizeAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';

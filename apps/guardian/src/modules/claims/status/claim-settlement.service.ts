@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isFinalClaimStatus, requireClaimTransition, type ClaimState } from '@wardkeep/protocol';
+import { isFinalClaimStatus, requireClaimTransition, type ClaimState } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
 import { DamageMarkService } from '../../backups/storage/damage-mark.service.js';

@@ -15,7 +15,7 @@ import {
   tallyBallot,
   isFinalClaimStatus,
   admittersOf,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../../backups/storage/backup-rows.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
 import { claimProblem } from '../claim-problems.js';

@@ -7,7 +7,7 @@ import {
   type Ballot,
   type KnownVote,
   type Tally,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { claimableVersions, type ClaimKind, type HeldVersion } from '@wardkeep/protocol';
+import { claimableVersions, type ClaimKind, type HeldVersion } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
 import { type OverrideRow, OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type Ballot, type KnownVote, type Membership, overrideEffectiveAt, ballotsOf } from '@wardkeep/protocol';
+import {
+  type Ballot,
+  type KnownVote,
+  type Membership,
+  overrideEffectiveAt,
+  ballotsOf,
+} from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';

@@ -1,5 +1,5 @@
 // The owner's statements about a backup, excluding those that an override has voided.
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   deletionCovers,
   isVoidedByOverride,
@@ -7,7 +7,7 @@ import {
   vetoHolds,
   type KnownPolicy,
   type OverriddenKey,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { OverrideRow } from '../../backups/policies/owner-key-override.repository.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { findCommitFacts, stagedPolicyOf } from '../../backups/storage/commit-facts.js';

@@ -1,5 +1,5 @@
 // Memoized parsing and integrity checks of a backup's stored statements.
-import { memoize } from '@wardkeep/crypto';
+import { memoize } from '@wardkeep/crypto/internal';
 import {
   claimedPath,
   isProtocolError,
@@ -9,7 +9,7 @@ import {
   type ManifestHeader,
   type Path,
   type PathHeader,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 
 const MAX_BACKUPS = 500;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { GuardianStatement } from '@wardkeep/protocol';
+import type { GuardianStatement } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import type { Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

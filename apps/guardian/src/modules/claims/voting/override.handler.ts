@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyOverride, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
+import { verifyOverride, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';

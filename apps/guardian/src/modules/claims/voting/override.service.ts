@@ -5,7 +5,7 @@ import {
   type StatementId,
   type OverrideRequest,
   signingKeyField,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

@@ -6,7 +6,7 @@ import {
   type GuardianStatement,
   type ParsedStatement,
   Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import {

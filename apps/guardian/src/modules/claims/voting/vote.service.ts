@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ballotsOf, type StatementId, type VoteRequest } from '@wardkeep/protocol';
+import { ballotsOf, type StatementId, type VoteRequest } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ProtocolError, verifyVouch, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
+import { ProtocolError, verifyVouch, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';

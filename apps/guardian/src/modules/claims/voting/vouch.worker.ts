@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import { findEffectiveVote } from '@wardkeep/protocol';
+import { findEffectiveVote } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';

@@ -5,7 +5,7 @@ import {
   type OnApplicationBootstrap,
   type OnModuleInit,
 } from '@nestjs/common';
-import { ceremonyResponse, encodeBodyWhole, type Guardian, type ProposedConfig } from '@wardkeep/protocol';
+import { ceremonyResponse, encodeBodyWhole, type Guardian, type ProposedConfig } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';

@@ -1,5 +1,10 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { ceremonySignaturesBody, type PreflightResponse, preflightBody, proposalBody } from '@wardkeep/protocol';
+import {
+  ceremonySignaturesBody,
+  type PreflightResponse,
+  preflightBody,
+  proposalBody,
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, BodyLimit, RateLimit, ZodBody } from '../../../platform/http/index.js';
 import { fromInput } from '../../../platform/problem/index.js';

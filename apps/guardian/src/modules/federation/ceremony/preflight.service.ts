@@ -11,7 +11,7 @@ import {
   PROTOCOL_VERSION,
   type ProposedConfig,
   type PeerProbeResult,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';

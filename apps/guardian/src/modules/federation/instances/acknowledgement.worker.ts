@@ -5,7 +5,7 @@ import {
   isProtocolError,
   type Membership,
   verifyInstanceClaim,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

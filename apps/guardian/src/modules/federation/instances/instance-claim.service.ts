@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { isGenerationNear, type Membership, parseEnvelopeOf, signingKeyField } from '@wardkeep/protocol';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { isGenerationNear, type Membership, parseEnvelopeOf, signingKeyField } from '@wardkeep/protocol/internal';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';

@@ -5,7 +5,7 @@ import {
   type ParsedStatement,
   verifyAcknowledgement,
   verifyInstanceClaim,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { federationProblem } from '../../membership/membership-problems.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -5,7 +5,7 @@ import {
   type ClaimInstanceRequest,
   type Membership,
   type NewInstanceView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

@@ -8,7 +8,7 @@ import {
   type InviteView,
   type NewInvite,
   newInvite,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, ZodBody, ZodParam, ZodQuery } from '../../../platform/http/index.js';
 import { InvitesService } from './invites.service.js';
 

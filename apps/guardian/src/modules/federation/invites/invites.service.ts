@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, type Rng } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import {
   type CreatedInvite,
   encodeInvite,
@@ -14,7 +14,7 @@ import {
   type Membership,
   type NewInvite,
   type SigningKeyText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

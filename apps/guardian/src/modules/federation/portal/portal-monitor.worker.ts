@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import type { Rng } from '@wardkeep/crypto';
+import type { Rng } from '@wardkeep/crypto/internal';
 import {
   type Guardian,
   type Membership,
@@ -8,7 +8,7 @@ import {
   portalDigest,
   type PortalFile,
   portalFiles,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

@@ -1,5 +1,5 @@
 import { Controller, Get } from '@nestjs/common';
-import type { PortalResponse } from '@wardkeep/protocol';
+import type { PortalResponse } from '@wardkeep/protocol/internal';
 import { Access } from '../../../platform/http/index.js';
 import { defineProblems } from '../../../platform/problem/index.js';
 import { PortalService } from './portal.service.js';

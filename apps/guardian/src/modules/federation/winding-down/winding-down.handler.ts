@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyWindingDown, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol';
+import { verifyWindingDown, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { type ApplyContext, HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';

@@ -5,7 +5,7 @@ import {
   isWindingDown,
   type Membership,
   type WindingDownView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { defineProblems, requireAllowed } from '../../../platform/problem/index.js';

@@ -9,7 +9,7 @@ import {
   type GuardianStatement,
   type Membership,
   type ParsedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { FederationService } from '../../membership/federation.service.js';

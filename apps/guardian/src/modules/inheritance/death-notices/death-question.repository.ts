@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DEATH_NOTICE_STATUSES } from '@wardkeep/protocol';
+import { DEATH_NOTICE_STATUSES } from '@wardkeep/protocol/internal';
 import { insertIfAbsent, kysely, precompile, selectRows, TABLES } from '../../../platform/database/index.js';
 import type { Reads, RowOf, Tx } from '../../../platform/database/index.js';
 

@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { DEATH_NOTICE_STATUSES, deathNoticeStatus, LIMITS, statementIdField } from '@wardkeep/protocol';
+import { DEATH_NOTICE_STATUSES, deathNoticeStatus, LIMITS, statementIdField } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerDeath } from '../../backups/enrolment/owner-claims.registry.js';

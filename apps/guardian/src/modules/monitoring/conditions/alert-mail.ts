@@ -1,5 +1,5 @@
 // Mail to operators about health conditions. One message covers all changes that were found together.
-import { CONDITIONS } from '@wardkeep/protocol';
+import { CONDITIONS } from '@wardkeep/protocol/internal';
 import type { ConditionChange } from './condition-state.js';
 
 interface AlertContext {

@@ -1,5 +1,5 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { decodeBase64url, type Rng } from '@wardkeep/crypto';
+import { decodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { RNG } from '../../../platform/clock/rng.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -5,7 +5,7 @@ import {
   conditionFinding,
   type ConditionId,
   CONDITIONS,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 
 const MINUTE_MS = 60_000;

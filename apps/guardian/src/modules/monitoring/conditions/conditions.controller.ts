@@ -1,5 +1,5 @@
 import { Controller, Get, Req } from '@nestjs/common';
-import type { ConditionsResponse } from '@wardkeep/protocol';
+import type { ConditionsResponse } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
 import { Access } from '../../../platform/http/index.js';
 import { contextOf } from '../../../platform/http/request-context.js';

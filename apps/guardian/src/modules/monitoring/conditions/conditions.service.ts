@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { CONDITION_IDS, CONDITIONS, type ConditionsResponse, type ConditionView } from '@wardkeep/protocol';
+import { CONDITION_IDS, CONDITIONS, type ConditionsResponse, type ConditionView } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';

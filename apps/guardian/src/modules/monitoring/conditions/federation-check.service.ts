@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type ConditionFinding, type Membership, reshareWaits } from '@wardkeep/protocol';
+import { type ConditionFinding, type Membership, reshareWaits } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { SOFTWARE_VERSION } from '../../membership/software-version.js';

@@ -1,5 +1,5 @@
 // Derives the conditions about other guardians from the last probe of each.
-import { type ConditionFinding, type FederationSize, LIMITS } from '@wardkeep/protocol';
+import { type ConditionFinding, type FederationSize, LIMITS } from '@wardkeep/protocol/internal';
 import { finding, type Observations } from './condition-state.js';
 
 /** Guardians reject each other's requests beyond this difference. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ConditionFinding, Membership } from '@wardkeep/protocol';
+import type { ConditionFinding, Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

@@ -1,4 +1,4 @@
-import { BACKUP_STATUSES, CLAIM_STATUSES } from '@wardkeep/protocol';
+import { BACKUP_STATUSES, CLAIM_STATUSES } from '@wardkeep/protocol/internal';
 import { countRows, kysely, type Reads } from '../../../platform/database/index.js';
 import type { Sample } from './gauges.js';
 

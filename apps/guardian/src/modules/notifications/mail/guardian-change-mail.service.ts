@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { changeNotificationsBody, type ChangeNotificationsStatus } from '@wardkeep/protocol';
+import { changeNotificationsBody, type ChangeNotificationsStatus } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, ZodBody } from '../../../platform/http/index.js';
 import { MailTurnService } from './mail-turn.service.js';

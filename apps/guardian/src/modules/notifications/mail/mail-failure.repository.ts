@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MAIL_QUEUES, type MailQueueName } from '@wardkeep/protocol';
+import { MAIL_QUEUES, type MailQueueName } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Tx } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

@@ -4,7 +4,7 @@ import {
   type ChangeNotificationsStatus,
   hasGuardian,
   type Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';

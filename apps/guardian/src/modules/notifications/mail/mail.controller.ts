@@ -6,7 +6,7 @@ import {
   type MailTestResponse,
   type MailTestRequest,
   mailTestRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../../platform/http/index.js';
 import { MailService } from './mail.service.js';
 

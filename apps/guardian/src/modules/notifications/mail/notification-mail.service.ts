@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256 } from '@wardkeep/crypto/internal';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { type Delivery, OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { DeliveryResultService } from '../queue/delivery-result.service.js';

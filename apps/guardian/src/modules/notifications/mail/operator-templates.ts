@@ -1,5 +1,5 @@
 // Mail to operators. It names no owner or claimant, because mail is not confidential.
-import { CASE_TASKS, type CaseTaskKind } from '@wardkeep/protocol';
+import { CASE_TASKS, type CaseTaskKind } from '@wardkeep/protocol/internal';
 
 /**
  * The admin page for each reason. No link has a claim id, which would reveal the verification words. `signatures` is for

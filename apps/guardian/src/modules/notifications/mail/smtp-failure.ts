@@ -1,5 +1,5 @@
 // Classifies and describes the errors that nodemailer throws.
-import { plainText } from '@wardkeep/protocol';
+import { plainText } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 
 /** Longest description that is stored or shown, in characters. */

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { domainToASCII, domainToUnicode } from 'node:url';
 import { Inject, Injectable } from '@nestjs/common';
-import { parseMailSender } from '@wardkeep/protocol';
+import { parseMailSender } from '@wardkeep/protocol/internal';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
 import { describeFailure, isMailboxRejection, isSyntaxRejection } from './smtp-failure.js';

@@ -1,5 +1,5 @@
 // Mail to owners, the people they named, and claimants. Mail is not confidential, so it names only guardians and has no secret.
-import type { ClaimantStep, ClaimKind } from '@wardkeep/protocol';
+import type { ClaimantStep, ClaimKind } from '@wardkeep/protocol/internal';
 import { claimantEn, type ClaimantMessages } from './messages/claimant.en.js';
 import { claimantEs } from './messages/claimant.es.js';
 import { en, type Messages } from './messages/en.js';

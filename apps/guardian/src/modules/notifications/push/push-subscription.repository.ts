@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { kysely, type Reads, type Tx, upsert } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 

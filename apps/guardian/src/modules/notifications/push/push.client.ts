@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { type Delivery, OutboxService, RetryLaterError } from '../../../platform/outbox/outbox.service.js';

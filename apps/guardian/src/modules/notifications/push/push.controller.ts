@@ -1,5 +1,5 @@
 import { Controller, Get } from '@nestjs/common';
-import type { PushKeyResponse } from '@wardkeep/protocol';
+import type { PushKeyResponse } from '@wardkeep/protocol/internal';
 import { Access } from '../../../platform/http/index.js';
 import { VapidService } from './vapid.service.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,4 +1,10 @@
-import { type ClaimantFacts, type ClaimantItem, effectiveHolds, isFinalClaimStatus, LIMITS } from '@wardkeep/protocol';
+import {
+  type ClaimantFacts,
+  type ClaimantItem,
+  effectiveHolds,
+  isFinalClaimStatus,
+  LIMITS,
+} from '@wardkeep/protocol/internal';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
 import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { utf8 } from '@wardkeep/crypto';
-import { findClaimantStep } from '@wardkeep/protocol';
+import { utf8 } from '@wardkeep/crypto/internal';
+import { findClaimantStep } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Membership, SealedConfig } from '@wardkeep/protocol';
+import type { Membership, SealedConfig } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CLAIM_NOTIFICATION_EVENTS, DEATH_NOTICE_STATUSES, type Reminder } from '@wardkeep/protocol';
+import { CLAIM_NOTIFICATION_EVENTS, DEATH_NOTICE_STATUSES, type Reminder } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { insertIfAbsent, kysely, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tables, Tx } from '../../../platform/database/index.js';

@@ -1,5 +1,5 @@
 // Parsers for the outbox payloads of notifications.
-import { fromUtf8 } from '@wardkeep/crypto';
+import { fromUtf8 } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { NOTIFICATION_EVENTS } from './notification.repository.js';
 import { ROLES } from './recipients.service.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, utf8 } from '@wardkeep/crypto';
-import { findOwnerMail, policiesForHeirs, type Plan } from '@wardkeep/protocol';
+import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
+import { findOwnerMail, policiesForHeirs, type Plan } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

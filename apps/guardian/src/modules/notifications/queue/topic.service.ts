@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type ClaimKind, LIMITS, type Membership } from '@wardkeep/protocol';
+import { type ClaimKind, LIMITS, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

@@ -1,7 +1,7 @@
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import {

@@ -1,5 +1,10 @@
 import { Controller, Get, HttpCode, Post, Put } from '@nestjs/common';
-import { type WebhookResponse, type WebhookRequest, webhookRequest, type WebhookSetResponse } from '@wardkeep/protocol';
+import {
+  type WebhookResponse,
+  type WebhookRequest,
+  webhookRequest,
+  type WebhookSetResponse,
+} from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, ZodBody } from '../../../platform/http/index.js';
 import { WebhookService } from './webhook.service.js';
 

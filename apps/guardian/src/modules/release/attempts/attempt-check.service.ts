@@ -5,7 +5,7 @@ import {
   verifyAttemptRequest,
   type AttemptFields,
   type Membership,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';

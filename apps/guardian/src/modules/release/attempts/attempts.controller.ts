@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { evaluateBody, PUBLIC_ROUTES, ticketBody, type EvaluateBody } from '@wardkeep/protocol';
+import { evaluateBody, PUBLIC_ROUTES, ticketBody, type EvaluateBody } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, BodyLimit, ZodBody } from '../../../platform/http/index.js';
 import { EvaluationService } from './evaluation.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url, parsePoint } from '@wardkeep/crypto';
+import { decodeBase64url, parsePoint } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   highestAttempt,
@@ -10,7 +10,7 @@ import {
   type EvaluateBody,
   type GuardianStatement,
   type TicketQuorum,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';

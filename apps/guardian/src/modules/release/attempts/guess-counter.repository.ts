@@ -1,7 +1,7 @@
 // Guess counters and successful attempts. A counter only rises, and only by a compare-and-set whose row count is checked
 // (`spend`). That is what enforces the guess limit.
 import { Injectable } from '@nestjs/common';
-import { type AttemptFields, type Path, PATHS, statementIdField } from '@wardkeep/protocol';
+import { type AttemptFields, type Path, PATHS, statementIdField } from '@wardkeep/protocol/internal';
 import {
   countRows,
   insertIfAbsent,

@@ -15,7 +15,7 @@ import {
   type AttemptFields,
   type Path,
   type Ticket,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import type { BackupSnapshot } from '../../claims/status/claim-snapshot.js';

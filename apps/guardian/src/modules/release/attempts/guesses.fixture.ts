@@ -1,6 +1,6 @@
 // What a claimant and the other guardians say about guesses in tests of attempts.
-import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
-import { alphaDigestOf, type AttemptFields, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
+import { alphaDigestOf, type AttemptFields, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { findRow } from '../../../testing/tables.js';
 

@@ -1,6 +1,6 @@
 import { Injectable, Inject } from '@nestjs/common';
-import { type Rng, type PointBytes, commitmentAt, evaluate, encodeBase64url } from '@wardkeep/crypto';
-import type { AttemptFields, GuardianStatement } from '@wardkeep/protocol';
+import { type Rng, type PointBytes, commitmentAt, evaluate, encodeBase64url } from '@wardkeep/crypto/internal';
+import type { AttemptFields, GuardianStatement } from '@wardkeep/protocol/internal';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/index.js';
 import { wipeParts } from '../../backups/storage/parts-at-rest.js';

@@ -6,7 +6,7 @@ import {
   type GuardianStatement,
   type Membership,
   type ParsedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { claimProblem } from '../../claims/claim-problems.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';

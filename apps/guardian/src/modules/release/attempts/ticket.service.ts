@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { decideTicket, ticketQuotaDecision, guessesLeft, highestAttempt, type AttemptFields } from '@wardkeep/protocol';
+import {
+  decideTicket,
+  ticketQuotaDecision,
+  guessesLeft,
+  highestAttempt,
+  type AttemptFields,
+} from '@wardkeep/protocol/internal';
 import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
 import { BackupPartRepository } from '../../backups/storage/backup-part.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type ReleaseRequest, sealedDigest } from '@wardkeep/protocol';
+import { type ReleaseRequest, sealedDigest } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { together, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { verifyReleaseRequest, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol';
+import { verifyReleaseRequest, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { claimProblem } from '../../claims/claim-problems.js';

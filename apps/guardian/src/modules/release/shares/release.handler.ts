@@ -4,7 +4,7 @@ import {
   type GuardianStatement,
   type Membership,
   type ParsedStatement,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { claimProblem } from '../../claims/claim-problems.js';

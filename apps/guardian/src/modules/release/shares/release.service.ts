@@ -1,5 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelopeOf, sealReleasedParts, verifyReleaseRequest, type ReleaseResponse } from '@wardkeep/protocol';
+import {
+  parseEnvelopeOf,
+  sealReleasedParts,
+  verifyReleaseRequest,
+  type ReleaseResponse,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';

@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post, type StreamableFile } from '@nestjs/common';
-import { PUBLIC_ROUTES, releaseBody, type ReleaseResponse } from '@wardkeep/protocol';
+import { PUBLIC_ROUTES, releaseBody, type ReleaseResponse } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, framedResponse, ZodBody } from '../../../platform/http/index.js';
 import { ReleaseService } from './release.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LIMITS } from '@wardkeep/protocol';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { BackupRepository, type VersionRow } from '../../backups/storage/backup.repository.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';

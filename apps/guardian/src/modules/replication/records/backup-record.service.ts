@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelopeOf, statementOf } from '@wardkeep/protocol';
+import { parseEnvelopeOf, statementOf } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import type { PlanKeyRow } from '../../backups/policies/plan-key.repository.js';

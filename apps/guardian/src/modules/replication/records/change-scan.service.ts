@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { RecordChanges } from '@wardkeep/protocol';
+import type { RecordChanges } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

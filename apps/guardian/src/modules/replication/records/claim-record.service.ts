@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type FederationSize, isFinalClaimStatus, type ReportedStatus, statementOf } from '@wardkeep/protocol';
+import { type FederationSize, isFinalClaimStatus, type ReportedStatus, statementOf } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { ClaimRepository } from '../../claims/claim.repository.js';
 import { EvidenceRepository } from '../../claims/evidence/evidence.repository.js';

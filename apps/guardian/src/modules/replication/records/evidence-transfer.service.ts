@@ -1,6 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { concatBytes, decodeBase64url, encodeBase64url } from '@wardkeep/crypto';
-import { evidenceDigest, type EvidenceCopy, evidenceCopy, isFinalClaimStatus, ProtocolError } from '@wardkeep/protocol';
+import { concatBytes, decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
+import {
+  evidenceDigest,
+  type EvidenceCopy,
+  evidenceCopy,
+  isFinalClaimStatus,
+  ProtocolError,
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { DiskCapacityService } from '../../../platform/health/disk-capacity.service.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -5,7 +5,7 @@ import {
   type RecordSubject,
   signingKeyField,
   statementIdField,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { isLive } from '../../backups/storage/backup-rows.js';

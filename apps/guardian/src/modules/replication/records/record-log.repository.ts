@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { StatementType } from '@wardkeep/protocol';
+import type { StatementType } from '@wardkeep/protocol/internal';
 import { kysely, type Reads, type RowOf, selectRows } from '../../../platform/database/index.js';
 import { LIVE_STATUSES } from '../../backups/storage/backup-rows.js';
 

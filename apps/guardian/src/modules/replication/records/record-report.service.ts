@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import {
   backupIdField,
   type RecordChanges,
@@ -9,7 +9,7 @@ import {
   type RecordReports as ReportPage,
   reportSigningText,
   statementIdField,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { PlanKeyService } from '../../backups/policies/plan-key.service.js';

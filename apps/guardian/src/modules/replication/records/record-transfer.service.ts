@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { Injectable } from '@nestjs/common';
-import { type GuardianIndex, parseGuardianIndex } from '@wardkeep/protocol';
+import { type GuardianIndex, parseGuardianIndex } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { TaskGroup } from '../../../platform/tasks/task-group.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';

@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { type EvidenceCopy, evidenceCopyBody, recordChangesBody, recordReportsBody } from '@wardkeep/protocol';
+import { type EvidenceCopy, evidenceCopyBody, recordChangesBody, recordReportsBody } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, Caller, ZodBody } from '../../../platform/http/index.js';
 import type { PeerCaller } from '../../peers/peer-auth.service.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, type Rng, utf8, verifyEd25519 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, type Rng, utf8, verifyEd25519 } from '@wardkeep/crypto/internal';
 import {
   getGuardian,
   type HistoryReport,
@@ -14,7 +14,7 @@ import {
   reportSigningText,
   type SealedConfig,
   signedReport,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { RNG } from '../../../platform/clock/rng.js';
 import { FederationService } from '../../membership/federation.service.js';

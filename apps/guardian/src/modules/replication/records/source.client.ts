@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { CryptoError } from '@wardkeep/crypto';
-import { isProtocolError, parseGuardianIndex, type SourceProblem } from '@wardkeep/protocol';
+import { CryptoError } from '@wardkeep/crypto/internal';
+import { isProtocolError, parseGuardianIndex, type SourceProblem } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isProtocolError, parseEnvelope, parseEnvelopeOf, verifyVeto } from '@wardkeep/protocol';
+import { isProtocolError, parseEnvelope, parseEnvelopeOf, verifyVeto } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';

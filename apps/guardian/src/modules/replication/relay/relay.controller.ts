@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { parseEnvelope, type PeerStatement, PUBLIC_ROUTES, submitStatementsRequest } from '@wardkeep/protocol';
+import { parseEnvelope, type PeerStatement, PUBLIC_ROUTES, submitStatementsRequest } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, BodyLimit, Subscriber, ZodBody } from '../../../platform/http/index.js';
 import { fromInput, ProblemError } from '../../../platform/problem/index.js';

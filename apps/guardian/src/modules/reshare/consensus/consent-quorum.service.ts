@@ -5,7 +5,7 @@ import {
   reshareConsentResponse,
   type ReshareRecord,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { PeerClient } from '../../peers/peer.client.js';
 import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
 import { ConsentService } from '../state/consent.service.js';

@@ -7,7 +7,7 @@ import {
   requireCompleteCourse,
   type StatementId,
   parseGuardianIndex,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { ReshareContentService } from '../state/reshare-content.service.js';
 
 /** Ids per page of a freeze list. A page must fit into one peer response. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReshareRecord } from '@wardkeep/protocol';
+import type { ReshareRecord } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FreezeService } from '../../membership/freeze.service.js';

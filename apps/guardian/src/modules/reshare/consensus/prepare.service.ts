@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, leafHash, MerkleTree } from '@wardkeep/crypto';
+import { encodeBase64url, leafHash, MerkleTree } from '@wardkeep/crypto/internal';
 import {
   certifyPartText,
   epochPartBytes,
@@ -7,7 +7,7 @@ import {
   type ReshareRecord,
   type SealedConfig,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { EpochPartRepository } from '../../backups/storage/epoch-part.repository.js';
 import { FederationService } from '../../membership/federation.service.js';

@@ -6,7 +6,7 @@ import {
   type KnownBackup,
   type ReshareRecord,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { TaskGroup } from '../../../platform/tasks/task-group.js';

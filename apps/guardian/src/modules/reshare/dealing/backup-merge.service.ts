@@ -8,7 +8,7 @@ import {
   parseGuardianIndex,
   type ParsedStatement,
   readCommit,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
-import { CryptoError } from '@wardkeep/crypto';
+import { CryptoError } from '@wardkeep/crypto/internal';
 import {
   type Batch,
   type BatchRecord,
@@ -18,7 +18,7 @@ import {
   type StatementId,
   verifyEpochPart,
   verifyManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

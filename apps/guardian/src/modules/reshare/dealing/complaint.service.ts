@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   answerComplaint,
   type Batch,
@@ -14,7 +14,7 @@ import {
   type VerifiedDealing,
   type StatementId,
   verifyDealing,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { DisputeService } from '../state/dispute.service.js';
 import { ReshareContentRepository } from '../state/reshare-content.repository.js';
 import { nameOf, ReshareContentService } from '../state/reshare-content.service.js';

@@ -1,6 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { type BatchRecord, dealBatch, type ReshareRecord, type SealedConfig, sealedDigest } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import {
+  type BatchRecord,
+  dealBatch,
+  type ReshareRecord,
+  type SealedConfig,
+  sealedDigest,
+} from '@wardkeep/protocol/internal';
 import { batchOf, BatchReaderService } from './batch-reader.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
 import { ReshareContentRepository } from '../state/reshare-content.repository.js';

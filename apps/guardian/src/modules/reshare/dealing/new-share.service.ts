@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { equalBytes, canonicalize, encodeBase64url, sha256 } from '@wardkeep/crypto';
+import { equalBytes, canonicalize, encodeBase64url, sha256 } from '@wardkeep/crypto/internal';
 import {
   type Batch,
   type Parcel,
@@ -8,7 +8,7 @@ import {
   type Path,
   prepareBackup,
   epochPartBytes,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

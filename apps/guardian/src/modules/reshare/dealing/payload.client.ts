@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { concatBytes, decodeBase64url } from '@wardkeep/crypto';
+import { concatBytes, decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   parseGuardianIndex,
   payloadPieceResponse,
   requirePayload,
   type SealedConfig,
   type VerifiedManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { PAYLOAD_PIECE } from '../../backups/enrolment/backup-copy.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';

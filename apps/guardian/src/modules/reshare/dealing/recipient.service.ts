@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url } from '@wardkeep/crypto';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type Batch,
   type BatchRecord,
@@ -15,7 +15,7 @@ import {
   type StatementId,
   verifyDealing,
   parseGuardianIndex,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { ReshareBatchRepository } from '../state/reshare-batch.repository.js';

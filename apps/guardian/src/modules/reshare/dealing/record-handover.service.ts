@@ -7,7 +7,7 @@ import {
   type ReshareRecord,
   type StatementId,
   type ReshareView,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { DetailsTransferService } from '../../claims/identity/details-transfer.service.js';

@@ -8,7 +8,7 @@ import {
   type ReshareRecord,
   type ReshareView,
   parseGuardianIndex,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { NodeClient } from '../../peers/node.client.js';

@@ -7,7 +7,7 @@ import {
   type StatementId,
   signingKeyField,
   parseGuardianIndex,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type CardBundle,
   encodeBodyWhole,
@@ -13,7 +13,7 @@ import {
   proposeSuccessor,
   type ProposedSuccessor,
   cosignConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

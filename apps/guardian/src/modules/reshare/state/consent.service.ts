@@ -10,7 +10,7 @@ import {
   shortfallOf,
   type UndealtBackup,
   parseGuardianIndex,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
   type GuardianIndex,
   isReshareType,
@@ -10,7 +10,7 @@ import {
   type ReshareView,
   type StatementId,
   fingerprintOf,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import type { ReshareRecord } from '@wardkeep/protocol';
+import type { ReshareRecord } from '@wardkeep/protocol/internal';
 import { UrlAnnouncementHandler } from '../../federation/url-announcement.handler.js';
 import { ParkedStatementService } from '../../replication/parked-statement.service.js';
 import { ReshareRecordService } from './reshare-record.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { StatementId } from '@wardkeep/protocol';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { kysely, type Reads, selectRows, type Tx } from '../../../platform/database/index.js';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
-import { reshareContentResponse } from '@wardkeep/protocol';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { reshareContentResponse } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { PeerClient } from '../../peers/peer.client.js';
 import { isPeerFailure } from '../../peers/transport.js';

@@ -10,7 +10,7 @@ import {
   type StatementId,
   type StatementType,
   STATEMENT_SCHEMAS,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { defineProblems } from '../../../platform/problem/index.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';

@@ -5,7 +5,7 @@ import {
   type GuardianStatement,
   type ReshareType,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';

@@ -7,7 +7,7 @@ import {
   type ReshareType,
   verifyGuardianStatement,
   verifyReshareProposal,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { FederationService } from '../../membership/federation.service.js';
 import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
 import { ReshareRecordService } from './reshare-record.service.js';

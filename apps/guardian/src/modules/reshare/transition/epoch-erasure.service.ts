@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReshareRecord, SealedConfig, StatementId } from '@wardkeep/protocol';
+import type { ReshareRecord, SealedConfig, StatementId } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { BackupPartRepository } from '../../backups/storage/backup-part.repository.js';

@@ -7,7 +7,7 @@ import {
   reshareChoice,
   type ReshareChoice,
   nextEpochKeysBody,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import {
   Access,

@@ -1,5 +1,5 @@
 import { Injectable, Inject } from '@nestjs/common';
-import type { SealedConfig } from '@wardkeep/protocol';
+import type { SealedConfig } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReshareAction, ReshareRecord } from '@wardkeep/protocol';
+import type { ReshareAction, ReshareRecord } from '@wardkeep/protocol/internal';
 import { RecordHandoverService } from '../dealing/record-handover.service.js';
 import { ReshareRecordService } from '../state/reshare-record.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';

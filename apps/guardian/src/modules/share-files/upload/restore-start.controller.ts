@@ -1,5 +1,5 @@
 import { Controller, Post } from '@nestjs/common';
-import { type RestoreRequest, restoreRequest } from '@wardkeep/protocol';
+import { type RestoreRequest, restoreRequest } from '@wardkeep/protocol/internal';
 import { Access, AuthenticationService, RateLimit, RequireToken, ZodBody } from '../../../platform/http/index.js';
 import { SetupService } from '../../auth/setup.service.js';
 import { RestoreUploadService } from './restore-upload.service.js';

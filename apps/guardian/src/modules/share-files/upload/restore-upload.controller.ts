@@ -1,5 +1,5 @@
 import { Controller, Delete, Get, HttpCode, Put } from '@nestjs/common';
-import { RESTORE_PIECE_BYTES, type RestorePiece, restorePiece, type RestoreStatus } from '@wardkeep/protocol';
+import { RESTORE_PIECE_BYTES, type RestorePiece, restorePiece, type RestoreStatus } from '@wardkeep/protocol/internal';
 import {
   Access,
   AuthenticationService,

@@ -1,5 +1,10 @@
-import { encodeBase64url, equalBytes, type Rng, sha256, utf8 } from '@wardkeep/crypto';
-import { isProtocolError, type RestoreRequest, type RestoreResult, type RestoreStatus } from '@wardkeep/protocol';
+import { encodeBase64url, equalBytes, type Rng, sha256, utf8 } from '@wardkeep/crypto/internal';
+import {
+  isProtocolError,
+  type RestoreRequest,
+  type RestoreResult,
+  type RestoreStatus,
+} from '@wardkeep/protocol/internal';
 import type { Log } from '../../../platform/logging/logger.js';
 import { problem, ProblemError } from '../../../platform/problem/index.js';
 import { StartError } from '../../../platform/start-error.js';

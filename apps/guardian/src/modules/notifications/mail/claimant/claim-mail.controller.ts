@@ -1,5 +1,5 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { claimMailBody, type ClaimMailResponse } from '@wardkeep/protocol';
+import { claimMailBody, type ClaimMailResponse } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, ZodBody } from '../../../../platform/http/index.js';
 import { ClaimantTurnService } from './claimant-turn.service.js';

@@ -8,7 +8,7 @@ import {
   findClaimantStep,
   parseClaimContact,
   withPeerProgress,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../../platform/clock/clock.js';
 import { Database } from '../../../../platform/database/index.js';
 import { ClaimIdentityService } from '../../../claims/identity/claim-identity.service.js';

@@ -1,0 +1,119 @@
+/** The public API under its current names. New internals go into `internal.ts`. */
+
+// Context and device state
+export { clientContext, systemClock, type ClientContext, type Clock, type RetryPolicy } from './internal/context.js';
+export type { ProgressEvent, ProgressListener, ProgressStep } from './internal/progress.js';
+export {
+  fetchTransport,
+  TransportError,
+  type GuardianTransport,
+  type TransferWatch,
+  type TransportRequest,
+  type TransportResponse,
+} from './internal/transport.js';
+export { changeState, memoryStore, readState, type DeviceStore } from './internal/state/store.js';
+export type { DeviceState, FederationState } from './internal/state/device-state.js';
+export type {
+  StoredAttempt,
+  StoredClaim,
+  StoredDocument,
+  StoredEvidenceList,
+  StoredJoin,
+} from './internal/state/claim-state.js';
+export type { StoredBackup, StoredEnrolment, StoredOwner, StoredVaultShare } from './internal/state/enrolment-state.js';
+export { exportPlainState, exportState, importState } from './export-state.js';
+
+// Errors and outcomes
+export { CLIENT_ERROR_CODES } from './internal/error-codes.js';
+export {
+  ClaimClosedError,
+  FederationSplitError,
+  InputError,
+  NotApprovedError,
+  PathLockedError,
+  SeveralVersionsError,
+  TooFewGuardiansError,
+  WrongMemorableError,
+  type ClaimableVersion,
+} from './internal/errors.js';
+export {
+  ClientError,
+  InvalidAnswerError,
+  MovedError,
+  RefusedError,
+  UnreachableError,
+} from './internal/guardian-errors.js';
+export type { OkOutcome, Outcome, OutcomeKind } from './internal/outcome.js';
+export type { GuardianOutcome } from './internal/rejections.js';
+
+// Federations, for every role
+export { findFedimintInvite, type FedimintMeta } from './fedimint-invite.js';
+export { findFederation } from './find-federation.js';
+export { earlierFingerprints, findFingerprint, type EpochFingerprint } from './fingerprints.js';
+export { openFederation, type JoinedFederation } from './internal/federation.js';
+export { GuardianApi, type RequestOptions } from './internal/guardian-api.js';
+export { inviteVia } from './invite-via.js';
+export { join } from './join.js';
+export { refreshFederation } from './refresh-federation.js';
+
+// Secret phrases, for owners and executors
+export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from './secret-phrase.js';
+
+// Owners
+export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
+export { changePolicy, type PolicyChange } from './owner/change-policy.js';
+export { checkIn, type CheckInResult } from './owner/check-in.js';
+export { checkUp } from './owner/check-up.js';
+export type {
+  AttendedRestores,
+  BackupHealth,
+  CheckUpResult,
+  DeathReport,
+  EpochTransition,
+  HoldingStatus,
+  TakeOver,
+} from './owner/check-up/result.js';
+export { confirmMail, mailOf, type OwnMail } from './owner/confirm-mail.js';
+export { deleteBackup, type DeletionResult } from './owner/delete-backup.js';
+export { dropEnrolment } from './owner/drop-enrolment.js';
+export { enrol, type EnrolRequest } from './owner/enrol.js';
+export type { InheritanceToEnrol, VersionToEnrol } from './owner/enrolment/seal-version.js';
+export type { EnrolmentResult } from './owner/enrolment/stage-and-commit.js';
+export { fetchPolicy, type FetchedPolicy } from './owner/fetch-policy.js';
+export {
+  inspectVaultShares,
+  type InspectVaultSharesInput,
+  type SecretToEnrol,
+  type VaultShareConflict,
+  type VaultShareInspection,
+} from './owner/inspect-vault-shares.js';
+export { joinAndEnrol } from './owner/join-and-enrol.js';
+export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
+export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
+export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
+export { resumeEnrolment } from './owner/resume-enrolment.js';
+export { rotate, type RotateRequest } from './owner/rotate.js';
+export { toLabel, withExtension } from './owner/secret-label.js';
+export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
+export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
+export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
+export { veto, type VetoInput } from './owner/veto.js';
+
+// Claimants: an owner on a new device, or the executor who opens an inheritance claim
+export { addEvidence, type AddEvidenceInput } from './claimant/add-evidence.js';
+export { claimStatus, type ClaimedBackupStatus, type ClaimStatusReport } from './claimant/claim-status.js';
+export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summary.js';
+export type { DocumentInput, DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
+export type { HeirsBackupStatus, JoinedHeir } from './claimant/claim/heirs-status.js';
+export { dropClaim } from './claimant/drop-claim.js';
+export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/open-claim.js';
+export { recover, type Recovered, type RecoverInput } from './claimant/recover.js';
+export { recallGuess, type RecalledGuess, type RecallGuessInput } from './claimant/recall-guess.js';
+export { openItems, type InheritedItem, type OpenedItems, type OpenItemsInput } from './executor/open-items.js';
+export type { Ownership } from './claimant/recovery/take-over.js';
+export { sendEvidence } from './claimant/send-evidence.js';
+export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';
+
+// Executors who join an open inheritance claim
+export { joinClaim, type ClaimJoined, type JoinClaimInput } from './executor/join-claim.js';
+export { joinStatus, type JoinStatusReport } from './executor/join-status.js';

@@ -1,0 +1,7 @@
+/**
+ * NOT PUBLIC: the entry point of Wardkeep's own programs, which may change in any release. It has the current functions as
+ * they are written, without compatibility wrappers, and every export that wallets do not need.
+ *
+ * @packageDocumentation
+ */
+export * from './current.js';
