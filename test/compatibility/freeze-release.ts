@@ -20,6 +20,7 @@ import {
   RELEASES_FOLDER,
   type ReleaseSet,
 } from './release-set.js';
+import { readFormats } from './stored-formats.js';
 
 /** Above the ports that tests take and below the ephemeral ones, so that redirecting them disturbs no other connection. */
 const FIRST_PORT = 31_101;
@@ -125,6 +126,7 @@ async function freeze(): Promise<void> {
   const name = commit.slice(0, 8);
   const target = join(RELEASES_FOLDER, name);
   if (existsSync(target)) throw new Error(`${target} exists already: a frozen set is never replaced`);
+  const formats = readFormats(checkout);
   const postgres = findPostgres();
   if (postgres === null)
     throw new Error('PostgreSQL is needed: install it, or name its programs in WARDKEEP_POSTGRES_BIN');
@@ -136,7 +138,7 @@ async function freeze(): Promise<void> {
   } finally {
     await world.close();
   }
-  const releases = [...listReleases(), { name, commit, sha256: digestOf(target) }];
+  const releases = [...listReleases(), { name, commit, sha256: digestOf(target), formats }];
   writeFileSync(RELEASES_FILE, `${JSON.stringify(releases, null, 2)}\n`);
   process.stdout.write(`Wrote ${target}. Commit it together with releases.json.\n`);
 }

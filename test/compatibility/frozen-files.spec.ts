@@ -2,7 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
+import { ROOT } from '#scripts/processes.mjs';
 import { digestOf, filesIn, listReleases, RELEASES_FOLDER } from './release-set.js';
+import { findUnlistedFormats, readFormats } from './stored-formats.js';
 
 describe('the frozen fixtures', () => {
   const releases = listReleases();
@@ -20,5 +22,15 @@ describe('the frozen fixtures', () => {
     const list = ['ls-files', '--cached', '--others', '--exclude-standard'];
     const visible = execFileSync('git', list, { cwd: RELEASES_FOLDER, encoding: 'utf8' });
     expect(visible.trim().split('\n').sort()).toEqual(filesIn(RELEASES_FOLDER));
+  });
+});
+
+describe('the newest frozen set, which `npm run release:fixtures` writes', () => {
+  it('has the current version of every stored format, and the newest migration', () => {
+    expect(readFormats(ROOT)).toEqual(listReleases().at(-1)?.formats);
+  });
+
+  it('is checked against every source file that declares the version of a format', () => {
+    expect(findUnlistedFormats(ROOT)).toEqual([]);
   });
 });

@@ -18,6 +18,8 @@ export interface Release {
   readonly commit: string;
   /** See {@link digestOf}. */
   readonly sha256: string;
+  /** The versions of the formats that it wrote; absent for the first release. See `readFormats`. */
+  readonly formats?: Readonly<Record<string, string>>;
 }
 
 /** A guardian of a set. Its node folder is `nodes/INDEX`. */

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { openKit, parsePaperKit, readKitLines } from '@wardkeep/protocol';
+import { openKit, parsePaperCode, parsePaperKit, readKitLines } from '@wardkeep/protocol';
 import { caseOn } from '../e2e/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { readSecrets } from './programs.js';
@@ -95,6 +95,11 @@ describe.each(listReleases())('the data of release $name', (release) => {
     const { read } = readKitLines(readKitLines(null, first).read, third);
     const kit = parsePaperKit((await openKit(read!)).kit);
     expect(kit).toMatchObject({ note: frozen.set.portal.kitNote, invite: frozen.inviteIn('kit.html') });
+  });
+
+  it('reads the codes of the kit and the letter, which are plain invites before paper code 1', () => {
+    const kinds = ['kit.html', 'letter.html'].map((name) => parsePaperCode(frozen.inviteIn(name)).kind);
+    expect(kinds).toEqual(release.formats === undefined ? [null, null] : ['kit', 'letter']);
   });
 
   it("recovers the portal's backup with the kit from before the reshare", async () => {

@@ -7,6 +7,9 @@ import {
   EARLY_RELEASE,
   findBrokenExports,
   findNewlyRequired,
+  findUnrecordedExports,
+  findUnrecordedLines,
+  getNewestRecord,
   listReleases,
   LISTS,
   readLists,
@@ -43,6 +46,21 @@ describe('when releases are recorded', () => {
   it('never writes over a record, or outside the folder of records', async () => {
     await expect(recordSurface(ROOT, 'ef02b19f')).rejects.toThrow('already recorded');
     await expect(recordSurface(ROOT, '../ef02b19f')).rejects.toThrow('not a release name');
+  });
+});
+
+describe('the newest record, which `npm run release:surface` writes', () => {
+  it('has every public export, with its members and arguments', () => {
+    expect(findUnrecordedExports(getNewestRecord())).toEqual([]);
+  });
+
+  it.each([...LISTS])('has every line of %s.txt', (list) => {
+    expect(findUnrecordedLines(getNewestRecord(), list, current[list])).toEqual([]);
+  });
+
+  it('would be reported as incomplete if it were that of an earlier release', () => {
+    expect(findUnrecordedExports('c13e4993')).toContain('@wardkeep/protocol parsePaperCode');
+    expect(findUnrecordedLines('c13e4993', 'commands', current.commands)).toContain('wardkeep guardian doctor');
   });
 });
 

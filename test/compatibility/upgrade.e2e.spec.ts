@@ -1,16 +1,19 @@
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { ROOT } from '#scripts/processes.mjs';
 import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
 import { approveOn, newIdentity } from '../e2e/claims/people.js';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { buildCommit, hasCommit } from './build-commit.js';
 import { Cli, guardianOf, InProcessCli } from './programs.js';
 import { type FrozenOwner, listReleases } from './release-set.js';
 
 jest.setTimeout(600_000);
+
+const versionOf = (checkout: string): string =>
+  JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')).version;
 
 /** @returns The URL of a module that makes Argon2id cheap in a build that has its own copy of the package. */
 function lightArgon2Of(checkout: string): string {
@@ -28,6 +31,7 @@ for (const { name, commit } of listReleases()) {
 function testUpgradeFrom(commit: string): void {
   let federation: RunningFederation;
   let clients: Record<'old' | 'new', Cli>;
+  let oldVersion: string;
   /** Enrolled and claimed with the old client on old nodes, and recovered last. */
   let early: { owner: FrozenOwner; state: string };
 
@@ -52,6 +56,7 @@ function testUpgradeFrom(commit: string): void {
   beforeAll(async () => {
     if (!hasCommit(commit)) throw new Error(`this clone lacks commit ${commit}: git fetch --unshallow`);
     const release = await buildCommit(commit);
+    oldVersion = versionOf(release);
     const preload = lightArgon2Of(release);
     const environment = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${preload}` };
     // Three of three, so that no operation succeeds without both the old and the new nodes.
@@ -86,6 +91,16 @@ function testUpgradeFrom(commit: string): void {
       const state = await claim(cli, owner);
       expect(await cli.recover(state, owner.memorable)).toEqual(owner.secrets);
       expect((await cli.run('check-up', '--state', state)).backups).toMatchObject([{ backupVersion: 2, healthy: 3 }]);
+    });
+
+    it("shows the first guardian's operator which peers have upgraded", async () => {
+      const expected = [2, 3].map((index) => (index <= upgraded ? versionOf(ROOT) : oldVersion));
+      const shown = await waitFor('the versions of the peers', async () => {
+        const { peers } = await federation.at(1).get('/admin/v1/federation');
+        const versions = peers.map((peer: { softwareVersion: string }) => peer.softwareVersion);
+        return versions.join() === expected.join() && versions;
+      });
+      expect(shown).toEqual(expected);
     });
 
     it('goes on counting the guesses of a claim from before the upgrade', async () => {

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type ts from 'typescript';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { readCommands } from './commands.js';
@@ -20,6 +21,9 @@ export const LISTS = ['commands', 'json', 'routes', 'environment'] as const;
 export type Lists = Readonly<Record<(typeof LISTS)[number] | 'required', readonly string[]>>;
 
 const sorted = (lines: readonly string[]): string[] => [...new Set(lines)].sort();
+
+const beginsAnother = (line: string, lines: readonly string[]): boolean =>
+  lines.some((other) => other.startsWith(line) && ['.', ':', '['].includes(other.charAt(line.length)));
 
 /** Reads the lists from a built checkout. */
 export async function readLists(checkout: string): Promise<Lists> {
@@ -53,14 +57,12 @@ function readEnvironment(checkout: string): string[] {
  * @returns the new folder
  */
 export async function recordSurface(checkout: string, name: string): Promise<string> {
-  if (!/^\w[\w.-]*$/.test(name)) throw new Error(`"${name}" is not a release name: use a commit or a version`);
+  if (!/^\w[\w.-]*$/.test(name)) throw new Error(`"${name}" is not a release name: use a version or a commit`);
   const folder = join(SURFACES, name);
   if (existsSync(folder)) throw new Error(`the surface of ${name} is already recorded, and a record never changes`);
   const lists = await readLists(checkout);
   // A line that only begins longer ones says nothing more than they do.
-  const fields = lists.json.filter(
-    (line) => !lists.json.some((other) => ['.', ':', '['].some((next) => other.startsWith(line + next))),
-  );
+  const fields = lists.json.filter((line) => !beginsAnother(line, lists.json));
   const files = {
     'entry-points.txt': Object.entries(readEntryPoints(checkout))
       .map((entry) => `${entry.join(' ')}\n`)
@@ -81,11 +83,26 @@ export async function recordSurface(checkout: string, name: string): Promise<str
 /** The names of all recorded releases. */
 export const listReleases = (): string[] => readdirSync(SURFACES).filter((name) => !name.startsWith('.'));
 
+/** The record of the highest version. Those named after a commit are older than all of them. */
+export function getNewestRecord(): string {
+  const versions = listReleases().filter((name) => /^\d+\.\d+\.\d+$/.test(name));
+  const newest = versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1);
+  if (newest === undefined) throw new Error('no version is recorded: run `npm run release:surface`');
+  return newest;
+}
+
 const readRecord = (release: string, file: string): string => readFileSync(join(SURFACES, release, file), 'utf8');
 
 /** The lines of a recorded list. */
 export const readRecordedList = (release: string, list: string): string[] =>
   readRecord(release, `${list}.txt`).trimEnd().split('\n');
+
+/** The lines of a current list that a release's record lacks. */
+export function findUnrecordedLines(release: string, list: string, lines: readonly string[]): string[] {
+  const recorded = readRecordedList(release, list);
+  const known = new Set(recorded);
+  return lines.filter((line) => !known.has(line) && !(list === 'json' && beginsAnother(line, recorded)));
+}
 
 /** The flags in `required` that a call written against a release may lack. Commands that are new since then are left out. */
 export function findNewlyRequired(release: string, required: readonly string[]): string[] {
@@ -93,20 +110,37 @@ export function findNewlyRequired(release: string, required: readonly string[]):
   return required.filter((line) => commands.includes(line.replace(/ --\S+$/, '')) && !before.includes(line));
 }
 
-/** The exports of a release that this checkout lacks or has changed incompatibly, with the entry point of each. */
-export function findBrokenExports(release: string): (BrokenExport & { readonly entry: string })[] {
+type EntryPoints = Readonly<Record<string, string | undefined>>;
+type BrokenEntryExport = BrokenExport & { readonly entry: string };
+
+/** One program with the declarations of a release and of this checkout, and the entry points of each as absolute paths. */
+function loadWithRecord(release: string): { program: ts.Program; recorded: EntryPoints; current: EntryPoints } {
   // Inside the checkout, so that `zod` resolves to the same files for both versions.
   const folder = join(SURFACES, release);
   const frozen = PACKAGES.flatMap((name) => [...unbundleDeclarations(readRecord(release, `${name}.d.txt`), folder)]);
-  const current = readEntryPoints(ROOT);
-  const program = createProgram(
-    Object.values(current).map((path) => join(ROOT, path)),
-    new Map(frozen),
-  );
-  return readRecordedList(release, 'entry-points').flatMap((line) => {
-    const [entry = '', oldPath = ''] = line.split(' ');
-    const nowPath = current[entry];
-    if (nowPath === undefined) return [{ entry, name: '*', breaks: [': entry point removed'] }];
-    return compareExports(program, join(folder, oldPath), join(ROOT, nowPath)).map((broken) => ({ entry, ...broken }));
+  const below = (root: string, entries: string[][]): Record<string, string> =>
+    Object.fromEntries(entries.map(([entry = '', path = '']) => [entry, join(root, path)]));
+  const lines = readRecordedList(release, 'entry-points').map((line) => line.split(' '));
+  const current = below(ROOT, Object.entries(readEntryPoints(ROOT)));
+  return { program: createProgram(Object.values(current), new Map(frozen)), recorded: below(folder, lines), current };
+}
+
+function compareEntryPoints(program: ts.Program, wanted: EntryPoints, offered: EntryPoints): BrokenEntryExport[] {
+  return Object.entries(wanted).flatMap(([entry, path = '']) => {
+    const other = offered[entry];
+    if (other === undefined) return [{ entry, name: '*', breaks: [': entry point removed'] }];
+    return compareExports(program, path, other).map((broken) => ({ entry, ...broken }));
   });
+}
+
+/** The exports of a release that this checkout lacks or has changed incompatibly, with the entry point of each. */
+export function findBrokenExports(release: string): BrokenEntryExport[] {
+  const { program, recorded, current } = loadWithRecord(release);
+  return compareEntryPoints(program, recorded, current);
+}
+
+/** The exports of this checkout that a release's record lacks, or that have gained a member, an argument or a value since. */
+export function findUnrecordedExports(release: string): string[] {
+  const { program, recorded, current } = loadWithRecord(release);
+  return compareEntryPoints(program, current, recorded).map(({ entry, name }) => `${entry} ${name}`);
 }

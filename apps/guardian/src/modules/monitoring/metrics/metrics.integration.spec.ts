@@ -13,6 +13,7 @@ import {
   startTestNodes,
 } from '../../../testing/test-federation.js';
 import { call } from '../../../testing/test-node.js';
+import { SOFTWARE_COMMIT } from '../../membership/software-version.js';
 import { StoredCountsRepository } from './stored-counts.repository.js';
 
 const read = (path: string): string => readFileSync(new URL(`../../../../../../${path}`, import.meta.url), 'utf8');
@@ -108,6 +109,11 @@ describeOnBothEngines('the metrics', (databases) => {
       ['wardkeep_outbox_messages', 1, 'push'],
       ['wardkeep_outbox_messages', 2, 'mail'],
     ]);
+  });
+
+  it('name the version of the root package and the commit of the build', async () => {
+    const labels = `version="${JSON.parse(read('package.json')).version}",commit="${SOFTWARE_COMMIT}"`;
+    expect(await scrape()).toContain(`wardkeep_build_info{${labels}} 1`);
   });
 
   it('continue while the node is sealed, and omit what is unknown', async () => {
