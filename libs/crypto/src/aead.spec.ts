@@ -9,7 +9,7 @@ const key = Uint8Array.from({ length: 32 }, (_, i) => 0x80 + i);
 const aad = decodeHex('50515253c0c1c2c3c4c5c6c7');
 
 describe('XChaCha20-Poly1305', () => {
-  it('gives draft-irtf-cfrg-xchacha-03 A.3.1', () => {
+  it('matches the vector of draft-irtf-cfrg-xchacha-03 A.3.1', () => {
     const nonce = Uint8Array.from({ length: 24 }, (_, i) => 0x40 + i);
     const plaintext = utf8(
       "Ladies and Gentlemen of the class of '99: If I could offer you only one tip for the future, sunscreen would be it.",

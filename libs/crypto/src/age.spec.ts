@@ -4,8 +4,8 @@ import { decryptAge, encryptAge, isAgeFile } from './age.js';
 import { concatBytes, utf8, type Bytes } from './bytes.js';
 
 const PASSPHRASE = 'correct horse battery staple';
-/** scrypt as cheap as the format allows: what is tested does not depend on it. */
-const LIGHT = 1;
+/** The cheapest scrypt work factor that the format allows; no test depends on it. */
+const MIN_WORK_FACTOR = 1;
 
 async function* piecesOf(bytes: Uint8Array, size = 50_000): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield Promise.resolve(bytes.subarray(at, at + size));
@@ -15,13 +15,13 @@ async function gather(chunks: AsyncIterable<Uint8Array>): Promise<Bytes> {
   for await (const chunk of chunks) parts.push(chunk);
   return concatBytes(...parts);
 }
-const encrypt = (plain: Uint8Array): Promise<Bytes> => gather(encryptAge(piecesOf(plain), PASSPHRASE, LIGHT));
+const encrypt = (plain: Uint8Array): Promise<Bytes> => gather(encryptAge(piecesOf(plain), PASSPHRASE, MIN_WORK_FACTOR));
 const decrypt = (file: Uint8Array, passphrase = PASSPHRASE): Promise<Bytes> =>
   gather(decryptAge(piecesOf(file), passphrase));
 const patterned = (length: number): Uint8Array => Uint8Array.from({ length }, (_, at) => (at * 31) % 251);
 
 describe('age files', () => {
-  it.each([0, 1, 65_536, 200_000])('gives back %d bytes', async (length) => {
+  it.each([0, 1, 65_536, 200_000])('round-trips %d bytes', async (length) => {
     const plain = patterned(length);
     const file = await encrypt(plain);
     expect(isAgeFile(file)).toBe(true);
@@ -54,16 +54,16 @@ describe('age files', () => {
     await expect(decrypt(file)).rejects.toMatchObject({ code: 'FILE_MALFORMED' });
   });
 
-  it('throws PASSPHRASE_WRONG', async () => {
+  it('throws PASSPHRASE_WRONG for a wrong passphrase', async () => {
     await expect(decrypt(await encrypt(utf8('x')), 'another')).rejects.toMatchObject({ code: 'PASSPHRASE_WRONG' });
   });
 
-  it('throws FILE_MALFORMED for anything else', async () => {
+  it('throws FILE_MALFORMED for input that is not an age file', async () => {
     expect(isAgeFile(utf8('age-encryption.org/v2\n'))).toBe(false);
     await expect(decrypt(utf8('{"not":"age"}\n'))).rejects.toMatchObject({ code: 'FILE_MALFORMED' });
   });
 
-  it('throws FILE_ALTERED for a byte in the middle, and FILE_TRUNCATED for a missing end', async () => {
+  it('throws FILE_ALTERED for an altered body or header MAC, and FILE_TRUNCATED for truncation', async () => {
     const file = await encrypt(patterned(500_000));
     const altered = Uint8Array.from(file);
     altered[100_000]! ^= 1;
@@ -79,10 +79,10 @@ describe('age files', () => {
     }
   });
 
-  it('throws what reading the file throws, and stops reading when nobody listens any more', async () => {
+  it('propagates read errors, and closes the source when the consumer stops early', async () => {
     const file = await encrypt(patterned(500_000));
     let isEnded: boolean;
-    async function* breaking(): AsyncGenerator<Uint8Array> {
+    async function* failingSource(): AsyncGenerator<Uint8Array> {
       try {
         yield* piecesOf(file.subarray(0, 200_000));
         throw new Error('disk fails');
@@ -90,9 +90,9 @@ describe('age files', () => {
         isEnded = true;
       }
     }
-    await expect(gather(decryptAge(breaking(), PASSPHRASE))).rejects.toThrow('disk fails');
+    await expect(gather(decryptAge(failingSource(), PASSPHRASE))).rejects.toThrow('disk fails');
     isEnded = false;
-    for await (const chunk of decryptAge(breaking(), PASSPHRASE)) {
+    for await (const chunk of decryptAge(failingSource(), PASSPHRASE)) {
       expect(chunk.length).toBeGreaterThan(0);
       break;
     }

@@ -8,7 +8,7 @@ import { codeOf, coded } from './testing/coded.js';
 const text = encodeBech32m('wk', utf8('an invite of more than ninety characters needs no limit of ninety characters'));
 
 describe('bech32m', () => {
-  it('comes back, in upper case too', () => {
+  it('round-trips any bytes, also in upper case', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const encoded = encodeBech32m('wk', bytes);
@@ -18,7 +18,7 @@ describe('bech32m', () => {
     );
   });
 
-  it('throws a code for every cut and every altered character', () => {
+  it('throws a coded error for every truncation and every altered character', () => {
     for (let end = 0; end < text.length; end++) {
       expect(codeOf(() => decodeBech32m('wk', text.slice(0, end)))).toMatch(/^BECH32_(MALFORMED|CHECKSUM)$/);
     }
@@ -65,7 +65,7 @@ describe('bech32m', () => {
     ['', '1p2gdwpf', 'BECH32_MALFORMED'],
     ['in', 'in1muywd', 'BECH32_MALFORMED'],
     ['a', 'a12uel5l', 'BECH32_CHECKSUM'],
-  ])('refuses BIP-350 %s %s', (prefix, given, code) => {
+  ])('rejects the invalid BIP-350 vector %s %s', (prefix, given, code) => {
     expect(codeOf(() => decodeBech32m(prefix, given))).toBe(code);
   });
 

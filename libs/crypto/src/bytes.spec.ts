@@ -13,7 +13,7 @@ import {
 import { coded } from './testing/coded.js';
 
 describe('base64url', () => {
-  it('agrees with the platform for any bytes, and comes back', () => {
+  it("matches Buffer's encoding and round-trips any bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
         const text = encodeBase64url(bytes);
@@ -23,7 +23,7 @@ describe('base64url', () => {
     );
   });
 
-  it('gives each byte string one text only', () => {
+  it('accepts only the canonical encoding of each byte string', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom('A', 'Q', 'g', 'w', 'Z', 'z', '0', '9', '-', '_'), maxLength: 9 }),
@@ -49,7 +49,7 @@ describe('base64url', () => {
 });
 
 describe('hex', () => {
-  it('comes back', () => {
+  it('round-trips any bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(decodeHex(encodeHex(bytes))).toEqual(new Uint8Array(bytes));
@@ -63,7 +63,7 @@ describe('hex', () => {
 });
 
 describe('equalBytes', () => {
-  it('tells equal from different and from longer', () => {
+  it('is true for equal bytes, and false for different content or length', () => {
     expect(equalBytes(Uint8Array.of(1, 2), Uint8Array.of(1, 2))).toBe(true);
     expect(equalBytes(Uint8Array.of(1, 2), Uint8Array.of(1, 3))).toBe(false);
     expect(equalBytes(Uint8Array.of(1, 2), Uint8Array.of(1, 2, 0))).toBe(false);
@@ -71,7 +71,7 @@ describe('equalBytes', () => {
 });
 
 describe('utf-8', () => {
-  it('comes back, byte order mark and all', () => {
+  it('round-trips text, including a byte order mark', () => {
     expect(fromUtf8(utf8('\ufeffÄ€😀'))).toBe('\ufeffÄ€😀');
     expect(concatBytes(utf8('a'), utf8('b'))).toEqual(utf8('ab'));
   });

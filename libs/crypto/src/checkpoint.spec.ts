@@ -30,7 +30,7 @@ describe('checkpoint', () => {
     expect(parseSignedCheckpoint(cosigned).signatures.map((line) => line.name)).toEqual([name, 'witness']);
   });
 
-  it('throws SIGNATURE_INVALID for another key, another name, altered text, or one bad line of the key', () => {
+  it('throws SIGNATURE_INVALID for a wrong key or name, altered text, or an extra bad signature', () => {
     expect(() => verifyCheckpoint(note, name, witness.publicKey)).toThrow(coded('SIGNATURE_INVALID'));
     expect(() => verifyCheckpoint(note, 'other', key.publicKey)).toThrow(coded('SIGNATURE_INVALID'));
     expect(() => verifyCheckpoint(note.replace('\n42\n', '\n43\n'), name, key.publicKey)).toThrow(

@@ -4,7 +4,7 @@ import * as crypto from './index.js';
 const { scalarFromNumber: scalar, systemRng } = crypto;
 beforeAll(crypto.cryptoReady);
 
-describe('when a program uses the early exports of the crypto package', () => {
+describe('deprecated exports of the crypto package', () => {
   it('computes with scalars and points', () => {
     const six = crypto.multiplyScalars(scalar(2), crypto.subtractScalars(scalar(5), scalar(2)));
     expect(crypto.multiplyScalars(six, crypto.invertScalar(scalar(2)))).toEqual(scalar(3));
@@ -41,11 +41,11 @@ describe('when a program uses the early exports of the crypto package', () => {
   });
 });
 
-describe('when a program proves that a Merkle tree extends another', () => {
+describe('Merkle consistency proofs', () => {
   const leaves = Array.from({ length: 17 }, (_, at) => crypto.leafHash(Uint8Array.of(at)));
   const root = (from: number, to: number) => crypto.merkleRoot(leaves.slice(from, to));
 
-  it('gets the proofs of RFC 6962 §2.1.3', () => {
+  it('match the examples of RFC 6962 §2.1.3', () => {
     const seven = leaves.slice(0, 7);
     expect(crypto.consistencyProof(seven, 3)).toEqual([leaves[2], leaves[3], root(0, 2), root(4, 7)]);
     expect(crypto.consistencyProof(seven, 4)).toEqual([root(4, 7)]);
@@ -53,7 +53,7 @@ describe('when a program proves that a Merkle tree extends another', () => {
     expect(() => crypto.consistencyProof(seven, 8)).toThrow(expect.objectContaining({ code: 'PARAMETER_INVALID' }));
   });
 
-  it('verifies every pair of sizes, and no altered proof or root', () => {
+  it('verify for every pair of tree sizes, and fail for an altered proof or root', () => {
     const other = crypto.sha256(Uint8Array.of(9));
     for (let size = 1; size <= leaves.length; size++) {
       for (let old = 1; old <= size; old++) {

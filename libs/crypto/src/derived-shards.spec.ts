@@ -7,8 +7,8 @@ import { cryptoReady } from './ready.js';
 import { combineShards } from './shards.js';
 import { coded } from './testing/coded.js';
 
-/** The same by the definition, one bit after the other: docs/protocol/reshare.md. */
-function byDefinition(secret: Uint8Array, index: number, threshold: number, info: string): number[] {
+/** A bitwise reference implementation of the definition in docs/protocol/reshare.md. */
+function referenceShard(secret: Uint8Array, index: number, threshold: number, info: string): number[] {
   const okm = hkdfSha512(secret, new Uint8Array(), utf8(info), (threshold - 1) * secret.length);
   const times = (a: number, b: number): number => {
     let product = 0;
@@ -36,12 +36,13 @@ const sizes = fc
 describe('when shards are derived from a secret', () => {
   beforeAll(cryptoReady);
 
-  it('any threshold of them combine, one fewer do not, and another program makes the same bytes', async () => {
+  it('any t shards reconstruct it, t − 1 do not, and all match a reference implementation', async () => {
     const secrets = fc.uint8Array({ minLength: 16, maxLength: 80 });
     await fc.assert(
       fc.asyncProperty(secrets, sizes, async (secret, [indexes, threshold]) => {
         const shards = deriveShards(secret, indexes, threshold, 'spec');
-        for (const [index, shard] of shards) expect([...shard]).toEqual(byDefinition(secret, index, threshold, 'spec'));
+        for (const [index, shard] of shards)
+          expect([...shard]).toEqual(referenceShard(secret, index, threshold, 'spec'));
         const chosen = [...shards.values()].toReversed().slice(0, threshold);
         expect(await combineShards(chosen)).toEqual(new Uint8Array(secret));
         if (threshold > 2) expect(await combineShards(chosen.slice(1))).not.toEqual(new Uint8Array(secret));
@@ -50,7 +51,7 @@ describe('when shards are derived from a secret', () => {
     );
   });
 
-  it('is frozen, and gives others for another purpose', () => {
+  it('matches the frozen vector, and derives different shards for a different info string', () => {
     const [shard, other] = ['a', 'b'].map((info) =>
       deriveShards(utf8('sixteen bytes ok'), [1, 2, 200], 3, info).get(200)!,
     );

@@ -35,7 +35,7 @@ function pick(sharing: ScalarSharing, indexes: readonly number[]): { index: numb
 describe('Feldman sharing', () => {
   beforeAll(cryptoReady);
 
-  it('any threshold of parts combine to the secret, one fewer do not, and each part verifies', () => {
+  it('any t shares reconstruct the secret, t − 1 do not, and each share verifies', () => {
     fc.assert(
       fc.property(holders, ([indexes, threshold]) => {
         const secret = randomScalar(systemRng);
@@ -54,7 +54,7 @@ describe('Feldman sharing', () => {
     );
   });
 
-  it('detects a part that is altered, swapped, zero, or of another sharing', () => {
+  it('rejects a share that is altered, swapped, zero, or from another sharing', () => {
     const secret = randomScalar(systemRng);
     const sharing = shareScalar(secret, 2, [1, 2, 200], systemRng);
     const other = shareScalar(secret, 2, [1, 2, 200], systemRng);
@@ -68,7 +68,7 @@ describe('Feldman sharing', () => {
     expect(combineParts(mixed)).not.toEqual(secret);
   });
 
-  it('refuses commitments that cancel out at an index', () => {
+  it('rejects commitments that cancel out at an index', () => {
     const x = randomScalar(systemRng);
     const minus = subtractScalars(scalarFromNumber(0), x);
     // f(X) = 3x − xX is zero at 3.
@@ -77,7 +77,7 @@ describe('Feldman sharing', () => {
     expect(verifyPart(x, 3, commitments)).toBe(false);
   });
 
-  it('combines commitments of dealers to those of what their parts combine to, few or many, near or far from each other', () => {
+  it("combines dealers' commitments so that the combined share verifies, for any dealer indexes", () => {
     fc.assert(
       fc.property(
         holders,
@@ -103,7 +103,7 @@ describe('Feldman sharing', () => {
     );
   });
 
-  it('is not stopped by dealers whose commitments cancel out among themselves', () => {
+  it("tolerates dealers' commitments that cancel out, and rejects lists of unequal length", () => {
     const [a, b] = [multiplyBase(scalarFromNumber(5)), multiplyBase(scalarFromNumber(7))];
     // λ is 3, −3 and 1.
     const dealt = [a, a, b].map((point, at) => ({ index: at + 1, commitments: [point] }));
@@ -123,13 +123,13 @@ describe('Feldman sharing', () => {
     expect(() => combineParts(indexes.map((index) => ({ index, part: one })))).toThrow(coded('INDEX_INVALID'));
   });
 
-  it('throws INDEX_INVALID and PARAMETER_INVALID for what verifies nothing', () => {
+  it('throws INDEX_INVALID for index 0, and PARAMETER_INVALID for an empty commitment list', () => {
     const base = multiplyBase(scalarFromNumber(1));
     expect(() => verifyPart(scalarFromNumber(1), 0, [base])).toThrow(coded('INDEX_INVALID'));
     expect(() => commitmentAt([], 1)).toThrow(coded('PARAMETER_INVALID'));
   });
 
-  it.each([0, 3, 1.5])('throws PARAMETER_INVALID when %d of two parts are needed', (threshold) => {
+  it.each([0, 3, 1.5])('throws PARAMETER_INVALID for a threshold of %d with two shares', (threshold) => {
     expect(() => shareScalar(scalarFromNumber(1), threshold, [1, 2], systemRng)).toThrow(coded('PARAMETER_INVALID'));
   });
 });

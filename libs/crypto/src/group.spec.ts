@@ -48,11 +48,11 @@ describe('ristretto255', () => {
     ['26948d35ca62e643e26a83177332e6b6afeb9d08e4268b650f1f5bbd8d81d371', 'POINT_INVALID'],
     ['0000000000000000000000000000000000000000000000000000000000000000', 'POINT_IDENTITY'],
     ['e2f2ae0a6abc4e71a884a961c500515f58e30b6aa582dd8db6a65945e08d2d', 'POINT_INVALID'],
-  ])('parsePoint refuses %s', (hex, code) => {
+  ])('parsePoint rejects %s', (hex, code) => {
     expect(codeOf(() => parsePoint(decodeHex(hex)))).toBe(code);
   });
 
-  it('gives the multiples of RFC 9496 A.1', () => {
+  it('matches the generator multiples of RFC 9496 A.1', () => {
     const base = decodeHex('e2f2ae0a6abc4e71a884a961c500515f58e30b6aa582dd8db6a65945e08d2d76');
     const twice = decodeHex('6a493210f7499cd17fecb510ae0cea23a110e8d5b901f8acadd3095c73a3b919');
     expect(multiplyBase(scalarFromNumber(1))).toEqual(base);
@@ -60,7 +60,7 @@ describe('ristretto255', () => {
     expect(addPoints(parsePoint(base), parsePoint(base))).toEqual(twice);
   });
 
-  it('parseScalar takes order − 1, and refuses the order, more, zero and other lengths', () => {
+  it('parseScalar accepts order − 1, and rejects the order, larger values, zero and wrong lengths', () => {
     const below = new Uint8Array(order);
     below[0] = 0xec;
     expect(parseScalar(below)).toEqual(below);
@@ -88,7 +88,7 @@ describe('ristretto255', () => {
     );
   });
 
-  it('throws POINT_IDENTITY or SCALAR_INVALID where zero comes out', () => {
+  it('throws POINT_IDENTITY for an identity result, and SCALAR_INVALID for a zero scalar', () => {
     const nought = scalarFromNumber(0);
     const one = scalarFromNumber(1);
     const base = multiplyBase(one);
@@ -100,7 +100,7 @@ describe('ristretto255', () => {
     expect(() => randomScalar(fixedRng(zero))).toThrow(coded('SCALAR_INVALID'));
   });
 
-  it('refuses numbers and wide scalars out of range', () => {
+  it('rejects numbers and wide scalars out of range', () => {
     for (const value of [-1, 0.5, 2 ** 32]) expect(() => scalarFromNumber(value)).toThrow(coded('SCALAR_INVALID'));
     expect(() => scalarFromWide(zero)).toThrow(coded('BYTES_MALFORMED'));
   });

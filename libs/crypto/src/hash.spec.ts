@@ -12,7 +12,7 @@ describe('hashes', () => {
     expect(sha512(...bytes)).toEqual(new Uint8Array(createHash('sha512').update('abc').digest()));
   });
 
-  it('give the examples of FIPS 180-4', () => {
+  it('match the examples of FIPS 180-4', () => {
     const [short, long] = [
       'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad',
       'ddaf35a193617abacc417349ae20413112e6fa4e89a97ea20a9eeee64b55d39a2192992a274fc1a836ba3c23a3feebbd454d4423643ce80e2a9ac94fa54ca49f',
@@ -26,13 +26,13 @@ describe('hashes', () => {
     ]);
   });
 
-  it('hashes what comes in pieces as if it came at once', () => {
+  it('incremental SHA-256 matches the one-shot hash', () => {
     const running = runningSha256();
     for (const piece of ['a', '', 'bc']) running.update(utf8(piece));
     expect(running.digest()).toEqual(sha256(utf8('abc')));
   });
 
-  it('HMAC-SHA-256 gives RFC 4231 test case 2', () => {
+  it('HMAC-SHA-256 matches RFC 4231 test case 2', () => {
     expect(hmacSha256(utf8('Jefe'), utf8('what do ya want for nothing?'))).toEqual(
       decodeHex('5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843'),
     );

@@ -27,7 +27,7 @@ describe('HPKE', () => {
     sealed = await hpkeSeal(recipient.publicKey, info, aad, plaintext);
   });
 
-  it('opens what it sealed, also with a key that was stored', async () => {
+  it('round-trips a message, also with a key pair restored from its seed', async () => {
     expect(sealed).toHaveLength(plaintext.length + hpkeOverhead);
     expect(await hpkeOpen(recipient, info, aad, sealed)).toEqual(plaintext);
     const stored = sealingKeyPairFromSeed(recipient.seed().reveal());
@@ -66,7 +66,7 @@ describe('HPKE', () => {
     ).rejects.toThrow(coded('HPKE_FAILED'));
   });
 
-  it('throws HPKE_FAILED for a public key, BYTES_MALFORMED for a seed, of another length', async () => {
+  it('throws HPKE_FAILED for a short public key, and BYTES_MALFORMED for a short seed', async () => {
     await expect(hpkeSeal(new Uint8Array(31), info, aad, plaintext)).rejects.toThrow(coded('HPKE_FAILED'));
     expect(() => sealingKeyPairFromSeed(new Uint8Array(31))).toThrow(coded('BYTES_MALFORMED'));
   });

@@ -17,7 +17,7 @@ const { value } = fc.letrec((tie) => ({
 }));
 
 describe('canonicalize', () => {
-  it('comes back and does not depend on the order of keys', () => {
+  it('round-trips, and does not depend on key order', () => {
     fc.assert(
       fc.property(value, (any) => {
         const canonical = canonicalize(any);
@@ -96,7 +96,7 @@ describe('parseCanonical', () => {
     expect(parseCanonical(given)).toEqual(JSON.parse(given));
   });
 
-  it('keeps a key named __proto__ a key', () => {
+  it('parses __proto__ as an own property, without prototype pollution', () => {
     const parsed = parseCanonical('{"__proto__":{"admin":true}}') as object;
     expect(Object.keys(parsed)).toEqual(['__proto__']);
     expect('admin' in parsed).toBe(false);

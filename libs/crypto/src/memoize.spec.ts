@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { memoize } from './memoize.js';
 
-describe('when the same texts are asked for again and again', () => {
-  it('checks each once while it is among the last', () => {
+describe('memoize', () => {
+  it('computes each value once while it is cached, and evicts the least recently used', () => {
     const checked: string[] = [];
     const verify = memoize((text) => (checked.push(text), { text }), 2);
     const a = verify('a');
@@ -13,7 +13,7 @@ describe('when the same texts are asked for again and again', () => {
     expect(checked).toEqual(['a', 'b', 'c', 'b']);
   });
 
-  it('remembers nothing that did not verify', () => {
+  it('does not cache a call that throws', () => {
     let calls = 0;
     const verify = memoize(() => {
       calls += 1;

@@ -8,8 +8,8 @@ const entries = Array.from({ length: 40 }, (_, i) => utf8(`entry ${String(i)}`))
 const leaves = entries.map((entry) => leafHash(entry));
 const rootOf = (size: number): Uint8Array => merkleRoot(leaves.slice(0, size));
 
-describe('inclusion', () => {
-  it('is proved for every leaf of every tree, and for no other place', () => {
+describe('a Merkle inclusion proof', () => {
+  it('verifies for every leaf of every tree, and fails for a wrong index or proof length', () => {
     for (let size = 1; size <= leaves.length; size++) {
       const tree = leaves.slice(0, size);
       const root = rootOf(size);
@@ -24,7 +24,7 @@ describe('inclusion', () => {
     }
   });
 
-  it('is proved alike by a tree that keeps its nodes', () => {
+  it('is the same from MerkleTree as from inclusionProof', () => {
     for (let size = 0; size <= leaves.length; size++) {
       const some = leaves.slice(0, size);
       const tree = new MerkleTree(some);
@@ -33,7 +33,7 @@ describe('inclusion', () => {
     }
   });
 
-  it('is refused for another leaf, another root and malformed arguments', () => {
+  it('fails for a wrong leaf, a wrong root and malformed arguments', () => {
     const proof = inclusionProof(leaves.slice(0, 7), 3);
     const [leaf, root] = [leaves[3] as Uint8Array, rootOf(7)];
     expect(verifyInclusion(leaves[4] as Uint8Array, 3, 7, proof, root)).toBe(false);
@@ -51,7 +51,7 @@ describe('inclusion', () => {
 });
 
 describe('MerkleFrontier', () => {
-  it('has the root of the whole tree at every size, also after storing', () => {
+  it("matches the full tree's root at every size, also after encoding and decoding", () => {
     let frontier = MerkleFrontier.empty();
     expect(frontier.root()).toEqual(rootOf(0));
     entries.forEach((entry, i) => {
@@ -62,7 +62,7 @@ describe('MerkleFrontier', () => {
     });
   });
 
-  it('throws BYTES_MALFORMED for any other length than its size says', () => {
+  it('throws BYTES_MALFORMED when the encoded length does not match the size', () => {
     const frontier = MerkleFrontier.empty();
     for (const entry of entries.slice(0, 5)) frontier.append(entry);
     const encoded = frontier.encode();

@@ -10,8 +10,8 @@ const PHRASES = {
   chinese: '枪 疫 霉 尝 俩 闹 饿 贤 枪 疫 霉 卿',
 };
 
-describe('when a mnemonic is in any language of BIP-39', () => {
-  it.each(Object.entries(PHRASES))('knows one in %s', async (_, phrase) => {
+describe('BIP-39 word lists', () => {
+  it.each(Object.entries(PHRASES))('recognise a mnemonic in %s', async (_, phrase) => {
     const words = phrase.split(' ');
     const lists = [ENGLISH_MNEMONICS, ...(await otherMnemonicLists())];
     const [list, ...others] = lists.filter((each) => each.isMnemonic(words));
@@ -20,12 +20,12 @@ describe('when a mnemonic is in any language of BIP-39', () => {
     expect(list?.isMnemonic(words.toReversed())).toBe(false);
   });
 
-  it('has ten lists', async () => {
+  it('include nine languages besides English', async () => {
     expect(await otherMnemonicLists()).toHaveLength(9);
   });
 });
 
-describe('when a word is typed in short', () => {
+describe('when a mnemonic word is abbreviated', () => {
   it.each([
     ['WINN', 'winner'],
     ['winne', 'winner'],
@@ -33,15 +33,15 @@ describe('when a word is typed in short', () => {
     ['acto', 'actor'],
     ['win', 'win'],
     ['wint', 'winter'],
-  ])('takes %s for %s', (typed, word) => {
+  ])('resolves %s to %s', (typed, word) => {
     expect(ENGLISH_MNEMONICS.find(typed)).toBe(word);
   });
 
-  it.each(['', 'wi', 'lega1', 'winnr', 'winners', 'sausge'])('takes %j for nothing', (typed) => {
+  it.each(['', 'wi', 'lega1', 'winnr', 'winners', 'sausge'])('finds no word for %j', (typed) => {
     expect(ENGLISH_MNEMONICS.find(typed)).toBeNull();
   });
 
-  it('needs no accents, but the marks of kana', async () => {
+  it('ignores Latin accents, but requires the voicing marks of kana', async () => {
     const lists = await otherMnemonicLists();
     const meant = (typed: string) => lists.flatMap((list) => list.find(typed) ?? []);
     expect(meant('accion')).toEqual(['acción']);
@@ -50,7 +50,7 @@ describe('when a word is typed in short', () => {
     expect(meant('ばいか')).toEqual(['ばいか']);
   });
 
-  it('completes nothing in Korean, where four letters are not enough', async () => {
+  it('does not complete Korean prefixes, where four letters are ambiguous', async () => {
     const lists = await otherMnemonicLists();
     expect(lists.flatMap((list) => list.find('제대') ?? [])).toEqual([]);
   });

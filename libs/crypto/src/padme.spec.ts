@@ -15,7 +15,7 @@ describe('Padmé', () => {
     [1000, 1024],
     [1025, 1088],
     [16 * 2 ** 20 + 1, 16 * 2 ** 20 + 2 ** 19],
-  ])('grows %d to %d', (length, padded) => {
+  ])('pads a length of %d to %d', (length, padded) => {
     expect(padmeLength(length)).toBe(padded);
   });
 
@@ -29,7 +29,7 @@ describe('Padmé', () => {
     );
   });
 
-  it('comes back', () => {
+  it('round-trips with Padmé and with block padding', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 500 }), fc.integer({ min: 1, max: 64 }), (bytes, size) => {
         expect(unpadPadme(padPadme(bytes))).toEqual(new Uint8Array(bytes));

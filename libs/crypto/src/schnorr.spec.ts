@@ -9,7 +9,7 @@ describe('Schnorr proof of possession', () => {
   beforeAll(cryptoReady);
   const context = utf8('check-up, nonce 1');
 
-  it('holds for its point and context only', () => {
+  it('verifies only for its own point and context', () => {
     const secret = randomScalar(systemRng);
     const point = multiplyBase(secret);
     const proof = proveScalar(secret, point, context, systemRng);

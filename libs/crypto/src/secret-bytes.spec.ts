@@ -15,7 +15,7 @@ describe('SecretBytes', () => {
     expect(Object.keys(secret)).toEqual([]);
   });
 
-  it('takes a copy, opens and wipes', () => {
+  it('copies its input, reveals it, and zeroes it on wipe', () => {
     const bytes = Uint8Array.of(1, 2, 3);
     const copy = SecretBytes.from(bytes);
     bytes.fill(0);
@@ -32,13 +32,13 @@ describe('SecretBytes', () => {
 });
 
 describe('randomness', () => {
-  it('fills more than one call of the platform gives', () => {
+  it('returns more bytes than a single getRandomValues call allows', () => {
     const bytes = systemRng.bytes(200_000);
     expect(bytes).toHaveLength(200_000);
     expect(bytes.subarray(-64).every((byte) => byte === 0)).toBe(false);
   });
 
-  it('throws PARAMETER_INVALID when a source gives too little', () => {
+  it('throws PARAMETER_INVALID when the RNG returns too few bytes', () => {
     const short: Rng = { bytes: (length) => new Uint8Array(length - 1) };
     expect(() => SecretBytes.random(short, 32)).toThrow(coded('PARAMETER_INVALID'));
     expect(SecretBytes.random(systemRng, 32)).toHaveLength(32);

@@ -9,7 +9,7 @@ const sizes = fc
   .chain((count) => fc.tuple(fc.constant(count), fc.integer({ min: 2, max: count })));
 
 describe('shards', () => {
-  it('any threshold of them combine, whatever the order; one fewer do not', async () => {
+  it('any t shards reconstruct the secret in any order, and t − 1 do not', async () => {
     const secrets = fc.uint8Array({ minLength: 16, maxLength: 40 });
     await fc.assert(
       fc.asyncProperty(secrets, sizes, fc.infiniteStream(fc.nat()), async (secret, [count, threshold], order) => {
@@ -24,14 +24,14 @@ describe('shards', () => {
     );
   });
 
-  it('takes a Buffer and leaves it alone', async () => {
+  it('splitShards accepts a Buffer and does not modify it', async () => {
     const secret = Buffer.from('a secret of the owner');
     const shards = await splitShards(secret, 3, 2);
     expect(await combineShards(shards.slice(1).map((shard) => Buffer.from(shard)))).toEqual(new Uint8Array(secret));
     expect(secret.toString()).toBe('a secret of the owner');
   });
 
-  it('an altered shard combines silently to something else', async () => {
+  it('an altered shard reconstructs a wrong secret without an error', async () => {
     const [first, second] = (await splitShards(utf8('secret'), 3, 2)) as [Uint8Array, Uint8Array];
     first[0] = first[0]! ^ 1;
     expect(await combineShards([first, second])).not.toEqual(utf8('secret'));
@@ -50,31 +50,31 @@ describe('shards', () => {
   });
 
   it.each([
-    ['one', [[1, 1]]],
-    ['none', []],
-    ['short', [[1], [2]]],
+    ['a single shard', [[1, 1]]],
+    ['no shards', []],
+    ['shards that are too short', [[1], [2]]],
     [
-      'of two lengths',
+      'shards of different lengths',
       [
         [1, 1],
         [1, 1, 2],
       ],
     ],
     [
-      'of one coordinate',
+      'shards with the same coordinate',
       [
         [1, 1],
         [2, 1],
       ],
     ],
     [
-      'with coordinate zero',
+      'a shard with coordinate zero',
       [
         [1, 0],
         [2, 1],
       ],
     ],
-  ])('combineShards throws SHARDS_INVALID for shards that are %s', async (_, shards) => {
+  ])('combineShards throws SHARDS_INVALID for %s', async (_, shards) => {
     await expect(combineShards(shards.map((shard) => Uint8Array.from(shard)))).rejects.toEqual(coded('SHARDS_INVALID'));
   });
 });

@@ -15,7 +15,7 @@ const input = utf8('memorable');
 describe('threshold VOPRF', () => {
   beforeAll(cryptoReady);
 
-  it('any threshold of holders give the output of the whole key', () => {
+  it('combines any t evaluations to the output of the whole key', () => {
     const key = randomScalar(systemRng);
     const indexes = [1, 4, 9, 250];
     const { parts, commitments } = shareScalar(key, 3, indexes, systemRng);
@@ -34,7 +34,7 @@ describe('threshold VOPRF', () => {
     }
   });
 
-  it('repeats with a blind that was kept, and works with the blind 1', () => {
+  it('gives the same blinded input for a stored blind, and works with the unit blind', () => {
     const key = randomScalar(systemRng);
     const first = blind(input, systemRng);
     expect(blind(input, first.blind).alpha).toEqual(first.alpha);
@@ -43,7 +43,7 @@ describe('threshold VOPRF', () => {
     expect(finalize(input, open.blind, multiplyPoint(key, open.alpha))).toEqual(evaluateWhole(key, input));
   });
 
-  it('refuses a proof for another key, alpha, beta, or with any altered byte', () => {
+  it('rejects a proof for another key, alpha, beta, or with any altered byte', () => {
     const key = randomScalar(systemRng);
     const partPublic = multiplyBase(key);
     const { alpha } = blind(input, systemRng);
@@ -70,7 +70,7 @@ describe('threshold VOPRF', () => {
     }
   });
 
-  it('throws PARAMETER_INVALID for an input too long, or a proof of nothing', () => {
+  it('throws PARAMETER_INVALID for an oversized input, or a DLEQ proof over an empty batch', () => {
     const long = new Uint8Array(65536);
     const one = scalarFromNumber(1);
     expect(() => blind(long, systemRng)).toThrow(coded('PARAMETER_INVALID'));
@@ -81,7 +81,7 @@ describe('threshold VOPRF', () => {
     expect(() => verifyDleqProof(multiplyBase(one), [], proof)).toThrow(coded('PARAMETER_INVALID'));
   });
 
-  it('throws INDEX_INVALID for no, or repeated, evaluations', () => {
+  it('throws INDEX_INVALID for an empty list of evaluations or a duplicate index', () => {
     const beta = multiplyBase(scalarFromNumber(1));
     expect(() => combineEvaluations([])).toThrow(coded('INDEX_INVALID'));
     expect(() =>
@@ -92,7 +92,7 @@ describe('threshold VOPRF', () => {
     ).toThrow(coded('INDEX_INVALID'));
   });
 
-  it('is a function of the input alone', () => {
+  it('gives an output that does not depend on the blind', () => {
     const key = randomScalar(systemRng);
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 50 }), (bytes) => {

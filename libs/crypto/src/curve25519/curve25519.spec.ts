@@ -11,7 +11,7 @@ const one = Uint8Array.of(1, ...new Uint8Array(31));
 
 beforeAll(() => node.prepare());
 
-/** Runs one computation on both and gives the one result. */
+/** Runs a computation on both implementations, checks that they agree, and returns the result. */
 function both(compute: (curve: Curve25519) => unknown): unknown {
   const expected = compute(node);
   expect(compute(browser)).toEqual(expected);
@@ -31,8 +31,8 @@ const scalar = fc.oneof(
   }),
 );
 
-describe('when servers and browsers compute on curve25519', () => {
-  it('gets the same scalars', () => {
+describe('the Node and browser implementations of curve25519', () => {
+  it('agree on scalar arithmetic', () => {
     fc.assert(
       fc.property(bytes(64), scalar, scalar, (wide, a, b) => {
         both((curve) => curve.reduce(wide));
@@ -47,7 +47,7 @@ describe('when servers and browsers compute on curve25519', () => {
     both((curve) => curve.reduce(new Uint8Array(64).fill(255)));
   });
 
-  it('gets the same points', () => {
+  it('agree on point arithmetic', () => {
     fc.assert(
       fc.property(scalar, scalar, (a, b) => {
         const [first, second] = [a, b].map((each) => both((curve) => curve.multiplyBase(each)) as Uint8Array);
@@ -63,7 +63,7 @@ describe('when servers and browsers compute on curve25519', () => {
     );
   });
 
-  it('gets zeros for the identity', () => {
+  it('both encode the identity point as zeros', () => {
     const base = node.multiplyBase(one);
     const minus = node.multiplyBase(node.subtractScalars(zero, one));
     expect(both((curve) => curve.multiplyBase(zero))).toEqual(zero);
@@ -72,7 +72,7 @@ describe('when servers and browsers compute on curve25519', () => {
     expect(both((curve) => curve.subtractPoints(base, base))).toEqual(zero);
   });
 
-  it('takes and refuses the same encodings, of random bytes, points, and points with one bit changed', () => {
+  it('agree on the validity of random bytes, valid points, and points with a flipped bit', () => {
     fc.assert(
       fc.property(bytes(32), scalar, fc.nat(255), (random, a, bit) => {
         fc.pre(random.some((byte) => byte !== 0));
@@ -92,7 +92,7 @@ describe('when servers and browsers compute on curve25519', () => {
     }
   });
 
-  it('gets the same X25519 keys, also of a vector (RFC 7748 §6.1)', () => {
+  it('derive the same X25519 public keys, and match RFC 7748 §6.1', () => {
     fc.assert(
       fc.property(bytes(32), (seed) => {
         both((curve) => curve.x25519PublicKey(seed));

@@ -11,9 +11,12 @@ describe('native libsodium', () => {
     expect(findSodium()).not.toBeNull();
   });
 
-  it.each(['ADDON_NOT_FOUND', 'CANNOT_LOAD', 'MODULE_NOT_FOUND'])('is absent after %s', (code) => {
-    expect(loadSodium(failingWith(code))).toBeNull();
-  });
+  it.each(['ADDON_NOT_FOUND', 'CANNOT_LOAD', 'MODULE_NOT_FOUND'])(
+    'is treated as unavailable when loading fails with %s',
+    (code) => {
+      expect(loadSodium(failingWith(code))).toBeNull();
+    },
+  );
 
   it('rethrows any other failure', () => {
     expect(() => loadSodium(failingWith('EMFILE'))).toThrow('cannot load');
