@@ -14,7 +14,7 @@ describe('ProtocolError', () => {
     ]);
   });
 
-  it('is told from other errors, and by its code', () => {
+  it('is distinguished by isProtocolError from other errors, and by code', () => {
     const error: unknown = new ProtocolError('WRONG_EPOCH', 'x');
     expect(isProtocolError(error)).toBe(true);
     expect(isProtocolError(error, 'WRONG_EPOCH')).toBe(true);
@@ -23,7 +23,7 @@ describe('ProtocolError', () => {
     expect(isProtocolError(null)).toBe(false);
   });
 
-  it('has every code once', () => {
+  it('has no duplicate codes', () => {
     expect(new Set(PROTOCOL_ERROR_CODES).size).toBe(PROTOCOL_ERROR_CODES.length);
   });
 });

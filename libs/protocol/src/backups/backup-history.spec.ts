@@ -7,7 +7,7 @@ const HOUR = 3_600_000;
 const T = Date.UTC(2031, 0, 1);
 const idOf = (name: string): never => encodeBase64url(sha256(utf8(name))) as never;
 
-describe('what a commit proves', () => {
+describe('readCommit', () => {
   const receipt = (index: number, policy: string, issuedAt: number): never => {
     const ids = {
       backupId: encodeBase64url(new Uint8Array(16)) as never,
@@ -21,7 +21,7 @@ describe('what a commit proves', () => {
     return signStatement<'receipt'>({ ...common, ...fields } as never, key).text as never;
   };
 
-  it('is not changed by one receipt with another policy and time, however often it is repeated', () => {
+  it("ignores one guardian's receipt with a different policy and time, even when duplicated", () => {
     const odd = receipt(1, 'earlier', T + 1000 * HOUR);
     const receipts = [odd, odd, odd, receipt(2, 'staged', T), receipt(3, 'staged', T)];
     expect(readCommit({ issuedAt: T + 5, receipts })).toMatchObject({
@@ -31,7 +31,7 @@ describe('what a commit proves', () => {
     });
   });
 
-  it('goes by the receipts where the clock of the owner is behind', () => {
+  it("uses the receipts' times when the owner's clock is behind", () => {
     const receipts = [1, 2, 3].map((index) => receipt(index, 'staged', T + index));
     expect(readCommit({ issuedAt: T - HOUR, receipts })).toEqual({
       policyId: idOf('staged'),

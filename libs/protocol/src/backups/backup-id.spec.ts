@@ -8,7 +8,7 @@ import { backupIdOf, newOrigin } from './backup-id.js';
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
 const textOf = (value: Uint8Array) => encodeBase64url(value) as SigningKeyText;
 
-describe('when a backup gets its id', () => {
+describe('a backup id', () => {
   it('is the first 16 bytes of the hash of label, first owner key and nonce', () => {
     fc.assert(
       fc.property(bytes(32), bytes(16), (key, nonce) => {
@@ -19,7 +19,7 @@ describe('when a backup gets its id', () => {
     );
   });
 
-  it('is another with another key or nonce', () => {
+  it('differs for a different owner key or nonce', () => {
     fc.assert(
       fc.property(bytes(32), bytes(32), bytes(16), bytes(16), (key, otherKey, nonce, otherNonce) => {
         const id = (of: Uint8Array, with_: Uint8Array) => backupIdOf({ ownerKey: textOf(of), nonce: textOf(with_) });

@@ -23,10 +23,10 @@ describe.each(EPOCHS)('when an owner checks up on a guardian in epoch $epoch', (
     proof = proveHeld(context, held(), enrolment.epochPart, seededRng('b'));
   });
 
-  it('is convinced by a guardian that holds its parts', () => {
+  it('accepts the proof of a guardian that holds its shares', () => {
     expect(isHeld(context, proof, enrolment.epochPart)).toBe(true);
   });
-  it('is not convinced by the proof of another nonce, guardian, manifest, path or federation', () => {
+  it('rejects a proof for another nonce, guardian, manifest, path or federation', () => {
     const changed = NONCE.replace('A', 'B') as never;
     for (const changes of [
       { nonce: changed },
@@ -39,7 +39,7 @@ describe.each(EPOCHS)('when an owner checks up on a guardian in epoch $epoch', (
       expect(isHeld({ ...context, ...changes }, proof, enrolment.epochPart)).toBe(false);
     }
   });
-  it('is not convinced by one flipped bit, swapped proofs or another digest', () => {
+  it('rejects an altered or swapped proof, and a wrong shard digest', () => {
     const { oprfProof, releaseProof } = proof;
     const changed = (text: string) => (text.startsWith('A') ? `E${text.slice(1)}` : `A${text.slice(1)}`);
     for (const changes of [
@@ -51,7 +51,7 @@ describe.each(EPOCHS)('when an owner checks up on a guardian in epoch $epoch', (
       expect(isHeld(context, { ...proof, ...changes }, enrolment.epochPart)).toBe(false);
     }
   });
-  it('is not convinced by a guardian with another part or shard', () => {
+  it('rejects a proof made with a wrong share or shard', () => {
     const one = scalarFromNumber(1);
     const { oprfPart, releasePart } = held();
     for (const changes of [

@@ -27,7 +27,7 @@ describe('an email address in free text', () => {
   ])('is not guessed from %j', (text) => expect(findMailAddress(text)).toBeNull());
 });
 
-describe('a change to how an owner is reached', () => {
+describe("a change to the owner's contact details", () => {
   const [OLD, NEW] = ['old@example.org', 'new@example.org'];
 
   it.each<[string, string, string | null, OwnerContactChange, string | null]>([

@@ -11,12 +11,15 @@ describe('when an owner key acts for a backup', () => {
     ['OWNER_KEY_OVERRIDDEN', 'a', 'a', 10, 10],
     ['OWNER_KEY_REPLACED', 'a', 'b', null, 10],
     ['OWNER_KEY_REPLACED', 'a', 'b', 5, 10],
-  ])('is %s for %s where %s is in force, overridden at %p, at %p', (expected, ownerKey, inForce, overriddenAt, now) => {
-    const verdict = ownerDecision({ ownerKey, ownerKeyInForce: inForce, overriddenAt }, now);
-    expect(verdict.allowed ? 'allowed' : verdict.code).toBe(expected);
-  });
+  ])(
+    'is %s for key %s with key %s in force, overridden at %p, at time %p',
+    (expected, ownerKey, inForce, overriddenAt, now) => {
+      const verdict = ownerDecision({ ownerKey, ownerKeyInForce: inForce, overriddenAt }, now);
+      expect(verdict.allowed ? 'allowed' : verdict.code).toBe(expected);
+    },
+  );
 
-  it('has no rights back once an override is in effect', () => {
+  it('stays rejected from the moment an override takes effect', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(), fc.nat(), (overriddenAt, at, later) => {
         const allowedAt = (now: number) =>
@@ -28,7 +31,7 @@ describe('when an owner key acts for a backup', () => {
   });
 });
 
-describe('when a version is the first that a node hears of a backup', () => {
+describe('when a node receives its first version of a backup', () => {
   const size = FederationSize.of(5, 3, 4);
   const codeOf = (ownerKey: string, holders: readonly number[]) => {
     const header = { ownerKey: ownerKey as SigningKeyText, origin: { ownerKey: 'a' as SigningKeyText, nonce: 'n' } };
@@ -36,11 +39,11 @@ describe('when a version is the first that a node hears of a backup', () => {
     return verdict.allowed ? 'allowed' : verdict.code;
   };
 
-  it('is allowed by the first owner key, whoever else has stored it', () => {
+  it("allows the original owner key, with or without other guardians' receipts", () => {
     expect([codeOf('a', []), codeOf('a', [2])]).toEqual(['allowed', 'allowed']);
   });
 
-  it('is OWNER_NOT_SHOWN by a later one, up to receipts of q distinct guardians', () => {
+  it('gives OWNER_NOT_SHOWN for a later owner key without receipts from q distinct guardians', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 5 })), (holders) => {
         expect(codeOf('b', holders)).toBe(new Set(holders).size >= 4 ? 'allowed' : 'OWNER_NOT_SHOWN');
@@ -49,7 +52,7 @@ describe('when a version is the first that a node hears of a backup', () => {
   });
 });
 
-describe('when guardians ask which owner key they may override', () => {
+describe('overrideDecision', () => {
   const acts = (change: Partial<OwnerActions> = {}): OwnerActions => ({
     ownerKey: 'a',
     vetoedBy: [],
@@ -63,7 +66,7 @@ describe('when guardians ask which owner key they may override', () => {
     return verdict.allowed ? verdict.ownerKey : verdict.code;
   };
 
-  it('is the key in force that vetoed, acted, or put another version in the place of the claimed one', () => {
+  it('targets the owner key in force if it vetoed, acted, or replaced the claimed version', () => {
     const policy = { id: 'p', type: 'policy' };
     expect(outcome(acts({ vetoedBy: ['a'] }))).toBe('a');
     expect(outcome(acts({ acts: [{ id: 'c', type: 'check-in' }] }))).toBe('a');
@@ -78,7 +81,7 @@ describe('when guardians ask which owner key they may override', () => {
     expect(outcome(acts({ acts: [policy], enrolledPolicies: new Set(['p']) }))).toBe('NOTHING_TO_OVERRIDE');
   });
 
-  it('gives BACKUP_NOT_FOUND where the identity has no such backup', () => {
+  it('gives BACKUP_NOT_FOUND when the identity has no such backup', () => {
     expect(outcome(null)).toBe('BACKUP_NOT_FOUND');
   });
 });

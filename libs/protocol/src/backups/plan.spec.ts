@@ -29,7 +29,7 @@ const PLAN: Plan = {
 };
 const paths = { recovery: {}, inheritance: DEFAULT_INHERITANCE };
 
-describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians something in epoch $epoch', (federation) => {
+describe.each([FOUNDED, reshared(FOUNDED)])('an encrypted plan in epoch $epoch', (federation) => {
   const { membership, config, seats, indexes } = federation;
   const [one, two] = indexes as [number, number];
   const build = (plan: Plan | undefined = PLAN, changes: Partial<PolicyToSign> = {}) =>
@@ -42,7 +42,7 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
   const sealedFor = ({ parcels }: Awaited<ReturnType<typeof build>>, index: number) =>
     parcels.find((parcel) => parcel.index === index)?.sealed;
 
-  it('opens for each guardian with its own key, and for no other', async () => {
+  it("opens only with the addressed guardian's key, and only for its own policy", async () => {
     const built = await build();
     const { body } = built.policy;
     const open = (as: number, policy = body) =>
@@ -61,14 +61,14 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
     expect([forged, 'a@utf8.invalid'].map(fromStoredMail)).toEqual([forged, 'a@utf8.invalid']);
   });
 
-  it('opens for nobody but its owner once the sealed keys are erased', async () => {
+  it("opens only for its owner once the guardians' sealed keys are erased", async () => {
     const { policy } = await build();
     expect(await openPlanKey(policy.body, keyOf(one), seats.get(one)!.sealing, undefined)).toBeNull();
     expect(await openOwnPlan(policy.body, planKeyOf(OWNER, backupId))).toEqual(PLAN);
     expect(await openOwnPlan(policy.body, planKeyOf(OWNER, 'another'))).toBeNull();
   });
 
-  it('opens for a guardian that came later, with a copy of the key', async () => {
+  it('opens for a guardian that joined later, with a copy of the plan key', async () => {
     const built = await build();
     const { policy } = built;
     const later = generateSealingKeyPair(seededRng('later'));
@@ -81,7 +81,7 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
     expect(await openPlanKeyCopy(other, later, copy)).toBeNull();
   });
 
-  it('takes no key that somebody has made up', async () => {
+  it('rejects a forged plan key', async () => {
     const { policy } = await build();
     const later = generateSealingKeyPair(seededRng('later'));
     for (const length of [32, 5]) {
@@ -95,19 +95,19 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
     expect(readPlan(silent, SecretBytes.random(seededRng('made up'), 32))).toBeNull();
   });
 
-  it('does not tell how much was said, up to a kilobyte', async () => {
+  it('is padded, so that short plans have the same ciphertext length', async () => {
     const lengthOf = async (facts: string) => (await build({ ...PLAN, facts })).policy.body.plan!.content.length;
     expect(await lengthOf('')).toBe(await lengthOf('x'.repeat(200)));
   });
 
-  it('throws POLICY_INVALID for a text that is too long or hides something', async () => {
+  it('throws POLICY_INVALID for overlong text, a bidi override or a malformed email address', async () => {
     const code = { code: 'POLICY_INVALID' };
     await expect(build({ ...PLAN, facts: 'x'.repeat(1001) })).rejects.toMatchObject(code);
     await expect(build({ ...PLAN, instruction: 'call\u202Eme' })).rejects.toMatchObject(code);
     await expect(build({ ...PLAN, owner: { ...PLAN.owner, mail: 'nobody' } })).rejects.toMatchObject(code);
   });
 
-  describe('and a guardian checks the policy', () => {
+  describe('verifyPolicy', () => {
     const header = (unlock: 'phrase' | 'quorum' = 'phrase') => ({
       backupId,
       ownerKey,
@@ -120,7 +120,7 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
     };
     const digests = ['a', 'b', 'c'].map((name) => ({ digest: encodeBase64url(seededRng(name).bytes(32)) }));
 
-    it('takes one that can be kept', async () => {
+    it('accepts a satisfiable inheritance policy', async () => {
       await expect(check({ executors: digests, together: 3, waitingSeconds: 7 * 86_400 })).resolves.toBeDefined();
       await expect(
         check({ executors: digests.slice(1), waitingSeconds: 30 * 86_400 }, 'quorum'),
@@ -128,25 +128,25 @@ describe.each([FOUNDED, reshared(FOUNDED)])('when an owner tells guardians somet
     });
 
     it.each<[string, object, 'quorum'?]>([
-      ['more together than there are', { executors: digests, together: 4 }],
-      ['one executor twice', { executors: [digests[0], digests[0]] }],
-      ['a paper twice', { papers: ['other', 'other'] }],
-      ['a guardian that there is not', { executors: [{ ...digests[0], guardianIndex: 200 }] }],
-      ['one guardian as two people', { executors: digests.map((each) => ({ ...each, guardianIndex: one })) }],
+      ['requiring more executors than are named', { executors: digests, together: 4 }],
+      ['a duplicate executor', { executors: [digests[0], digests[0]] }],
+      ['a duplicate required document', { papers: ['other', 'other'] }],
+      ['an unknown guardian as executor', { executors: [{ ...digests[0], guardianIndex: 200 }] }],
+      ['one guardian as several executors', { executors: digests.map((each) => ({ ...each, guardianIndex: one })) }],
       [
-        'approvals that nobody can give',
+        'more approvals than there are eligible guardians',
         { executors: [{ ...digests[0], guardianIndex: one }], approvals: indexes.length },
       ],
       ['a wait of less than a week', { waitingSeconds: 7 * 86_400 - 1 }],
       ['a wait of less than a month without a phrase', { executors: digests, waitingSeconds: 29 * 86_400 }, 'quorum'],
-      ['nobody named without a phrase', {}, 'quorum'],
-      ['a silence of less than a month', { silenceSeconds: 86_400 }],
-      ['a first day in eleven years', { notBefore: ISSUED_AT + 4000 * 86_400_000 }],
+      ['no executor and no phrase', {}, 'quorum'],
+      ['an inactivity period of less than a month', { silenceSeconds: 86_400 }],
+      ['a notBefore date eleven years ahead', { notBefore: ISSUED_AT + 4000 * 86_400_000 }],
     ])('throws POLICY_INVALID for %s', async (_, asked, ...unlock) => {
       await expect(check(asked, ...unlock)).rejects.toMatchObject({ code: 'POLICY_INVALID' });
     });
 
-    it('throws POLICY_INVALID when a guardian would get no key, or another one', async () => {
+    it("throws POLICY_INVALID when a guardian's plan key parcel is missing or swapped", async () => {
       const { policy, parcels } = await build();
       const code = expect.objectContaining({ code: 'POLICY_INVALID' });
       expect(() => verifyPolicy(policy, parcels.slice(1), membership, header())).toThrow(code);

@@ -44,10 +44,10 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
       ownerKey: OWNER,
       issuedAt: ISSUED_AT,
     });
-  const carrying = (texts: readonly string[]) =>
+  const commitWithReceipts = (texts: readonly string[]) =>
     signStatement({ ...commitOf(indexes).body, receipts: [...texts] }, OWNER).text;
 
-  it('accepts n receipts and the fewest allowed, in any order', () => {
+  it('accepts n receipts and the minimum number, in any order', () => {
     expect(verifyCommit(commitOf(indexes).text, membership, expected()).holders).toEqual(indexes);
     const some = indexes.slice(-fewest);
     expect(verifyCommit(commitOf(some.toReversed()).text, membership, expected()).holders).toEqual(some);
@@ -58,7 +58,7 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
     expect(() => commitOf([...few, 3])).toThrow(expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }));
     const again = receiptOf(federation, sealed, 3, { issuedAt: ISSUED_AT + 1 });
     for (const texts of [receipts(few), [...receipts(few), ...receipts([3])], [...receipts(few), again]]) {
-      expect(() => verifyCommit(carrying(texts), membership, expected())).toThrow(
+      expect(() => verifyCommit(commitWithReceipts(texts), membership, expected())).toThrow(
         expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }),
       );
     }
@@ -74,9 +74,9 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
       expect(() => verifyReceipt(text, membership, version)).toThrow(
         expect.objectContaining({ code: 'RECEIPT_INVALID' }),
       );
-      expect(() => verifyCommit(carrying([...receipts(indexes.slice(0, -1)), text]), membership, expected())).toThrow(
-        expect.objectContaining({ code: 'RECEIPT_INVALID' }),
-      );
+      expect(() =>
+        verifyCommit(commitWithReceipts([...receipts(indexes.slice(0, -1)), text]), membership, expected()),
+      ).toThrow(expect.objectContaining({ code: 'RECEIPT_INVALID' }));
     }
   });
   it('throws for receipts of another epoch, federation, guardian, and for a flipped bit', () => {
@@ -122,19 +122,19 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
     check(resigned(commit, OWNER, { epoch: 9 }), 'WRONG_EPOCH');
     check(flipped(commit.text, commit.body.manifestId), 'SIGNATURE_INVALID');
   });
-  it('does not verify again what the caller itself has signed', () => {
+  it("skips the signature check for the caller's own receipt", () => {
     const [own] = receipts([last]);
     const altered = flipped(own!, sealed.policy.id);
-    const text = carrying([...receipts(indexes.slice(0, -1)), altered]);
+    const text = commitWithReceipts([...receipts(indexes.slice(0, -1)), altered]);
     expect(verifyCommit(text, membership, expected(), altered).holders).toEqual(indexes);
   });
-  it('throws RECEIPT_INVALID for a receipt of its own that was given for another version', () => {
+  it("throws RECEIPT_INVALID when the caller's own receipt is for another version", () => {
     const own = receiptOf(federation, sealed, last, { manifestId: OTHER });
-    expect(() => verifyCommit(carrying([...receipts(indexes.slice(0, -1)), own]), membership, expected(), own)).toThrow(
-      expect.objectContaining({ code: 'RECEIPT_INVALID' }),
-    );
+    expect(() =>
+      verifyCommit(commitWithReceipts([...receipts(indexes.slice(0, -1)), own]), membership, expected(), own),
+    ).toThrow(expect.objectContaining({ code: 'RECEIPT_INVALID' }));
   });
-  it('names the parcels of guardians that gave no receipt, and throws WRONG_SUBJECT for any other', () => {
+  it('lists the parcels of guardians without a receipt, and throws WRONG_SUBJECT for any other', () => {
     const { body } = commitOf(indexes.slice(0, -1));
     expect(body.absentParcels.map(({ index }) => index)).toEqual([last]);
     expect(commitOf(indexes).body.absentParcels).toEqual([]);
@@ -150,7 +150,7 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
       expect(() => requireNamedParcels(body, parcels)).toThrow(expect.objectContaining({ code: 'WRONG_SUBJECT' }));
     }
   });
-  it('counts receipts that guardians gave before they were restored, and takes no new ones from their former keys', () => {
+  it('counts a receipt committed before a restore, but rejects a new one from the superseded key', () => {
     const { membership: later } = restored(federation, last);
     expect(verifyCommit(commitOf(indexes).text, later, expected()).holders).toEqual(indexes);
     expect(() => verifyReceipt(receiptOf(federation, sealed, last), later, version)).toThrow(
@@ -159,9 +159,9 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
   });
 });
 
-describe('when receipts are of two epochs', () => {
-  const [old, young] = settings as [(typeof settings)[0], (typeof settings)[0]];
-  const { membership } = young.federation;
+describe('when receipts span two epochs', () => {
+  const [old, newer] = settings as [(typeof settings)[0], (typeof settings)[0]];
+  const { membership } = newer.federation;
   const ownerKey = encodeBase64url(OWNER.publicKey);
   const commitOf = ({ federation, sealed, version }: (typeof settings)[0], texts: readonly string[]) => {
     const all = federation.indexes.map((index) =>
@@ -174,21 +174,21 @@ describe('when receipts are of two epochs', () => {
   const receiptsOf = ({ federation, sealed }: (typeof settings)[0], of = sealed) =>
     federation.indexes.map((index) => receiptOf(federation, of, index));
 
-  it('takes a commit of the epoch before, with receipts of its own guardians', () => {
+  it("accepts a commit from the previous epoch, with receipts from that epoch's guardians", () => {
     const text = commitOf(old, receiptsOf(old));
     expect(verifyCommit(text, membership, { ...old.version, ownerKey }).holders).toEqual([1, 2, 3, 4, 5]);
   });
-  it('throws EPOCH_OVER for a receipt of another epoch than the commit’s, whichever of the two is over', () => {
+  it('throws EPOCH_OVER when a receipt and its commit are from different epochs, in either order', () => {
     const refusal = expect.objectContaining({ code: 'EPOCH_OVER' });
-    const mixed = [...receiptsOf(young).slice(1), receiptOf(old.federation, young.sealed, 1)];
-    expect(() => verifyCommit(commitOf(young, mixed), membership, { ...young.version, ownerKey })).toThrow(refusal);
-    const early = [...receiptsOf(old).slice(1), receiptOf(young.federation, old.sealed, 1)];
+    const mixed = [...receiptsOf(newer).slice(1), receiptOf(old.federation, newer.sealed, 1)];
+    expect(() => verifyCommit(commitOf(newer, mixed), membership, { ...newer.version, ownerKey })).toThrow(refusal);
+    const early = [...receiptsOf(old).slice(1), receiptOf(newer.federation, old.sealed, 1)];
     expect(() => verifyCommit(commitOf(old, early), membership, { ...old.version, ownerKey })).toThrow(refusal);
   });
 });
 
-describe('when a federation is as large as can be', () => {
-  it('fits 50 guardians into one statement', async () => {
+describe('when a federation has the maximum size', () => {
+  it("fits 50 guardians' receipts into one commit", async () => {
     const large = federationOf(50);
     const backup = await sealBackup(backupOf(large), seededRng('fifty'));
     const texts = Array.from({ length: 50 }, (_, at) => receiptOf(large, backup, at + 1));

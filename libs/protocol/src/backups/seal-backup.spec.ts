@@ -11,12 +11,12 @@ const FOUNDED = federationOf(5);
 describe.each([FOUNDED, reshared(FOUNDED)])('when an owner seals a backup in epoch $epoch', (federation) => {
   const { config, indexes } = federation;
 
-  it('says when', async () => {
+  it('records the time of issue in the manifest', async () => {
     const sealed = await sealBackup(backupOf(federation), seededRng('a'));
     expect(sealed.manifest.body.issuedAt).toBe(ISSUED_AT);
   });
 
-  it('throws MEMORABLE_REUSED, PAYLOAD_TOO_LARGE and BUNDLE_INVALID', async () => {
+  it('rejects reused memorable information, an oversized payload, no secrets and no paths', async () => {
     const memorable = normalizeMemorable('twice');
     const paths = {
       recovery: { unlock: 'memorable', memorable },

@@ -36,7 +36,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
   const withPart = (changes: object) =>
     resigned(sealed.epochPart, OWNER, { paths: { recovery: { ...part(), ...changes } } });
 
-  it('accepts it on every seat', async () => {
+  it('accepts a valid enrolment on every guardian', async () => {
     for (const index of indexes) {
       const verified = await verifyEnrolment(requestOf(sealed, index), seatOf(federation, index));
       expect(verified.manifest.id).toBe(sealed.manifest.id);
@@ -52,7 +52,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
     const verified = await verifyEnrolment(requestOf(both, 3), seatOf(federation, 3));
     expect([...verified.parcel.paths.keys()]).toEqual(['recovery', 'inheritance']);
   });
-  it('throws PARCEL_UNREADABLE for the parcel of another seat, another version, and a flipped bit', async () => {
+  it("throws PARCEL_UNREADABLE for another guardian's or version's parcel, and for a flipped bit", async () => {
     const code = { code: 'PARCEL_UNREADABLE' };
     await expect(attempt({ parcel: sealed.parcels.get(indexes[2]!)! })).rejects.toMatchObject(code);
     await expect(attempt({ parcel: other.parcels.get(seat)! })).rejects.toMatchObject(code);
@@ -66,7 +66,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
     await expect(attempt({ payload })).rejects.toMatchObject({ code: 'PAYLOAD_DIGEST_MISMATCH' });
     await expect(attempt({ payload: payload.subarray(1) })).rejects.toMatchObject({ code: 'PAYLOAD_DIGEST_MISMATCH' });
   });
-  it('throws PAYLOAD_TOO_LARGE above the policy of the federation', async () => {
+  it("throws PAYLOAD_TOO_LARGE above the federation's payload limit", async () => {
     const payload = new Uint8Array(config.policies.payloadBytes + 1);
     await expect(attempt({ payload })).rejects.toMatchObject({ code: 'PAYLOAD_TOO_LARGE' });
   });
@@ -87,7 +87,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
       code: 'WRONG_FEDERATION',
     });
   });
-  it('throws WRONG_EPOCH for another epoch in any statement but the policy', async () => {
+  it('throws WRONG_EPOCH for a wrong epoch in the manifest, epoch part or policy', async () => {
     const code = { code: 'WRONG_EPOCH' };
     await expect(attempt({ manifest: resigned(sealed.manifest, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
     await expect(attempt({ epochPart: resigned(sealed.epochPart, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
@@ -111,7 +111,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
       message: expect.stringContaining('not signed by the owner key'),
     });
   });
-  it('throws BACKUP_ID_INVALID for an id that is not the hash of first owner key and nonce, whoever signs', async () => {
+  it('throws BACKUP_ID_INVALID when the id is not the hash of the first owner key and nonce', async () => {
     const { backupId, origin } = header();
     const thief = signingKeyPairFromSeed(sha256(utf8('thief')));
     const ownerKey = encodeBase64url(thief.publicKey);
@@ -137,7 +137,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
     ).rejects.toMatchObject({ code: 'WRONG_CONFIG' });
   });
 
-  describe('and the owner lies in what it signs', () => {
+  describe('and the owner signs invalid content', () => {
     it.each([
       ['KDF_TOO_WEAK', { kdf: { name: 'argon2id', memoryKib: 65_535, passes: 3, parallelism: 4 } }],
       ['KDF_TOO_WEAK', { kdf: { name: 'argon2id', memoryKib: 65_536, passes: 2, parallelism: 4 } }],
@@ -173,7 +173,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
         await expect(attempt({ epochPart: withPart(changes) })).rejects.toMatchObject({ code: 'COMMITMENT_MISMATCH' });
       }
     });
-    it('throws COMMITMENT_MISMATCH when a part is off the polynomial', async () => {
+    it('throws COMMITMENT_MISMATCH when a share is not on the committed polynomial', async () => {
       const { oprfCommitments, releaseCommitments } = part();
       const swapped = [oprfCommitments[0]!, ...oprfCommitments.slice(1).toReversed()];
       await expect(attempt({ epochPart: withPart({ oprfCommitments: swapped }) })).rejects.toMatchObject({
@@ -195,7 +195,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
         code: 'POINT_INVALID',
       });
     });
-    it('throws MANIFEST_INVALID for a digest too few, and for one of no guardian', async () => {
+    it('throws MANIFEST_INVALID for a missing shard digest, or one for an unknown guardian', async () => {
       const { shardDigests } = part();
       const wrong = [
         shardDigests.slice(1),
@@ -208,7 +208,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
         });
       }
     });
-    it('throws SHARD_DIGEST_MISMATCH when the digest of this seat is another', async () => {
+    it("throws SHARD_DIGEST_MISMATCH when this guardian's shard digest is wrong", async () => {
       const shardDigests = part().shardDigests.map((each) =>
         each.index === seat ? { index: seat, digest: IDENTITY } : each,
       );
@@ -216,7 +216,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
         code: 'SHARD_DIGEST_MISMATCH',
       });
     });
-    it('throws IDENTITY_MISMATCH and PARTS_INVALID for a parcel of its own making', async () => {
+    it('throws IDENTITY_MISMATCH for a parcel with a wrong nonce, and PARTS_INVALID for bad shares', async () => {
       const context = {
         federationId: config.federationId,
         epoch: config.epoch,
@@ -258,10 +258,10 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
   });
 });
 
-describe('when an owner has not heard of the next epoch', () => {
-  it('throws WRONG_EPOCH for its manifest, and EPOCH_OVER for its epoch part alone', async () => {
-    const [old, young] = settings as [(typeof settings)[0], (typeof settings)[0]];
-    const seat = seatOf(young.federation, 1);
+describe("when an owner enrols with the previous epoch's config", () => {
+  it('throws WRONG_EPOCH for a stale manifest, and EPOCH_OVER if only the epoch part is stale', async () => {
+    const [old, newer] = settings as [(typeof settings)[0], (typeof settings)[0]];
+    const seat = seatOf(newer.federation, 1);
     await expect(verifyEnrolment(requestOf(old.sealed, 1), seat)).rejects.toMatchObject({ code: 'WRONG_EPOCH' });
     const { manifest, epochPart } = old.sealed;
     const moved = resigned(manifest, OWNER, { epoch: 2 });

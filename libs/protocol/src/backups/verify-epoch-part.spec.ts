@@ -29,7 +29,7 @@ const altered = (change: Partial<CertifiedEpochPart>) => encodeCertifiedPart({ .
 describe('when an epoch part is signed by its owner', () => {
   const { text } = sealed.epochPart;
 
-  it('is read in the epoch that it was made for, and in later ones', () => {
+  it('verifies in its own epoch and in later ones', () => {
     for (const { membership } of [first, second]) {
       const part = verifyEpochPart(text, manifest, membership);
       expect(part).toMatchObject({ id: sealed.epochPart.id, text, configId: first.config.id, epoch: 1 });
@@ -37,7 +37,7 @@ describe('when an epoch part is signed by its owner', () => {
     }
   });
 
-  it('throws WRONG_EPOCH for another epoch than that of its config, WRONG_CONFIG for one that is none', async () => {
+  it('throws WRONG_EPOCH if epoch and config disagree, and WRONG_CONFIG for an unknown config', async () => {
     expect(await check(resigned(sealed.epochPart, OWNER, { epoch: 2 }))).toBe('WRONG_EPOCH');
     expect(await check(resigned(sealed.epochPart, OWNER, { configId: CLAIM_ID }))).toBe('WRONG_CONFIG');
     expect(await check(resigned(sealed.epochPart, OWNER, { configId: second.config.id }))).toBe('WRONG_EPOCH');
@@ -58,7 +58,7 @@ const shortened = ({ paths }: EpochPartFields) => ({ oprfCommitments: paths.reco
 describe('when an epoch part was made in a reshare', () => {
   const text = encodeCertifiedPart(certified);
 
-  it('is proved by its place in the tree of the commit certificate, without an owner', () => {
+  it("verifies by Merkle inclusion in the commit certificate, without an owner's signature", () => {
     const part = verifyEpochPart(text, manifest, second.membership);
     expect(part).toMatchObject({ text, configId: second.config.id, epoch: 2 });
     expect(part.id).not.toBe(sealed.epochPart.id);
@@ -66,21 +66,21 @@ describe('when an epoch part was made in a reshare', () => {
     expect(part.paths.get('recovery')!.oprf).toHaveLength(second.config.size.recoverThreshold);
   });
 
-  it('has one id whoever writes it', async () => {
+  it('rejects non-canonical text, unknown fields and oversized input, so that its id is unique', async () => {
     expect(await check(text.replace('{"leaf"', '{ "leaf"'))).toBe('STATEMENT_NOT_CANONICAL');
     expect(await check(encodeCertifiedPart({ ...certified, extra: 1 } as never))).toBe('STATEMENT_MALFORMED');
     expect(await check(altered({ part: { ...certified.part, extra: 1 } as never }))).toBe('STATEMENT_MALFORMED');
     expect(await check(altered({ way: ['A'.repeat(LIMITS.statementBytes)] }))).toBe('STATEMENT_TOO_LARGE');
   });
 
-  it('is written alike from its text, which can be taken out again', () => {
+  it('encodes the same from canonical text, and partTextOf recovers that text', () => {
     const partText = canonicalize(certified.part);
     expect(certifyPartText(partText, certified)).toBe(text);
     expect([text, partText].map(partTextOf)).toEqual([partText, partText]);
     expect(epochPartBytes(partText)).toEqual(epochPartBytes(certified.part));
   });
 
-  it('throws CERTIFICATE_INVALID for another leaf, another place, another way', async () => {
+  it('throws CERTIFICATE_INVALID for a wrong leaf, leaf index, tree size or inclusion proof', async () => {
     const [one, ...rest] = certified.way as [string, ...string[]];
     const path = certified.part.paths.recovery!;
     const [digest, ...digests] = path.shardDigests as [(typeof path.shardDigests)[0], ...typeof path.shardDigests];
@@ -103,7 +103,7 @@ describe('when an epoch part was made in a reshare', () => {
     expect(await check(text, other)).toBe('CERTIFICATE_INVALID');
   });
 
-  it('throws CERTIFICATE_INVALID for the config of another epoch, WRONG_EPOCH where its own is not known yet', async () => {
+  it("throws CERTIFICATE_INVALID for another epoch's config, and WRONG_EPOCH for an unknown epoch", async () => {
     expect(await check(altered({ part: { ...certified.part, configId: first.config.id } }))).toBe(
       'CERTIFICATE_INVALID',
     );
@@ -117,21 +117,23 @@ describe('when an epoch part was made in a reshare', () => {
   });
 });
 
-describe('when guardians certify what does not fit the manifest', () => {
+describe('when a certified epoch part does not match the manifest', () => {
   const path = certified.part.paths.recovery!;
-  const lie = (change: Partial<typeof path>, fields: object = {}) => {
+  const checkCertified = (change: Partial<typeof path>, fields: object = {}) => {
     const part = { ...certified.part, paths: { recovery: { ...path, ...change } }, ...fields };
     const lying = reshareOf(first, sealed.epochPart.body, 1, part);
     return check(encodeCertifiedPart(lying.certified), lying.federation);
   };
   it('throws COMMITMENT_MISMATCH for another constant term or another length', async () => {
-    expect(await lie({})).toBe('none');
-    expect(await lie({ oprfCommitments: path.oprfCommitments.toReversed() })).toBe('COMMITMENT_MISMATCH');
-    expect(await lie({ releaseCommitments: path.releaseCommitments.slice(0, -1) })).toBe('COMMITMENT_MISMATCH');
+    expect(await checkCertified({})).toBe('none');
+    expect(await checkCertified({ oprfCommitments: path.oprfCommitments.toReversed() })).toBe('COMMITMENT_MISMATCH');
+    expect(await checkCertified({ releaseCommitments: path.releaseCommitments.slice(0, -1) })).toBe(
+      'COMMITMENT_MISMATCH',
+    );
   });
 
-  it('throws MANIFEST_INVALID for a shard digest too few, and for other paths', async () => {
-    expect(await lie({ shardDigests: path.shardDigests.slice(1) })).toBe('MANIFEST_INVALID');
-    expect(await lie({}, { paths: { inheritance: path } })).toBe('MANIFEST_INVALID');
+  it('throws MANIFEST_INVALID for a missing shard digest, and for different paths', async () => {
+    expect(await checkCertified({ shardDigests: path.shardDigests.slice(1) })).toBe('MANIFEST_INVALID');
+    expect(await checkCertified({}, { paths: { inheritance: path } })).toBe('MANIFEST_INVALID');
   });
 });

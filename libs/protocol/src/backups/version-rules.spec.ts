@@ -21,7 +21,7 @@ type WithPaths = Parameters<typeof retirementDueAt>[1];
 const RECOVERY = { paths: { recovery: {} } } as WithPaths;
 const WILL = { paths: { inheritance: {} } } as WithPaths;
 
-describe('when a version follows others', () => {
+describe('versionDecision', () => {
   it.each<[string, number[], number]>([
     ['allowed', [1], 2],
     ['allowed', [1, 5], 5 + JUMP],
@@ -29,13 +29,13 @@ describe('when a version follows others', () => {
     ['VERSION_TAKEN', [1, 5], 5],
     ['VERSION_TAKEN', [1, 5], 1],
     ['VERSION_STALE', [1, 5], 3],
-  ])('is %s after %p with %p', (expected, known, version) => {
+  ])('is %s for known versions %p and new version %p', (expected, known, version) => {
     const verdict = versionDecision(known, version);
     expect(outcome(verdict)).toBe(expected);
     if (!verdict.allowed) expect(verdict.details).toEqual({ latestVersion: Math.max(...known) });
   });
 
-  it('only ever rises, by at most the jump', () => {
+  it('allows only a higher version number, by at most LIMITS.numberJump', () => {
     const number = fc.integer({ min: 1, max: 5000 });
     fc.assert(
       fc.property(fc.array(number, { minLength: 1 }), number, (known, version) => {
@@ -46,7 +46,7 @@ describe('when a version follows others', () => {
   });
 });
 
-describe('when a policy follows others', () => {
+describe('policyDecision', () => {
   const known = [
     { id: 'a', number: 1 },
     { id: 'b', number: 4 },
@@ -65,21 +65,21 @@ describe('when a policy follows others', () => {
     if (!verdict.allowed) expect(verdict.details).toEqual({ latestPolicy: 4 });
   });
 
-  it('may be an old one where only its step counts', () => {
+  it('policyStepDecision allows an old number, but still bounds the jump', () => {
     expect(outcome(policyStepDecision(known, 1))).toBe('allowed');
     expect(outcome(policyStepDecision(known, 5 + JUMP))).toBe('POLICY_TOO_HIGH');
   });
 });
 
-describe('when a version ends', () => {
-  it('is due 7 days after it was replaced or given up, and after 120 where heirs may come', () => {
+describe('when a version is retired', () => {
+  it('is due 7 days after replacement or deletion, or 120 days with an inheritance path', () => {
     const now = 1_760_000_000_000;
     expect(retirementDueAt(now, RECOVERY)).toBe(now + 7 * DAY);
     expect(retirementDueAt(now, WILL)).toBe(now + 120 * DAY);
     expect(stagingCutoffs(now)).toEqual({ withoutReceipt: now - DAY, withReceipt: now - 30 * DAY });
   });
 
-  it('has ended for good', () => {
+  it('allows no transition out of superseded or deleted', () => {
     for (const next of BACKUP_STATUSES) {
       expect([isBackupTransition('superseded', next), isBackupTransition('deleted', next)]).toEqual([false, false]);
     }
@@ -87,10 +87,10 @@ describe('when a version ends', () => {
   });
 });
 
-describe('when a backup with a path for heirs was replaced or given up', () => {
+describe('when a backup with an inheritance path is replaced or deleted', () => {
   const time = fc.integer({ min: 1, max: 400 * DAY });
 
-  it('takes the place of another version for as long as one without', () => {
+  it('occupies a version slot for only 7 days, like a backup without that path', () => {
     fc.assert(
       fc.property(time, time, (receivedAt, later) => {
         const takes = (header: WithPaths) =>
@@ -102,7 +102,7 @@ describe('when a backup with a path for heirs was replaced or given up', () => {
     expect(occupiesVersionSlot(null, WILL, Number.MAX_SAFE_INTEGER)).toBe(true);
   });
 
-  it('is given up 30 days after the deletion, but for a claim that was there before', () => {
+  it('applies a deletion after 30 days, unless a claim was opened before then', () => {
     const deletedAt = 5 * DAY;
     const isGone = (now: number, claimedSince: number | null) =>
       isDeletionEffective({ deletedAt, claimedSince, now }, WILL);
@@ -110,19 +110,19 @@ describe('when a backup with a path for heirs was replaced or given up', () => {
     expect([isGone(35 * DAY, 35 * DAY - 1), isGone(35 * DAY, 35 * DAY)]).toEqual([false, true]);
   });
 
-  it('is never given up without a deletion or without that path, and stays given up', () => {
+  it('applies a deletion only if there is one and the path exists, and never reverses it', () => {
     const claimed = fc.option(time);
-    let givenUp = 0;
+    let deletions = 0;
     fc.assert(
       fc.property(time, claimed, time, time, (deletedAt, claimedSince, now, later) => {
         expect(isDeletionEffective({ deletedAt: null, claimedSince, now }, WILL)).toBe(false);
         expect(isDeletionEffective({ deletedAt, claimedSince, now }, RECOVERY)).toBe(false);
         if (!isDeletionEffective({ deletedAt, claimedSince, now }, WILL)) return;
         expect(isDeletionEffective({ deletedAt, claimedSince, now: now + later }, WILL)).toBe(true);
-        givenUp += 1;
+        deletions += 1;
       }),
       { numRuns: 500 },
     );
-    expect(givenUp).toBeGreaterThan(0);
+    expect(deletions).toBeGreaterThan(0);
   });
 });

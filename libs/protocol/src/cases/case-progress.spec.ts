@@ -31,16 +31,16 @@ const naming = (...persons: [string, string | null][]) => ({
   backups: [{ backupId: BACKUP, persons: persons.map(([personId, executorDigest]) => ({ personId, executorDigest })) }],
 });
 
-interface Story extends Partial<CaseFacts> {
+interface Scenario extends Partial<CaseFacts> {
   readonly votes?: readonly KnownVote[];
   readonly terms?: Partial<HeirsTerms>;
   readonly vetoed?: boolean;
   readonly backup?: Partial<CaseBackupFacts>;
 }
 
-function factsOf({ votes = QUORUM.map((index) => approvalBy(index, {}, FIRST, 0)), self = 1, ...story }: Story) {
-  const { matches = [], vetoed = false, kind = 'inheritance', now = NOW } = story;
-  const terms = { ...TERMS, ...story.terms };
+function factsOf({ votes = QUORUM.map((index) => approvalBy(index, {}, FIRST, 0)), self = 1, ...scenario }: Scenario) {
+  const { matches = [], vetoed = false, kind = 'inheritance', now = NOW } = scenario;
+  const terms = { ...TERMS, ...scenario.terms };
   const common = { claimId: CLAIM_ID, ballots: ballotsWith(votes), now };
   const state =
     kind === 'recovery'
@@ -57,39 +57,43 @@ function factsOf({ votes = QUORUM.map((index) => approvalBy(index, {}, FIRST, 0)
     ...{ kind, status: vetoed ? 'vetoed' : 'approved', approvedAt: 0, delayEndsAt: null, expiresAt: NOW + DAY },
     ...{ isPractice: false, isAdmitted: true, matches, joins: [], earlyVetoes: 'none', self },
     ownDecision: votes.some(({ vote }) => vote.guardian === self) ? 'approve' : null,
-    backups: [{ ...backup, terms: kind === 'recovery' ? null : terms, ...story.backup }],
-    ...story,
+    backups: [{ ...backup, terms: kind === 'recovery' ? null : terms, ...scenario.backup }],
+    ...scenario,
   } satisfies CaseFacts;
 }
 
-function seen(story: Story): string {
-  const { stage, tasks } = caseProgress(factsOf(story));
+function seen(scenario: Scenario): string {
+  const { stage, tasks } = caseProgress(factsOf(scenario));
   return [stage, ...tasks.map(({ kind }) => kind)].join(' ');
 }
 
-const OPEN: Story = { status: 'open', approvedAt: null, votes: [], backups: [] };
+const OPEN: Scenario = { status: 'open', approvedAt: null, votes: [], backups: [] };
 const MATCHED = QUORUM.map((index) => matchBy(index));
 const COPIES = QUORUM.map((index) => approvalBy(index, { check: 'copy' }));
-const own = (changes: object, ...others: Match[]): Story => ({ matches: [matchBy(1, changes), ...others] });
+const own = (changes: object, ...others: Match[]): Scenario => ({ matches: [matchBy(1, changes), ...others] });
 const BOTH = naming([CLAIM_ID, NOTARY], [JOIN, SPOUSE]);
 const guesses = (left: number, ...unlocks: [number, number][]) => ({
   guesses: { limit: 10, left, unlocks: unlocks.map(([guardian, limit]) => ({ guardian, limit })) },
 });
-const READY: Story = { kind: 'recovery', now: NOW + 60_000 };
+const READY: Scenario = { kind: 'recovery', now: NOW + 60_000 };
 
-describe('when a guardian looks at a case', () => {
-  it.each<[string, Story, string]>([
+describe("a guardian's view of a case", () => {
+  it.each<[string, Scenario, string]>([
     ['heirs whom nobody has admitted', { ...OPEN, isAdmitted: false }, 'unadmitted admit'],
     ['a recovery, which needs no admission', { ...OPEN, kind: 'recovery', isAdmitted: false }, 'voting vote'],
     ['its own rejection', { ...OPEN, ownDecision: 'reject' }, 'voting'],
-    ['having left the federation', { ...OPEN, self: null }, 'voting'],
+    ['a guardian that has left the federation', { ...OPEN, self: null }, 'voting'],
     ['an early veto of every backup', { ...OPEN, earlyVetoes: 'all' }, 'vetoed'],
     ['an early veto of some backups', { ...OPEN, earlyVetoes: 'some' }, 'voting vote'],
     ['a quorum that it is part of', {}, 'matching match'],
     ['a quorum that suffices without it', { self: N }, 'matching'],
     ['an owner who wants more approvals', { self: N, terms: { approvals: Q + 1 } }, 'matching vote'],
-    ['the same in a recovery', { self: N, kind: 'recovery', terms: { approvals: Q + 1 } }, 'voting vote'],
-    ['being an executor itself', { terms: { named: [{ digest: NOTARY, guardianIndex: 1 }] } }, 'matching'],
+    [
+      'an owner who wants more approvals in a recovery',
+      { self: N, kind: 'recovery', terms: { approvals: Q + 1 } },
+      'voting vote',
+    ],
+    ['a guardian that is itself an executor', { terms: { named: [{ digest: NOTARY, guardianIndex: 1 }] } }, 'matching'],
     [
       'an approver who is an executor',
       { self: N, terms: { named: [{ digest: NOTARY, guardianIndex: 1 }] } },
@@ -98,7 +102,7 @@ describe('when a guardian looks at a case', () => {
     ['approvers who disagree on a backup', { self: N, ...own({ backups: [] }, matchBy(2)) }, 'matching vote'],
     ["a namesake's backup", { self: N, ...own({ backups: [] }) }, 'matching'],
     ['a death seen only in copies', { self: N, votes: COPIES, matches: MATCHED }, 'matching check-death'],
-    ['the same, when its own vote is final', { votes: COPIES, matches: MATCHED }, 'matching'],
+    ['a death seen only in copies, when its own vote is final', { votes: COPIES, matches: MATCHED }, 'matching'],
     ['its own match', own({}), 'matching'],
     ['a join after its match', { ...own({}), joins: [{ id: JOIN, knownAt: SIGNED_AT + 1 }] }, 'matching rematch'],
     ['a join that it left out', { ...own({}), joins: [{ id: JOIN, knownAt: SIGNED_AT }] }, 'matching'],
@@ -110,7 +114,7 @@ describe('when a guardian looks at a case', () => {
     ['a document that it has not seen', { ...own({}), terms: { papers: ['court-order'] } }, 'matching documents'],
     ['a stand-in without an appointment', own(naming([CLAIM_ID, null])), 'matching documents'],
     [
-      'a stand-in with one',
+      'a stand-in with an appointment',
       own({ ...naming([CLAIM_ID, null]), ...papers('death', 'identity', 'appointment') }),
       'matching',
     ],
@@ -129,35 +133,38 @@ describe('when a guardian looks at a case', () => {
     ["another guardian's unlock", { ...READY, backup: guesses(0, [2, 15]) }, 'locked unlock'],
     ['its own unlock', { ...READY, backup: guesses(0, [2, 15], [1, 12]) }, 'locked'],
     ['an unlock that is in force', { ...READY, backup: guesses(1, [2, 10]) }, 'ready'],
-    ['a backup that is left after a release', { status: 'released' }, 'released match'],
-    ['the same, when it can no longer vote', { status: 'released', self: N, votes: COPIES }, 'released'],
-    ['the same, after the deadline', { status: 'released', expiresAt: NOW - 1 }, 'released'],
+    ['a remaining backup after a release', { status: 'released' }, 'released match'],
+    ['a remaining backup, when it can no longer vote', { status: 'released', self: N, votes: COPIES }, 'released'],
+    ['a remaining backup, after the deadline', { status: 'released', expiresAt: NOW - 1 }, 'released'],
     ['a rejected claim', { status: 'rejected' }, 'rejected'],
     ['a withdrawn claim', { status: 'withdrawn' }, 'withdrawn'],
     ['an expired claim', { status: 'expired' }, 'expired'],
-  ])('finds the stage and tasks for %s', (_, story, expected) => {
-    expect(seen(story)).toBe(expected);
+  ])('finds the stage and tasks for %s', (_, scenario, expected) => {
+    expect(seen(scenario)).toBe(expected);
   });
 
   it('asks for a new match when a later vote confirms another name', () => {
     const names = { names: [NAME, SPOUSE] };
     const early = QUORUM.map((index) => approvalBy(index, index === 1 ? {} : names, FIRST, 0));
-    const story = own({ backups: [] });
-    expect(seen({ ...story, votes: early })).toBe('matching');
-    expect(seen({ ...story, votes: [...early, approvalBy(N, names, FIRST, SIGNED_AT + 1)] })).toBe('matching rematch');
+    const scenario = own({ backups: [] });
+    expect(seen({ ...scenario, votes: early })).toBe('matching');
+    expect(seen({ ...scenario, votes: [...early, approvalBy(N, names, FIRST, SIGNED_AT + 1)] })).toBe(
+      'matching rematch',
+    );
   });
 
   it("reports a waiting period only while one runs, and then the owner's", () => {
-    const endOf = (story: Story) =>
-      caseProgress(factsOf({ kind: 'recovery', delayEndsAt: NOW + 1, ...story })).waitEndsAt;
+    const endOf = (scenario: Scenario) =>
+      caseProgress(factsOf({ kind: 'recovery', delayEndsAt: NOW + 1, ...scenario })).waitEndsAt;
     expect(endOf({})).toBe(NOW + 60_000);
-    for (const story of [{ vetoed: true }, { status: 'withdrawn' }, READY, { terms: { approvals: N } }] as const)
-      expect(endOf(story)).toBeNull();
+    for (const scenario of [{ vetoed: true }, { status: 'withdrawn' }, READY, { terms: { approvals: N } }] as const)
+      expect(endOf(scenario)).toBeNull();
   });
 
   it('lists an unmatched inheritance as a task, and not as waiting', () => {
-    const groupsOf = (story: Story) => CASE_GROUPS.filter((name) => isInCaseGroup(name, caseProgress(factsOf(story))));
-    const stories = [{}, own({}), { matches: MATCHED }, READY, { vetoed: true }];
-    expect(stories.map(groupsOf)).toEqual([['todo'], ['others'], ['waiting'], ['ready'], ['vetoed']]);
+    const groupsOf = (scenario: Scenario) =>
+      CASE_GROUPS.filter((name) => isInCaseGroup(name, caseProgress(factsOf(scenario))));
+    const scenarios = [{}, own({}), { matches: MATCHED }, READY, { vetoed: true }];
+    expect(scenarios.map(groupsOf)).toEqual([['todo'], ['others'], ['waiting'], ['ready'], ['vetoed']]);
   });
 });

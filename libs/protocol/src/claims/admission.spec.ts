@@ -7,21 +7,21 @@ import { CLAIM_ID, codeOf, OTHER_CLAIM_ID, voteOf } from './claims.fixture.js';
 const admissionBy = (index: number, claimId = CLAIM_ID, { config } = FIRST) =>
   guardianStatement(config, index, 'admission', { claimId });
 
-describe.each(EPOCHS)('when an admission is read in epoch $epoch', (federation) => {
+describe.each(EPOCHS)('when an admission is verified in epoch $epoch', (federation) => {
   const expected = { membership: federation.membership, claimId: CLAIM_ID };
   const text = admissionBy(3, CLAIM_ID, federation);
 
-  it('says who let the claim in', () => {
+  it('returns the admitting guardian', () => {
     expect(verifyAdmission(text, expected).by).toMatchObject({ index: 3, configId: federation.config.id });
   });
 
-  it('refuses one of another claim, or with a flipped bit', async () => {
+  it('rejects an admission for another claim, or with a flipped bit', async () => {
     expect(await codeOf(() => verifyAdmission(text, { ...expected, claimId: OTHER_CLAIM_ID }))).toBe('WRONG_SUBJECT');
     expect(await codeOf(() => verifyAdmission(flipBitOf(text, CLAIM_ID), expected))).toBe('SIGNATURE_INVALID');
   });
 });
 
-describe('when guardians are asked whether a claim is admitted', () => {
+describe('admittersOf', () => {
   const { membership } = FIRST;
   const admission = verifyAdmission(admissionBy(2), { membership, claimId: CLAIM_ID });
 
@@ -31,22 +31,22 @@ describe('when guardians are asked whether a claim is admitted', () => {
     expect([...admittersOf({ admissions: [], votes: [voteOf(1, 'reject')] })]).toEqual([]);
   });
 
-  it('stays so when the approval is taken back', () => {
+  it('still counts a guardian that has retracted its approval', () => {
     expect([...admittersOf({ admissions: [], votes: [voteOf(1), voteOf(1, 'reject')] })]).toEqual([1]);
   });
 });
 
-describe('when more evidence is named', () => {
+describe('when another evidence list is added to a claim', () => {
   const digests = Array.from({ length: LIMITS.evidenceFiles + 1 }, (_, at) => `digest ${String(at)}`);
   const none = { isAdmitted: false, lists: 0, named: new Set<string>() };
 
-  it('is refused before an admission beyond two statements with ADMISSION_NEEDED', () => {
+  it('gives ADMISSION_NEEDED for a third list before the claim is admitted', () => {
     expect(evidenceListDecision({ ...none, lists: 1 }, ['a'])).toEqual({ allowed: true });
     expect(evidenceListDecision({ ...none, lists: 2 }, ['a'])).toMatchObject({ code: 'ADMISSION_NEEDED' });
     expect(evidenceListDecision({ ...none, lists: 2, isAdmitted: true }, ['a'])).toEqual({ allowed: true });
   });
 
-  it('is refused beyond ten files with EVIDENCE_TOO_MUCH, and the same ones may be named again', () => {
+  it('gives EVIDENCE_TOO_MUCH beyond ten files, but allows the same files to be listed again', () => {
     const ten = digests.slice(1);
     const full = { isAdmitted: true, lists: 3, named: new Set(ten) };
     expect(evidenceListDecision({ ...full, named: new Set() }, ten)).toEqual({ allowed: true });

@@ -2,8 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { LIMITS } from '../limits.js';
 import { claimedPath, claimRules } from './claim-rules.js';
 
-describe('when the rules of a kind of claim are asked', () => {
-  it('has those of a recovery, which nobody has to admit', () => {
+describe('the rules for each kind of claim', () => {
+  it('require no admission for a recovery, and set its deadlines', () => {
     expect(claimRules('recovery')).toEqual({
       path: 'recovery',
       isForHeirs: false,
@@ -15,12 +15,12 @@ describe('when the rules of a kind of claim are asked', () => {
     });
   });
 
-  it('gives heirs more time, once a guardian has let them in', () => {
+  it('give an inheritance claim longer deadlines', () => {
     expect(claimRules('inheritance')).toMatchObject({ path: 'inheritance', isForHeirs: true });
     expect(claimRules('inheritance')).toMatchObject({ undecidedSeconds: 180 * 86_400, overrideSeconds: 90 * 86_400 });
   });
 
-  it('lets heirs come through the recovery path where there is no other, and owners through no other', () => {
+  it('let heirs fall back to the recovery path, but never let owners use the inheritance path', () => {
     expect(claimedPath('inheritance', { recovery: 1, inheritance: 1 })).toBe('inheritance');
     expect(claimedPath('inheritance', { recovery: 1 })).toBe('recovery');
     expect(claimedPath('recovery', { recovery: 1, inheritance: 1 })).toBe('recovery');

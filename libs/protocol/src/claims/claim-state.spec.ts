@@ -29,7 +29,7 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
     vote: voteOf(indexes[nth - 1]!, decision, {}, federation),
     knownAt,
   });
-  /** Of q guardians, an hour apart; the last one is known two hours after `NOW`. */
+  /** Approvals by q guardians, an hour apart; the last one is known two hours after `NOW`. */
   const enough = Array.from({ length: q }, (_, at) => known(at + 1, NOW + (at + 3 - q) * HOUR));
   const ballots = (votes: readonly KnownVote[]) => ({ ballots: ballotsOf(votes, [], membership) });
   const facts = (change: Partial<BackupFacts> = {}): BackupFacts => ({
@@ -42,7 +42,7 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
     ...change,
   });
 
-  describe('when a backup is asked for', () => {
+  describe('backupState', () => {
     it('is releasable once the delay after the q-th approval is over, by the node’s own clock', () => {
       expect(backupState(facts())).toMatchObject({
         status: 'releasable',
@@ -64,19 +64,19 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
       });
     });
 
-    it('starts the delay anew when an approval was withdrawn and another came', () => {
+    it('restarts the delay when a retracted approval is replaced by another', () => {
       const votes = [...enough, known(q, NOW + 2.5 * HOUR, 'reject'), known(q + 1, NOW + 10 * HOUR)];
       expect(backupState(facts({ ...ballots(votes), now: NOW + 11 * HOUR - 1 })).status).toBe('waiting');
       expect(backupState(facts({ ...ballots(votes), now: NOW + 11 * HOUR }))).toMatchObject({ status: 'releasable' });
     });
 
-    it('goes by the earliest of a guardian’s repeated approvals', () => {
+    it("uses the earliest of a guardian's repeated approvals", () => {
       const vote = voteOf(indexes[q - 1]!, 'approve', { method: 'video' }, federation);
       const again = { vote, knownAt: NOW + 9 * HOUR };
       expect(backupState(facts(ballots([again, ...enough]))).releasableAt).toBe(NOW + 3 * HOUR);
     });
 
-    it('is vetoed whatever the approvals, but stays released once it was', () => {
+    it('is vetoed regardless of approvals, unless it is already released', () => {
       expect(backupState(facts({ vetoed: true })).status).toBe('vetoed');
       expect(backupState(facts({ vetoed: true, released: true })).status).toBe('released');
     });
@@ -98,17 +98,17 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
   const vetoed = backupState(facts({ vetoed: true }));
   const released = backupState(facts({ released: true }));
 
-  describe('when a claim is judged', () => {
+  describe('claimState', () => {
     const rejections = Array.from({ length: config.size.rejectionsToClose }, (_, at) => known(at + 1, NOW, 'reject'));
     it.each<[ClaimStatus, string, object]>([
       ['open', 'before the certificate', ballots(enough.slice(1))],
-      ['approved', 'with it', {}],
+      ['approved', 'with the certificate', {}],
       ['open', 'after an approval was withdrawn', ballots([...enough, known(1, NOW, 'reject')])],
       ['rejected', 'at n − q + 1 rejections', ballots(rejections)],
       ['open', 'at n − q rejections', ballots(rejections.slice(1))],
-      ['withdrawn', 'when its claimant has given it up, whatever the approvals', { isWithdrawn: true }],
-      ['withdrawn', 'also after its time', { isWithdrawn: true, now: NOW + 2 * MONTH }],
-      ['released', 'when it was given up after the release', { isWithdrawn: true, backups: [released] }],
+      ['withdrawn', 'when its claimant withdraws it, regardless of approvals', { isWithdrawn: true }],
+      ['withdrawn', 'even after its expiry', { isWithdrawn: true, now: NOW + 2 * MONTH }],
+      ['released', 'when it is withdrawn after the release', { isWithdrawn: true, backups: [released] }],
       ['vetoed', 'when every backup is vetoed', { backups: [vetoed, vetoed] }],
       ['approved', 'when one backup is not vetoed', { backups: [vetoed, waiting] }],
       ['released', 'when one backup is released', { backups: [vetoed, released] }],
@@ -130,14 +130,14 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
       expect(claimState(claimFacts(change)).status).toBe(status);
     });
 
-    it('lives as long as its longest delay asks', () => {
+    it("extends the claim's expiry to cover the longest delay of its backups", () => {
       const slow = backupState(facts({ terms: { approvals: 0, delaySeconds: 90 * 86_400 } }));
       const { expiresAt, status } = claimState(claimFacts({ backups: [slow], now: NOW + 2 * MONTH }));
       expect(status).toBe('approved');
       expect(expiresAt).toBe(NOW + 2 * HOUR + 90 * 86_400_000 + MONTH);
     });
 
-    it('moves only as the table says', async () => {
+    it('allows open to approved, and throws TRANSITION_INVALID for reopening a final status', async () => {
       expect(await codeOf(() => requireClaimTransition('open', 'approved'))).toBe('none');
       for (const final of ['released', 'rejected', 'withdrawn', 'expired'] as const) {
         expect(isFinalClaimStatus(final)).toBe(true);
@@ -145,7 +145,7 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
       }
     });
 
-    it('never asks for a move that the table does not have, however facts grow', () => {
+    it('makes only transitions in the table, for any sequence of votes and vetoes', () => {
       const events = fc.array(
         fc.record({
           guardian: fc.integer({ min: 1, max: indexes.length }),
@@ -177,10 +177,10 @@ describe.each(EPOCHS)('in epoch $epoch', (federation) => {
   });
 });
 
-describe('when a claim lives across epochs', () => {
+describe('when a claim spans two epochs', () => {
   const at = (votes: readonly ReturnType<typeof voteOf>[], knownAt = NOW) => votes.map((vote) => ({ vote, knownAt }));
   const old = (...indexes: number[]) => at(indexes.map((index) => voteOf(index)));
-  const young = (...indexes: number[]) => at(indexes.map((index) => voteOf(index, 'approve', {}, SECOND)));
+  const newEpoch = (...indexes: number[]) => at(indexes.map((index) => voteOf(index, 'approve', {}, SECOND)));
   const vouches = (votes: readonly KnownVote[], knownAt: number) =>
     votes.map(({ vote }) => {
       const fields = { claimId: CLAIM_ID, voteId: vote.statement.id };
@@ -205,33 +205,33 @@ describe('when a claim lives across epochs', () => {
     return [claimState(claim).status, backup.status, backup.approvalsNeeded];
   };
 
-  it('stays approved by q guardians of an epoch that is over, leavers included', () => {
+  it('stays approved by a quorum of the previous epoch, including guardians that left', () => {
     expect(statusOf(old(1, 2, 3))).toEqual(['approved', 'releasable', 3]);
   });
 
-  it('is not approved by a quorum mixed of two configs', () => {
-    expect(statusOf([...old(1, 3), ...young(6, 7)])).toEqual(['open', 'waiting', 4]);
-    expect(statusOf([...old(1, 2), ...young(3, 4, 5)])).toEqual(['open', 'waiting', 4]);
+  it('is not approved by a quorum that mixes votes from two configs', () => {
+    expect(statusOf([...old(1, 3), ...newEpoch(6, 7)])).toEqual(['open', 'waiting', 4]);
+    expect(statusOf([...old(1, 2), ...newEpoch(3, 4, 5)])).toEqual(['open', 'waiting', 4]);
   });
 
-  it('counts half of an old quorum on once its guardians have vouched', () => {
+  it('counts old-epoch approvals towards the new quorum once their guardians vouch for them', () => {
     const half = old(1, 3);
-    expect(statusOf([...half, ...young(6, 7)], half)).toEqual(['approved', 'releasable', 4]);
-    expect(statusOf([...half, ...young(1, 6)], half)).toEqual(['open', 'waiting', 4]);
+    expect(statusOf([...half, ...newEpoch(6, 7)], half)).toEqual(['approved', 'releasable', 4]);
+    expect(statusOf([...half, ...newEpoch(1, 6)], half)).toEqual(['open', 'waiting', 4]);
   });
 
-  it('starts its delay when the last of them has vouched, not when they voted', () => {
+  it('starts the delay at the last vouch, not at the original votes', () => {
     const half = old(1, 3);
-    expect(statusOf([...half, ...young(6, 7)], half, NOW + 1)).toEqual(['approved', 'waiting', 4]);
+    expect(statusOf([...half, ...newEpoch(6, 7)], half, NOW + 1)).toEqual(['approved', 'waiting', 4]);
   });
 
-  it('is withdrawn by a guardian that rejects in the new epoch', () => {
+  it('loses the old-epoch approval of a guardian that rejects in the new epoch', () => {
     const reject = at([voteOf(1, 'reject', {}, SECOND)]);
     expect(statusOf([...old(1, 2, 3), ...reject])).toEqual(['open', 'waiting', 4]);
     expect(statusOf([...old(1, 2, 3, 4), ...reject])).toEqual(['approved', 'releasable', 3]);
   });
 
-  it('stays rejected by those who closed it, and is not by rejections of two configs', () => {
+  it('stays rejected after a reshare, but does not add up rejections from two configs', () => {
     const rejections = (federation: typeof FIRST, ...indexes: number[]) =>
       at(indexes.map((index) => voteOf(index, 'reject', {}, federation)));
     expect(statusOf(rejections(FIRST, 1, 2, 3))[0]).toBe('rejected');
@@ -260,7 +260,7 @@ describe.each(EPOCHS)('when the owner vetoes in epoch $epoch', ({ config, member
   const parse = (change: object = {}, signer = 'owner') =>
     parseEnvelopeOf(signStatement(body(change) as never, keyOf(signer)).text, 'veto');
 
-  it('takes only the key in force, this claim and this backup', async () => {
+  it('accepts only a veto by the owner key in force, for this claim and this backup', async () => {
     expect(verifyVeto(parse(), expected).body.claimId).toBe(CLAIM_ID);
     const thief = { signer: { role: 'owner', key: textOf('thief') } };
     expect(await codeOf(() => verifyVeto(parse(thief, 'thief'), expected))).toBe('WRONG_SIGNER');
@@ -269,7 +269,7 @@ describe.each(EPOCHS)('when the owner vetoes in epoch $epoch', ({ config, member
     expect(await codeOf(() => verifyVeto(parse({ backupId: OTHER_BACKUP_ID }), expected))).toBe('WRONG_SUBJECT');
   });
 
-  it('holds until an override takes effect, and after it where the key was still in the right hands', () => {
+  it("holds until an override takes effect, and afterwards if it predates the key's compromise", () => {
     const base = { vetoes: [{ by: 'a', takenAt: NOW - 5 }], ownerKey: 'a', override: null, now: NOW };
     const holds = (effectiveAt: number, since: number | null) =>
       vetoHolds({ ...base, override: { effectiveAt, since } });
@@ -300,7 +300,7 @@ describe.each(EPOCHS)('when the owner vetoes in epoch $epoch', ({ config, member
   });
 });
 
-describe('when overrides are of two epochs', () => {
+describe('when overrides span two epochs', () => {
   const about = { claimId: CLAIM_ID, backupId: BACKUP_ID, ownerKey: textOf('owner') };
   const override = (index: number, { config } = FIRST) =>
     verifyOverride(guardianStatement(config, index, 'override', about), SECOND.membership);
@@ -308,7 +308,7 @@ describe('when overrides are of two epochs', () => {
   const count = (...overrides: ReturnType<typeof override>[]) =>
     hasOverrideQuorum(overrides, about, approvers, SECOND.membership);
 
-  it('stays reached in the config that reached it, and is not by a mixture', () => {
+  it('counts a quorum within the old config, but not one that mixes two configs', () => {
     expect(count(override(1), override(2), override(3))).toBe(true);
     expect(count(override(1), override(2), override(3, SECOND), override(4, SECOND), override(6, SECOND))).toBe(false);
   });

@@ -40,19 +40,19 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
   }
 
   describe('when a claim is opened', () => {
-    it('verifies, and its parcels are those that it was signed with', () => {
+    it('verifies, and its parcels match the signed digests', () => {
       const claim = verifyClaim(built.claim.text, membership);
       verifyClaimParcels(claim, built.parcels);
       expect(claim.id).toBe(built.claim.id);
     });
 
-    it('is signed with the time at which a slow device is done with the names', async () => {
+    it('takes issuedAt at signing time, after the slow identity hashing', async () => {
       const about = { config, identity: IDENTITY, contact: '', now: NOW, signedAt: () => NOW + 90_000 };
       expect((await buildClaim(about, countingRng())).claim.body.issuedAt).toBe(NOW + 90_000);
       expect(built.claim.body.issuedAt).toBe(NOW);
     });
 
-    it('tells every guardian the identity, which gives the digest of the claim', async () => {
+    it("seals the identity to every guardian, and it matches the claim's identity digest", async () => {
       for (const { index } of config.guardians) {
         const details = await openClaimParcel(contextOf(index), sealingPairOf(index), parcelOf(index));
         expect(details).toMatchObject({ identity: IDENTITY, contact: 'anna@example.org' });
@@ -65,7 +65,7 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       }
     });
 
-    it('tells it in a form that they take, also when it was pasted with line breaks and direction marks', async () => {
+    it('strips line breaks and bidi marks from a pasted identity, so that guardians accept it', async () => {
       const surname = '\u202AP<UTOERIKSSON<<ANNA<MARIA\r\n\u202C';
       const identity = { surname, givenNames: '', dateOfBirth: '1974-08-12' };
       const pasted = await buildClaim({ config, identity, contact: 'a\nb', now: NOW }, countingRng(9));
@@ -83,7 +83,7 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       expect(await matchIdentity(papers, { ...context, nonce: details.nonce }, NOW)).not.toBeNull();
     });
 
-    it('makes parcels of one size whatever the name', async () => {
+    it('pads parcels to the same size regardless of the name', async () => {
       const other = {
         identity: { surname: 'O', givenNames: '', dateOfBirth: '1990-01-01' },
         contact: '',
@@ -93,32 +93,36 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
     });
   });
 
-  describe('when a claim is not as it should be', () => {
+  describe('when a claim is invalid', () => {
     it.each<[string, object, string]>([
-      ['of another federation', { federationId: encodeBase64url(new Uint8Array(32)) }, 'WRONG_FEDERATION'],
-      ['of another epoch', { epoch: 9 }, 'WRONG_EPOCH'],
-      ['of another config', { configId: encodeBase64url(new Uint8Array(32)) }, 'WRONG_CONFIG'],
-      ['on the inheritance path', { kind: 'inheritance', path: 'inheritance' }, 'CLAIM_INVALID'],
-      ['of a kind that is not taken', { kind: 'inheritance' }, 'CLAIM_INVALID'],
-      ['on another path than that of its kind', { path: 'inheritance' }, 'CLAIM_INVALID'],
-      ['with an heir', { claimantDigest: encodeBase64url(new Uint8Array(32)) }, 'CLAIM_INVALID'],
+      ['for another federation', { federationId: encodeBase64url(new Uint8Array(32)) }, 'WRONG_FEDERATION'],
+      ['for another epoch', { epoch: 9 }, 'WRONG_EPOCH'],
+      ['for another config', { configId: encodeBase64url(new Uint8Array(32)) }, 'WRONG_CONFIG'],
+      ['of kind inheritance without a claimant digest', { kind: 'inheritance', path: 'inheritance' }, 'CLAIM_INVALID'],
+      ['of kind inheritance on the recovery path', { kind: 'inheritance' }, 'CLAIM_INVALID'],
+      ['of kind recovery on the inheritance path', { path: 'inheritance' }, 'CLAIM_INVALID'],
+      [
+        'of kind recovery with a claimant digest',
+        { claimantDigest: encodeBase64url(new Uint8Array(32)) },
+        'CLAIM_INVALID',
+      ],
       ['with a sealing key of small order', { sealingKey: encodeBase64url(new Uint8Array(32)) }, 'CLAIM_INVALID'],
-      ['without a parcel for everybody', { parcelDigests: [] }, 'CLAIM_INVALID'],
-    ])('refuses one %s', async (_, change, code) => {
+      ['without a parcel for every guardian', { parcelDigests: [] }, 'CLAIM_INVALID'],
+    ])('rejects a claim %s', async (_, change, code) => {
       expect(await codeOf(() => verifyClaim(altered(change), membership))).toBe(code);
     });
 
-    it('refuses one with a flipped bit with SIGNATURE_INVALID', async () => {
+    it('throws SIGNATURE_INVALID for a flipped bit', async () => {
       const text = flipBitOf(built.claim.text, built.claim.body.identityDigest);
       expect(await codeOf(() => verifyClaim(text, membership))).toBe('SIGNATURE_INVALID');
     });
 
-    it('refuses one that another key signed with SIGNATURE_MISSING', async () => {
+    it('throws SIGNATURE_MISSING for a claim signed by another key', async () => {
       const { text } = signStatement(parseEnvelopeOf(built.claim.text, 'claim').body, keyOf('someone else'));
       expect(await codeOf(() => verifyClaim(text, membership))).toBe('SIGNATURE_MISSING');
     });
 
-    it('refuses other parcels, in another order, or too few, with CLAIM_INVALID', async () => {
+    it('throws CLAIM_INVALID for missing, reordered or substituted parcels', async () => {
       const claim = verifyClaim(built.claim.text, membership);
       for (const parcels of [
         built.parcels.slice(1),
@@ -129,7 +133,7 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       }
     });
 
-    it('refuses a parcel of another guardian, another claim, or altered, with CLAIM_INVALID', async () => {
+    it('throws CLAIM_INVALID for a parcel that is altered, or for another guardian or claim', async () => {
       const pair = sealingPairOf(1);
       const open = (context: ClaimParcelContext, sealed: string) => () => openClaimParcel(context, pair, sealed);
       expect(await codeOf(open(contextOf(1), parcelOf(3)))).toBe('CLAIM_INVALID');
@@ -138,7 +142,7 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       expect(await codeOf(open(moved, parcelOf(1)))).toBe('CLAIM_INVALID');
     });
 
-    it('refuses details that do not fit with CLAIM_INVALID, and puts the longest into 2 KiB', async () => {
+    it('seals the longest details in under 3 KiB, and throws CLAIM_INVALID for bad field lengths', async () => {
       const long = '漢'.repeat(200);
       const identity = { surname: long, givenNames: long, dateOfBirth: '1990-01-01' };
       const details = { identity, nonce: encodeBase64url(new Uint8Array(32)), contact: long };
@@ -154,24 +158,24 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       }
     });
 
-    /** What a claimant with a client of its own may seal. */
-    const sealAnything = (content: string): Promise<string> => {
+    /** Seals content without validation, as a claimant's custom client could. */
+    const sealUnvalidated = (content: string): Promise<string> => {
       const { federationId, epoch, sessionKey: sender, recipient, identityDigest: subject } = contextOf(1);
       const context = { type: 'claim-parcel', federationId, epoch, sender, recipient, subject } as const;
       return sealTo(context, padToBlock(utf8(content), 1024));
     };
 
-    it('refuses what would write to the terminal of the guardian who reads it with CLAIM_INVALID', async () => {
+    it('throws CLAIM_INVALID for terminal escapes, newlines and bidi overrides in the contact', async () => {
       const details = { identity: IDENTITY, nonce: encodeBase64url(new Uint8Array(32)), contact: '' };
       for (const contact of ['\u001b[2Jcall', 'two\nlines', 'turned \u202Eround']) {
         expect(await codeOf(() => sealClaimParcel(contextOf(1), { ...details, contact }))).toBe('CLAIM_INVALID');
-        const sealed = await sealAnything(JSON.stringify({ ...details, contact }));
+        const sealed = await sealUnvalidated(JSON.stringify({ ...details, contact }));
         expect(await codeOf(() => openClaimParcel(contextOf(1), sealingPairOf(1), sealed))).toBe('CLAIM_INVALID');
       }
     });
 
-    it('keeps what it could not read out of the error', async () => {
-      const sealed = await sealAnything('{"identity": Anna');
+    it("attaches no cause to a parse error, which could leak the parcel's plaintext", async () => {
+      const sealed = await sealUnvalidated('{"identity": Anna');
       const error: unknown = await openClaimParcel(contextOf(1), sealingPairOf(1), sealed).catch(
         (thrown: unknown) => thrown,
       );
@@ -179,14 +183,14 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       expect((error as Error).cause).toBeUndefined();
     });
 
-    it('refuses a device whose clock differs by more than 60 seconds with CLOCK_SKEW', async () => {
+    it("throws CLOCK_SKEW when the device's clock is off by more than 60 seconds", async () => {
       expect(await codeOf(() => requireFresh(NOW - 60_000, NOW))).toBe('none');
       expect(await codeOf(() => requireFresh(NOW - 60_001, NOW))).toBe('CLOCK_SKEW');
       expect(await codeOf(() => requireFresh(NOW + 60_001, NOW))).toBe('CLOCK_SKEW');
     });
   });
 
-  describe('when two names differ', () => {
+  describe('mayBeTruncatedName', () => {
     const born = IDENTITY.dateOfBirth;
     const full = {
       surname: 'BENNELONG WOOLOOMOOLOO WARRANDYTE WARNAMBOOL',
@@ -194,21 +198,21 @@ describe.each(settings)('in epoch $epoch', ({ config, membership, seats, built }
       dateOfBirth: born,
     };
     it.each([
-      ['a line that is full', 'BENNE<WOOLO<WARRA<WARNA<<DIN<P', '', true],
-      ['its names, typed apart', 'BENNE WOOLO WARRA WARNA', 'DIN P', true],
-      ['one word of another', 'BENNE<WOOLO<WARRA<WARNA<<BIN<P', '', false],
-      ['a name left out, which no line cuts', 'BENNELONG', 'DINGO', false],
-    ])('may be one of them cut short by %s: %#', (_, surname, givenNames, expected) => {
+      ['a full, truncated MRZ line', 'BENNE<WOOLO<WARRA<WARNA<<DIN<P', '', true],
+      ['truncated names typed in separate fields', 'BENNE WOOLO WARRA WARNA', 'DIN P', true],
+      ['an MRZ line with one different word', 'BENNE<WOOLO<WARRA<WARNA<<BIN<P', '', false],
+      ['omitted names that truncation cannot explain', 'BENNELONG', 'DINGO', false],
+    ])('decides in either argument order for %s: %#', (_, surname, givenNames, expected) => {
       const cut = { surname, givenNames, dateOfBirth: born };
       expect([mayBeTruncatedName(cut, full, NOW), mayBeTruncatedName(full, cut, NOW)]).toEqual([expected, expected]);
     });
   });
 });
 
-describe('when a claim was opened in an epoch that is over', () => {
-  const [old, young] = settings as [(typeof settings)[0], (typeof settings)[0]];
+describe('when a claim is verified in another epoch than its own', () => {
+  const [old, newer] = settings as [(typeof settings)[0], (typeof settings)[0]];
 
-  it('lives on, with parcels for the guardians that it was made for', async () => {
+  it('stays valid in a later epoch, with parcels for its original guardians', async () => {
     const claim = verifyClaim(old.built.claim.text, SECOND.membership);
     expect(claim.body.parcelDigests.map(({ index }) => index)).toEqual(FIRST.indexes);
     const { body } = old.built.claim;
@@ -216,22 +220,22 @@ describe('when a claim was opened in an epoch that is over', () => {
     expect(await codeOf(() => verifyClaim(crossed, SECOND.membership))).toBe('WRONG_EPOCH');
   });
 
-  it('is refused with WRONG_CONFIG where its epoch has not begun', async () => {
-    expect(await codeOf(() => verifyClaim(young.built.claim.text, FIRST.membership))).toBe('WRONG_CONFIG');
+  it("throws WRONG_CONFIG on a node that has not reached the claim's epoch", async () => {
+    expect(await codeOf(() => verifyClaim(newer.built.claim.text, FIRST.membership))).toBe('WRONG_CONFIG');
   });
 });
 
 describe('verification words', () => {
   const [{ built }] = settings as [(typeof settings)[0]];
 
-  it('are six, and others for another claim or another session key', () => {
+  it('are six words, and differ for a different claim', () => {
     const words = verificationWords(built.claim.id);
     expect(words).toHaveLength(6);
     const other = signStatement({ ...built.claim.body, issuedAt: NOW + 1 }, built.session.signing);
     expect(verificationWords(other.id)).not.toEqual(words);
   });
 
-  it('do not change from version to version', () => {
+  it('match the frozen vector', () => {
     expect(verificationWords(encodeBase64url(new Uint8Array(32))).join(' ')).toMatchInlineSnapshot(
       `"solid domain cycle solution target announce"`,
     );

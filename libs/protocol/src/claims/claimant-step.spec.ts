@@ -77,7 +77,7 @@ describe('the step that is mailed to a claimant', () => {
     expect(keyOf(facts, day)).toBe(key);
   });
 
-  it('has few keys, however many approvals, holds and items there are', () => {
+  it('has a bounded number of keys, however many approvals, holds and items there are', () => {
     const many = Array.from({ length: 40 }, (_, at) => at + 1);
     const items = many.map((day) => item({ backupId: String(day), opensAt: day * DAY }));
     const keys = many.flatMap((count) => [
@@ -90,25 +90,30 @@ describe('the step that is mailed to a claimant', () => {
   });
 });
 
-describe('the end of a wait across the federation', () => {
+describe('the end of a waiting period across the federation', () => {
   const size = FederationSize.of(5, 3, 3);
   const agreed = (...days: number[]) => {
     const peers = days.map((day) => [item({ opensAt: day * DAY })]);
     return (withPeerProgress([item()], peers, size)[0]?.opensAt ?? 0) / DAY;
   };
 
-  it('is when q nodes have ended it, counting silent ones like this node', () => {
+  it('is when it has ended on q nodes, assuming that silent nodes agree with this one', () => {
     expect([agreed(), agreed(60, 60), agreed(60, 60, 60), agreed(1, 1), agreed(1, 1, 1)]).toEqual([30, 30, 60, 30, 1]);
   });
 
-  it.each([0, 1, 2, 3, 4, 5])('moves only once no quorum is left without a bounce, with %i of 5', (bounces) => {
-    const [own, ...peers] = [0, 1, 2, 3, 4].map((at) => [
-      item(at < bounces ? { opensAt: 60 * DAY + at, opensAtBeforeBounce: 30 * DAY + at } : { opensAt: 30 * DAY + at }),
-    ]);
-    const [{ opensAt, opensAtBeforeBounce } = item()] = withPeerProgress(own!, peers, size);
-    const isLonger = bounces >= 3;
-    expect([Math.floor(opensAt! / DAY), opensAtBeforeBounce !== undefined]).toEqual([isLonger ? 60 : 30, isLonger]);
-  });
+  it.each([0, 1, 2, 3, 4, 5])(
+    'is extended only when every quorum includes a mail bounce, with %i of 5 bounces',
+    (bounces) => {
+      const [own, ...peers] = [0, 1, 2, 3, 4].map((at) => [
+        item(
+          at < bounces ? { opensAt: 60 * DAY + at, opensAtBeforeBounce: 30 * DAY + at } : { opensAt: 30 * DAY + at },
+        ),
+      ]);
+      const [{ opensAt, opensAtBeforeBounce } = item()] = withPeerProgress(own!, peers, size);
+      const isLonger = bounces >= 3;
+      expect([Math.floor(opensAt! / DAY), opensAtBeforeBounce !== undefined]).toEqual([isLonger ? 60 : 30, isLonger]);
+    },
+  );
 
   it('does not assume that silent guardians have recorded the bounce that this one has', () => {
     const own = item({ opensAt: 60 * DAY, opensAtBeforeBounce: 30 * DAY });
@@ -120,7 +125,7 @@ describe('the end of a wait across the federation', () => {
   });
 });
 
-describe('the order of senders', () => {
+describe('the order in which guardians mail a claimant', () => {
   it('varies by claim, and does not change when a guardian is missing', () => {
     const order = claimantMailTurns('AAAA', [1, 2, 3, 4, 5]);
     expect(claimantMailTurns('gAAA', [1, 2, 3, 4, 5])).not.toEqual(order);

@@ -13,7 +13,7 @@ const CLAIM_ID = encodeBase64url(new Uint8Array(32).fill(5)) as StatementId;
 const SESSION = keyOf('session');
 const sessionKey = encodeBase64url(SESSION.publicKey);
 
-describe('when a document is evidence', () => {
+describe('an evidence document', () => {
   it.each([
     ['application/pdf', [...utf8('%PDF-1.7')]],
     ['image/png', [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0]],
@@ -30,23 +30,23 @@ describe('when a document is evidence', () => {
     [null, [0x20, 0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]],
     [null, [0x89, 0x50]],
     [null, []],
-  ])('is %s when it begins so', (mediaType, bytes) => {
+  ])('is detected as %s from its leading bytes', (mediaType, bytes) => {
     expect(findEvidenceType(Uint8Array.from(bytes))).toBe(mediaType);
   });
 
-  it('is named by the digest of its ciphertext, and shows an identity unless it says otherwise', () => {
+  it('is identified by the digest of its ciphertext, and its kind defaults to identity', () => {
     const sealed = sealEvidence({ mediaType: 'image/png', bytes: Uint8Array.of(1, 2) }, countingRng());
     expect(sealed.item).toMatchObject({ digest: evidenceDigest(sealed.ciphertext), kind: 'identity' });
     const other = sealEvidence({ mediaType: 'image/png', bytes: Uint8Array.of(1), kind: 'death' }, countingRng());
     expect(other.item.kind).toBe('death');
   });
 
-  it('is refused with CLAIM_INVALID when guardians take none of its type', async () => {
+  it('is rejected with CLAIM_INVALID for an unsupported media type', async () => {
     const page = { mediaType: 'text/html' as never, bytes: utf8('<html>') };
     expect(await codeOf(() => sealEvidence(page, countingRng()))).toBe('CLAIM_INVALID');
   });
 
-  it('is refused over size with EVIDENCE_TOO_LARGE', async () => {
+  it('is rejected with EVIDENCE_TOO_LARGE above the size limit', async () => {
     const bytes = new Uint8Array(LIMITS.evidenceBytes);
     expect(await codeOf(() => sealEvidence({ mediaType: 'image/png', bytes }, countingRng()))).toBe(
       'EVIDENCE_TOO_LARGE',
@@ -54,7 +54,7 @@ describe('when a document is evidence', () => {
   });
 });
 
-describe.each(EPOCHS)('when evidence is named in epoch $epoch', ({ config, membership, seats }) => {
+describe.each(EPOCHS)('an evidence list in epoch $epoch', ({ config, membership, seats }) => {
   const bytes = new Uint8Array(5000).fill(3);
   const document = sealEvidence({ mediaType: 'application/pdf', bytes }, countingRng(7));
   const build = (documents = [document]) =>
@@ -65,7 +65,7 @@ describe.each(EPOCHS)('when evidence is named in epoch $epoch', ({ config, membe
     return { federationId: config.federationId, epoch: config.epoch, sessionKey, recipient, claimId: CLAIM_ID };
   };
 
-  it('gives every guardian the key', async () => {
+  it('seals the document key to every guardian', async () => {
     const { evidence, parcels } = await build();
     const { body } = verifyEvidenceList(parseEnvelopeOf(evidence.text, 'evidence'), parcels, expected);
     expect(body.items).toEqual([document.item]);
@@ -75,13 +75,13 @@ describe.each(EPOCHS)('when evidence is named in epoch $epoch', ({ config, membe
     }
   });
 
-  it('refuses none, and more than a claim may have, with CLAIM_INVALID', async () => {
+  it('throws CLAIM_INVALID for no documents, or more than the limit', async () => {
     expect(await codeOf(() => build([]))).toBe('CLAIM_INVALID');
     expect(await codeOf(() => build(Array(LIMITS.evidenceFiles).fill(document)))).toBe('none');
     expect(await codeOf(() => build(Array(LIMITS.evidenceFiles + 1).fill(document)))).toBe('CLAIM_INVALID');
   });
 
-  it('refuses what another signed, or what is altered', async () => {
+  it('rejects a wrong signer, a wrong config and mismatched parcels', async () => {
     const { evidence, parcels } = await build();
     const verify = (change: object, by = SESSION, beside = parcels) =>
       codeOf(() => verifyEvidenceList(signStatement({ ...evidence.body, ...change }, by), beside, expected));
@@ -97,7 +97,7 @@ describe.each(EPOCHS)('when evidence is named in epoch $epoch', ({ config, membe
     );
   });
 
-  it('refuses keys that are for another, altered or malformed with CLAIM_INVALID', async () => {
+  it('throws CLAIM_INVALID for keys that are altered, malformed, or for another guardian or claim', async () => {
     const { parcels } = await build();
     const [{ sealed, index }, second] = parcels as [(typeof parcels)[0], (typeof parcels)[0]];
     const pair = seats.get(index)!.sealing;
@@ -112,8 +112,8 @@ describe.each(EPOCHS)('when evidence is named in epoch $epoch', ({ config, membe
   });
 });
 
-describe('when evidence was named in an epoch that is over', () => {
-  it('still counts, and not where its epoch has not begun', async () => {
+describe('when an evidence list is verified in another epoch than its own', () => {
+  it('stays valid in a later epoch, and throws WRONG_CONFIG in an earlier one', async () => {
     const document = sealEvidence({ mediaType: 'image/png', bytes: Uint8Array.of(1) }, countingRng());
     const verify = async (named: typeof FIRST, read: typeof FIRST) => {
       const input = { config: named.config, claimId: CLAIM_ID, sessionKey: SESSION, documents: [document], now: NOW };

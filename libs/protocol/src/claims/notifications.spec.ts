@@ -34,8 +34,8 @@ const due = (...about: Parameters<typeof factsOf>) =>
     [event, backupId ?? [], reminder === null ? [] : `again ${String(reminder.number)}`].flat().join(' '),
   );
 
-describe('when it is asked what people are told of a claim', () => {
-  it('is nothing before a guardian has met whoever claims, whatever became of it', () => {
+describe('claim notifications', () => {
+  it("are not due before a recovery's first approval or an inheritance claim's admission", () => {
     const statuses = fc.constantFrom(...(Object.keys(CLAIM_TRANSITIONS) as ClaimStatus[]));
     fc.assert(
       fc.property(statuses, fc.boolean(), (status, ofHeirs) => {
@@ -47,27 +47,27 @@ describe('when it is asked what people are told of a claim', () => {
     );
   });
 
-  it('is that it is open: of heirs from the admission on, of a recovery from the first approval on', () => {
+  it('report an open claim: an inheritance once admitted, a recovery after its first approval', () => {
     expect(due(OPEN, { status: 'open' })).toEqual(['opened']);
     expect(due(OPEN, { status: 'open', kind: 'inheritance', isHeard: false })).toEqual(['opened']);
   });
 
-  it('is the certificate of each backup, and a week before the end of its delay that again', () => {
+  it("report each backup's certificate, and warn a week before its delay ends", () => {
     expect(due(waiting(30))).toEqual(['certified b']);
     expect(due(waiting(30), { now: NOW + 23 * DAY })).toEqual(['certified b', 'soon b']);
     expect(due(waiting(30), { now: NOW + 30 * DAY })).toEqual(['certified b']);
-    // The week before began with the certificate.
+    // No warning: the last week begins with the certificate.
     expect(due(waiting(7))).toEqual(['certified b']);
   });
 
-  it('is the end for who has said no, until guardians set that aside', () => {
+  it('report a vetoed backup as ended, and as overruled after an override', () => {
     const vetoed: BackupState = { ...OPEN, status: 'vetoed' };
     expect(due(vetoed)).toEqual(['ended b']);
     const backups = [{ backupId: 'b', state: vetoed, overriddenAt: NOW + 90 * DAY }];
     expect(due(vetoed, { kind: 'inheritance', backups })).toEqual(['overruled b']);
   });
 
-  it('is said again every week while it waits, until there is only one left', () => {
+  it('repeat weekly during the delay, until its last week', () => {
     const after = (ms: number) => due(waiting(30), { now: NOW + ms }).slice(1);
     expect(after(7 * DAY - 1)).toEqual([]);
     expect(after(7 * DAY)).toEqual(['certified b again 1']);
@@ -76,7 +76,7 @@ describe('when it is asked what people are told of a claim', () => {
     expect(after(23 * DAY)).toEqual(['soon b']);
   });
 
-  it('is that it waits to be fetched, three days, a week, two weeks after it is ready and so on, until it is', () => {
+  it('remind of a ready backup after 3 days, 7 days and then weekly, until it is released', () => {
     const after = (ms: number, state = waiting(30)) => due(state, { now: NOW + 30 * DAY + ms }).slice(1);
     expect(after(3 * DAY - 1)).toEqual([]);
     expect(after(3 * DAY)).toEqual(['ready b again 1']);
@@ -87,7 +87,7 @@ describe('when it is asked what people are told of a claim', () => {
     expect(after(21 * DAY, { ...waiting(30), status: 'released' })).toEqual([]);
   });
 
-  it('is said again by one guardian, and the next time by the next', () => {
+  it('rotate the sender of reminders among the guardians', () => {
     const config = { guardians: [5, 1, 3].map((index) => ({ index })) } as unknown as Parameters<
       typeof reminderSender
     >[2];
@@ -97,14 +97,14 @@ describe('when it is asked what people are told of a claim', () => {
     expect(turns('AQAA')).toEqual([5, 1, 3, 5]);
   });
 
-  it('is how it ended, of one backup or of all', () => {
+  it('report the outcome: per backup for a release or veto, otherwise for the whole claim', () => {
     expect(due({ ...waiting(3), status: 'released' }, { status: 'released' })).toEqual(['released b']);
     expect(due({ ...waiting(3), status: 'vetoed' }, { status: 'vetoed' })).toEqual(['ended b']);
     for (const status of ['rejected', 'withdrawn', 'expired'] as const)
       expect(due(waiting(3), { status })).toEqual(['ended']);
   });
 
-  it('goes on for one backup of heirs when another was released, and ends with its time', () => {
+  it('continue for an inherited backup after another is released, and end when it expires', () => {
     const known = { certifiedAt: NOW, since: NOW, earlier: null, heir: null };
     const heirs: HeirsProgress = { refusal: null, ...known, waiting: null, expiresAt: null };
     const of = (changes: Partial<HeirsProgress>) =>

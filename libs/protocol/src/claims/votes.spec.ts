@@ -15,14 +15,14 @@ import { findQuorumCertificate } from './certificate.js';
 import { CLAIM_ID, codeOf, OTHER_CLAIM_ID, voteOf, voteText } from './claims.fixture.js';
 import { ballotsOf, findEffectiveVote, tallyVotes, verifyVote, verifyVouch, type Vote, type Vouch } from './vote.js';
 
-describe.each(EPOCHS)('when a vote is read in epoch $epoch', (federation) => {
+describe.each(EPOCHS)('when a vote is verified in epoch $epoch', (federation) => {
   const { membership, config, indexes } = federation;
   const expected = { membership, claimId: CLAIM_ID };
   const [one, , three] = indexes as [number, number, number];
   const text = (change: object = {}, common: object = {}, index = one) =>
     voteText(index, 'approve', change, common, federation);
 
-  it('gives an approval or a rejection by its guardian, in its config', () => {
+  it('returns the decision, with the guardian and config that signed it', () => {
     const by = { configId: config.id, epoch: config.epoch, index: three, generation: 1 };
     expect(voteOf(three, 'approve', {}, federation)).toMatchObject({ decision: 'approve', guardian: three, by });
     expect(voteOf(one, 'reject', {}, federation)).toMatchObject({ decision: 'reject', guardian: one });
@@ -35,27 +35,27 @@ describe.each(EPOCHS)('when a vote is read in epoch $epoch', (federation) => {
     ['of another config', text({ configId: CLAIM_ID }), 'WRONG_CONFIG'],
     ['of a generation that nobody acknowledged', text({}, { generation: 2 }), 'GENERATION_UNKNOWN'],
     ['without a document', text({ documents: [] }), 'VOTE_INVALID'],
-    ['without a word how the claimant was met', text({ method: undefined }), 'VOTE_INVALID'],
-    ['that approves and says why not', text({ reason: { kind: 'mistake', text: null } }), 'VOTE_INVALID'],
+    ['without a verification method', text({ method: undefined }), 'VOTE_INVALID'],
+    ['that approves but has a rejection reason', text({ reason: { kind: 'mistake', text: null } }), 'VOTE_INVALID'],
     ['with a flipped bit', flipBitOf(text(), 'passport'), 'SIGNATURE_INVALID'],
-    ['of a guardian under another index', text().replace('"index":1', '"index":3'), 'WRONG_SIGNER'],
-    ['of somebody who is no guardian', text({}, {}, 99), 'GUARDIAN_UNKNOWN'],
+    ["under another guardian's index", text().replace('"index":1', '"index":3'), 'WRONG_SIGNER'],
+    ['by an unknown guardian', text({}, {}, 99), 'GUARDIAN_UNKNOWN'],
     [
       'of another type',
       guardianStatement(config, one, 'currency', { nonce: CLAIM_ID, configId: config.id }),
       'WRONG_TYPE',
     ],
-  ])('refuses one %s', async (_, altered, code) => {
+  ])('rejects a vote %s', async (_, altered, code) => {
     expect(await codeOf(() => verifyVote(altered, expected))).toBe(code);
   });
 
-  it('refuses one that was moved by hand to another claim with SIGNATURE_INVALID', async () => {
+  it('throws SIGNATURE_INVALID when the claim id is replaced after signing', async () => {
     const moved = text().replace(CLAIM_ID, OTHER_CLAIM_ID);
     const wanted = { membership, claimId: OTHER_CLAIM_ID };
     expect(await codeOf(() => verifyVote(moved, wanted))).toBe('SIGNATURE_INVALID');
   });
 
-  it('refuses one of a superseded generation with GENERATION_SUPERSEDED, and takes that of the newest', async () => {
+  it('throws GENERATION_SUPERSEDED for an old generation, and accepts the newest', async () => {
     const { membership: later } = restored(federation, one);
     expect(await codeOf(() => verifyVote(text(), { membership: later, claimId: CLAIM_ID }))).toBe(
       'GENERATION_SUPERSEDED',
@@ -64,31 +64,31 @@ describe.each(EPOCHS)('when a vote is read in epoch $epoch', (federation) => {
     expect(vote.by).toMatchObject({ index: one, generation: 2 });
   });
 
-  it('needs neither a document nor a meeting to reject, and reads why', () => {
+  it('accepts a rejection without documents or a method, and returns its reason', () => {
     const reason = { kind: 'not-reached', text: 'Nobody answered for a week' };
     const reject = voteText(one, 'reject', { documents: [], method: undefined, reason }, {}, federation);
     expect(verifyVote(reject, expected).statement.body).toMatchObject({ decision: 'reject', reason });
   });
 
   it.each<[string, object]>([
-    ['of another kind', { kind: 'bribe', text: null }],
-    ['with an endless text', { kind: 'mistake', text: 'x'.repeat(201) }],
-    ['with a text that turns its direction', { kind: 'mistake', text: 'a\u202Eb' }],
-  ])('refuses a reason %s with STATEMENT_MALFORMED', async (_, reason) => {
+    ['of an unknown kind', { kind: 'bribe', text: null }],
+    ['with overlong text', { kind: 'mistake', text: 'x'.repeat(201) }],
+    ['with a bidi override', { kind: 'mistake', text: 'a\u202Eb' }],
+  ])('throws STATEMENT_MALFORMED for a reason %s', async (_, reason) => {
     const { body, signatures } = JSON.parse(voteText(one, 'reject', {}, {}, federation)) as Record<string, object>;
     const reject = canonicalize({ body: { ...body, reason }, signatures });
     expect(await codeOf(() => verifyVote(reject, expected))).toBe('STATEMENT_MALFORMED');
   });
 });
 
-describe('when a vote is of a guardian that the next epoch does not have', () => {
-  it('is read in its own config, and refused with GUARDIAN_UNKNOWN in the next one', async () => {
+describe('when a vote is verified after a reshare', () => {
+  it("accepts a leaver's vote in the old config, and throws GUARDIAN_UNKNOWN in the new one", async () => {
     const expected = { membership: SECOND.membership, claimId: CLAIM_ID };
     expect(verifyVote(voteText(2, 'approve'), expected).by).toMatchObject({ configId: FIRST.config.id, index: 2 });
     expect(await codeOf(() => verifyVote(voteText(2, 'approve', {}, {}, SECOND), expected))).toBe('GUARDIAN_UNKNOWN');
   });
 
-  it('is refused with WRONG_CONFIG when it names the other config of the chain', async () => {
+  it('throws WRONG_CONFIG for a new-epoch vote that names the old config', async () => {
     const crossed = voteText(1, 'approve', { configId: FIRST.config.id }, {}, SECOND);
     const expected = { membership: SECOND.membership, claimId: CLAIM_ID };
     expect(await codeOf(() => verifyVote(crossed, expected))).toBe('WRONG_CONFIG');
@@ -104,7 +104,7 @@ describe.each(EPOCHS)('when votes are counted in epoch $epoch', (federation) => 
   const certificateOf = (votes: Vote[], needed = 0) => findQuorumCertificate(votes, CLAIM_ID, config.size, needed);
   const last = indexes.at(-1)!;
 
-  it('is a certificate at q distinct approvals, sorted by index', () => {
+  it('forms a certificate from q distinct approvals, sorted by index', () => {
     const votes = indexes
       .slice(-q)
       .toReversed()
@@ -113,32 +113,32 @@ describe.each(EPOCHS)('when votes are counted in epoch $epoch', (federation) => 
     expect(certificate?.approvals.map(({ guardian }) => guardian)).toEqual(indexes.slice(-q));
   });
 
-  it('is none for q − 1, nor for one guardian three times', () => {
+  it('forms no certificate from q − 1 approvals, even if one guardian approves three times', () => {
     expect(findQuorumCertificate(approvals(q - 1), CLAIM_ID, config.size)).toBeNull();
     const again = [approve(indexes[0]!), approve(indexes[0]!, { method: 'video' })];
     expect(findQuorumCertificate([...approvals(q - 1), ...again], CLAIM_ID, config.size)).toBeNull();
   });
 
-  it('lets a reject cancel its signer’s approve, before and after it', () => {
+  it("lets a rejection cancel the same guardian's approval, in either order", () => {
     expect(certificateOf([...approvals(q), reject(indexes[0]!)])).toBeNull();
     expect(certificateOf([reject(indexes[0]!), ...approvals(q)])).toBeNull();
     expect(certificateOf([reject(indexes[0]!), ...approvals(q + 1)])).not.toBeNull();
   });
 
-  it('asks for more when a policy does, never for less than q nor more than n', () => {
+  it("requires the policy's number of approvals, clamped between q and n", () => {
     expect(certificateOf(approvals(q), q + 1)).toBeNull();
     expect(certificateOf(approvals(q), 1)).not.toBeNull();
     expect(certificateOf(approvals(q - 1), 1)).toBeNull();
     expect(certificateOf(approvals(indexes.length), 50)).not.toBeNull();
   });
 
-  it('leaves votes on other claims out', () => {
+  it('ignores votes on other claims', () => {
     const text = voteText(last, 'approve', { claimId: OTHER_CLAIM_ID }, {}, federation);
     const other = verifyVote(text, { membership, claimId: OTHER_CLAIM_ID });
     expect(certificateOf([...approvals(q - 1), other])).toBeNull();
   });
 
-  it('comes to the same tally in any order and with any repeats', () => {
+  it('gives the same tally regardless of order and duplicates', () => {
     const all = indexes.flatMap((index) => [approve(index), reject(index)]);
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(all.length - 1)), fc.array(fc.nat(all.length - 1)), (chosen, extra) => {
@@ -153,10 +153,10 @@ describe.each(EPOCHS)('when votes are counted in epoch $epoch', (federation) => 
   });
 });
 
-describe('when a guardian is asked what it stands by', () => {
+describe('findEffectiveVote', () => {
   const [yes, again, no] = [voteOf(1), voteOf(1, 'approve', { method: 'video' }), voteOf(1, 'reject')];
 
-  it('is its first approval, or its rejection, whichever it signed first', () => {
+  it("returns a guardian's rejection if there is one, and otherwise its first approval", () => {
     expect(findEffectiveVote([voteOf(2, 'reject'), yes, again], 1)).toBe(yes);
     expect(findEffectiveVote([yes, no, again], 1)).toBe(no);
     expect(findEffectiveVote([no, yes], 1)).toBe(no);
@@ -174,9 +174,11 @@ describe('when votes of two epochs are sorted into ballots', () => {
     );
   };
   const known = (votes: readonly Vote[]) => votes.map((vote) => ({ vote }));
-  const told = (vouches: readonly Vouch[]) => vouches.map((vouch) => ({ vouch }));
+  const asKnownVouches = (vouches: readonly Vouch[]) => vouches.map((vouch) => ({ vouch }));
   const guardiansOf = (votes: readonly Vote[], vouches: readonly Vouch[] = [], among = membership) =>
-    ballotsOf(known(votes), told(vouches), among).map((ballot) => ballot.votes.map(({ vote }) => vote.guardian));
+    ballotsOf(known(votes), asKnownVouches(vouches), among).map((ballot) =>
+      ballot.votes.map(({ vote }) => vote.guardian),
+    );
   const old = [1, 2, 3].map((index) => voteOf(index));
 
   it('counts them in their own config, one ballot for each config, oldest first', () => {
@@ -186,20 +188,20 @@ describe('when votes of two epochs are sorted into ballots', () => {
     expect(ballotsOf([], [], FIRST.membership)).toEqual([{ config: FIRST.config, votes: [] }]);
   });
 
-  it('counts an old one in the config in force too, once its guardian, still there, has vouched for it', () => {
+  it('counts an old vote in the current config too, once its guardian vouches for it', () => {
     expect(guardiansOf(old, [vouchOf(1, old[0]!), vouchOf(3, old[2]!)])).toEqual([
       [1, 2, 3],
       [1, 3],
     ]);
   });
 
-  it('counts it where it was vouched for also when that epoch is over, leavers included', () => {
+  it("keeps a vouched vote in the vouch's config after that epoch ends, even for a leaver", () => {
     const { membership: later } = reshared(SECOND);
     expect(later.current.guardians.map(({ index }) => index)).not.toContain(3);
     expect(guardiansOf(old, [vouchOf(1, old[0]!), vouchOf(3, old[2]!)], later)).toEqual([[1, 2, 3], [1, 3], []]);
   });
 
-  it('takes a vouch neither for another guardian’s vote, nor for another vote, nor one by a former key', async () => {
+  it('ignores a vouch for another guardian or vote, from the old epoch, or by a superseded key', async () => {
     expect(guardiansOf(old, [vouchOf(3, old[0]!)])[1]).toEqual([]);
     expect(guardiansOf(old, [vouchOf(1, voteOf(1, 'approve', { method: 'video' }))])[1]).toEqual([]);
     expect(guardiansOf(old, [vouchOf(1, old[0]!, FIRST)])[1]).toEqual([]);
@@ -215,7 +217,7 @@ describe('when votes of two epochs are sorted into ballots', () => {
     expect(guardiansOf([...old, voteOf(1, 'approve', {}, SECOND)])[0]).toEqual([1, 2, 3]);
   });
 
-  it('counts no approval from before a theft, vouched for or not, and every rejection', () => {
+  it('discards approvals from before a theft, even if vouched for, but keeps rejections', () => {
     const after = reshared(FIRST, 2, undefined, undefined, { afterTheft: true });
     const votes = [...old.slice(0, 2), voteOf(3, 'reject'), voteOf(1, 'approve', {}, after)];
     const vouches = [vouchOf(1, old[0]!, after), vouchOf(3, votes[2]!, after)];
@@ -236,8 +238,8 @@ describe('when votes of two epochs are sorted into ballots', () => {
     let vouchedVotes = 0;
     fc.assert(
       fc.property(pick(all), pick(vouches), (votes, vouched) => {
-        const ballots = ballotsOf(known(votes), told(vouched), membership);
-        const again = ballotsOf(known(votes.toReversed()), told(vouched.toReversed()), membership);
+        const ballots = ballotsOf(known(votes), asKnownVouches(vouched), membership);
+        const again = ballotsOf(known(votes.toReversed()), asKnownVouches(vouched.toReversed()), membership);
         for (const [at, { config, votes: counted }] of ballots.entries()) {
           const ids = counted.map(({ vote }) => vote.statement.id);
           expect(new Set(ids).size).toBe(ids.length);

@@ -17,8 +17,8 @@ const verify = (text: string) =>
     sessionKey: textOf('session'),
   });
 
-describe('when a withdrawal is read', () => {
-  it('is good in any epoch', () => {
+describe('verifyWithdrawal', () => {
+  it('accepts a withdrawal from any epoch', () => {
     expect(verify(withdrawal()).body).toMatchObject({ claimId: CLAIM_ID, epoch: 7 });
   });
 
@@ -26,8 +26,8 @@ describe('when a withdrawal is read', () => {
     ['of another claim', withdrawal({ claimId: OTHER_CLAIM_ID }), 'WRONG_SUBJECT'],
     ['by another session key', withdrawal({}, 'stranger'), 'WRONG_SIGNER'],
     ['of another federation', withdrawal({ federationId: CLAIM_ID }), 'WRONG_FEDERATION'],
-    ['signed at another time', withdrawal().replace(String(ISSUED_AT), String(ISSUED_AT + 1)), 'SIGNATURE_INVALID'],
-  ])('refuses one %s', async (_, text, code) => {
+    ['with an altered issuedAt', withdrawal().replace(String(ISSUED_AT), String(ISSUED_AT + 1)), 'SIGNATURE_INVALID'],
+  ])('rejects a withdrawal %s', async (_, text, code) => {
     expect(await codeOf(() => verify(text))).toBe(code);
   });
 });

@@ -18,7 +18,7 @@ function payloadOf(bytes: number): number {
   return padmeLength(bundle.length + 1) + aeadOverhead;
 }
 
-describe('the most that a secret may be', () => {
+describe('the maximum secret size', () => {
   it('fits into the payload that a federation allows', () => {
     fc.assert(
       fc.property(fc.integer({ min: 4096, max: 2 * MIB }), (most) => {
@@ -29,13 +29,13 @@ describe('the most that a secret may be', () => {
     expect(payloadOf(maxSecretBytes(16 * MIB))).toBeLessThanOrEqual(16 * MIB);
   });
 
-  it('is no less than what fits: 11.8 MiB of 16', () => {
+  it('is a tight bound: 11.8 MiB for a 16 MiB payload', () => {
     expect(maxSecretBytes(16 * MIB) / MIB).toBeCloseTo(11.81, 1);
     expect(payloadOf(maxSecretBytes(16 * MIB) + 4096)).toBeGreaterThan(16 * MIB);
     expect(maxSecretBytes(1024)).toBe(0);
   });
 
-  it('is told before anything costly is done, when it is not kept', async () => {
+  it('is enforced with PAYLOAD_TOO_LARGE before any costly work starts', async () => {
     const federation = federationOf(3);
     const { payloadBytes } = federation.membership.policies;
     const secrets = [{ label: 'a', kind: 'file', bytes: SecretBytes.from(new Uint8Array(payloadBytes)) }];

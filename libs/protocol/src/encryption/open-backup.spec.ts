@@ -49,7 +49,7 @@ describe('when a claimant opens a backup', () => {
   });
   const held = (index: number): HeldParts => enrolments[index - 1]!.parcel.paths.get('recovery')!;
 
-  /** The guess guard as the claimant goes through it. */
+  /** Runs the claimant's side of the threshold OPRF for one guess. */
   async function unlock(
     memorable: string,
     indexes: readonly number[],
@@ -80,7 +80,7 @@ describe('when a claimant opens a backup', () => {
     ...changes,
   });
 
-  it('gets every byte back from any t guardians', async () => {
+  it('recovers the secrets from the shares of any t guardians', async () => {
     for (const indexes of [
       [1, 2, 3],
       [3, 4, 5],
@@ -94,7 +94,7 @@ describe('when a claimant opens a backup', () => {
       expect(bundle.planKey.equals(planKeyOf(OWNER, sealed.manifest.body.header.backupId))).toBe(true);
     }
   });
-  it('derives the claim key and the mac of the manifest, and others for a wrong guess', async () => {
+  it('derives the claim key and manifest MAC key only from the correct guess', async () => {
     const { header } = sealed.manifest.body;
     const salt = decodeBase64url(header.paths.recovery!.salt);
     const right = await unlock(MEMORABLE.toUpperCase(), [1, 2, 3]);
@@ -115,7 +115,7 @@ describe('when a claimant opens a backup', () => {
       sealed.manifest.body.macs.recovery,
     );
   });
-  it('throws SHARDS_MISMATCH for t − 1 shards, an altered one, one of another backup, one twice', async () => {
+  it('throws SHARDS_MISMATCH for t − 1 shards, or an altered, foreign or duplicate shard', async () => {
     const other = await sealBackup(backupOf(federation), seededRng('b'));
     const foreign = (await verifyEnrolment(requestOf(other, 5), seatOf(federation, 5))).parcel.paths
       .get('recovery')!
@@ -140,12 +140,12 @@ describe('when a claimant opens a backup', () => {
     const releaseSecret = combineParts([1, 2].map((index) => ({ index, part: held(index).releasePart })));
     await expect(openBackup(await released({ releaseSecret }))).rejects.toMatchObject({ code: 'AEAD_FAILED' });
   });
-  it('throws AEAD_FAILED when the header was exchanged', async () => {
+  it('throws AEAD_FAILED when the manifest header is altered', async () => {
     const { body } = sealed.manifest;
     const manifest = { ...body, header: { ...body.header, backupVersion: 2 } };
     await expect(openBackup(await released({ manifest }))).rejects.toMatchObject({ code: 'AEAD_FAILED' });
   });
-  it('throws PAYLOAD_DIGEST_MISMATCH and MANIFEST_INVALID', async () => {
+  it('throws PAYLOAD_DIGEST_MISMATCH for an altered payload, MANIFEST_INVALID for a missing path', async () => {
     const payload = new Uint8Array(sealed.payload);
     payload[0]! ^= 1;
     await expect(openBackup(await released({ payload }))).rejects.toMatchObject({ code: 'PAYLOAD_DIGEST_MISMATCH' });
@@ -169,17 +169,17 @@ describe('when memorable information is stretched', () => {
   });
 });
 
-describe('when a bundle is written', () => {
+describe('bundle encoding', () => {
   const bundle = {
     secrets: [{ label: 'a', kind: 'nsec', bytes: SecretBytes.from(new Uint8Array(3)) }],
     planKey: SecretBytes.from(new Uint8Array(32)),
     executorPhrase: null,
     createdAt: 1,
   };
-  it('is read back', () => {
+  it('round-trips a bundle', () => {
     expect(parseBundle(encodeBundle(bundle))).toMatchObject({ createdAt: 1, secrets: [{ label: 'a', kind: 'nsec' }] });
   });
-  it('throws BUNDLE_INVALID for odd labels, kinds and bytes', () => {
+  it('throws BUNDLE_INVALID for an invalid label, kind or encoding', () => {
     const code = expect.objectContaining({ code: 'BUNDLE_INVALID' });
     expect(() => encodeBundle({ ...bundle, secrets: [{ ...bundle.secrets[0]!, label: ' a' }] })).toThrow(code);
     expect(() => encodeBundle({ ...bundle, secrets: [{ ...bundle.secrets[0]!, kind: 'Nsec' }] })).toThrow(code);

@@ -16,8 +16,8 @@ const heard = {
   now: NOW,
 };
 
-describe('when a guardian tells others of a death', () => {
-  it('is taken with the parcels that it names, and no others', async () => {
+describe('a death notice', () => {
+  it('verifies only with the exact parcels that it lists', async () => {
     const { fields, parcels } = await sealDeathNotice(heard, systemRng);
     const parsed = parseEnvelopeOf(guardianStatement(config, 1, 'death-notice', fields), 'death-notice');
     expect(verifyDeathNotice(parsed, parcels, membership).by.index).toBe(1);
@@ -26,7 +26,7 @@ describe('when a guardian tells others of a death', () => {
       expect(() => verifyDeathNotice(parsed, wrong, membership)).toThrow('parcels do not match');
   });
 
-  it('is refused where a guardian is left out', async () => {
+  it('is rejected when a guardian has no parcel', async () => {
     const { fields, parcels } = await sealDeathNotice(heard, systemRng);
     const fewer = { ...fields, parcelDigests: fields.parcelDigests.slice(1) };
     const parsed = parseEnvelopeOf(guardianStatement(config, 1, 'death-notice', fewer), 'death-notice');
@@ -34,14 +34,14 @@ describe('when a guardian tells others of a death', () => {
   });
 });
 
-describe('when an owner who is said to have died', () => {
+describe('the status of a death notice', () => {
   it.each([
     ['has signed nothing for a millisecond less than two weeks', null, 14 * DAY - 1, 'asked'],
     ['has signed nothing for two weeks', null, 14 * DAY, 'silent'],
-    ['signed something just when it was heard', NOW, 14 * DAY, 'silent'],
+    ['last signed at the moment of the notice', NOW, 14 * DAY, 'silent'],
     ['signs on day 13', NOW + 13 * DAY, 14 * DAY, 'answered'],
     ['signs after heirs were told', NOW + 20 * DAY, 21 * DAY, 'answered'],
-  ])('%s', (_, signedLast, after, answer) => {
+  ])('is derived for an owner who %s', (_, signedLast, after, answer) => {
     expect(deathNoticeStatus(NOW, signedLast, NOW + after)).toBe(answer);
     expect(LIMITS.deathNoticeSeconds * 1000).toBe(14 * DAY);
   });

@@ -9,7 +9,7 @@ import { approvalBy, BACKUP, ballotsWith, certifiedBy, DAY, matchBy, NOTARY, SPO
 const quorum = FIRST.indexes.slice(0, FIRST.config.size.approvalThreshold);
 const approvals = quorum.map((index) => approvalBy(index));
 /** When the claim from the new device has its certificate: the old one has had its own for 20 days. */
-const AGAIN = NOW + 20 * DAY;
+const SECOND_CERTIFIED_AT = NOW + 20 * DAY;
 const KNOWN = { isRejected: false, decidedBy: NOW + 180 * DAY, isSamePerson: true, isOwnerTold: true, holds: [] };
 
 const stateAt = (certifiedAt: number, changes: Partial<HeirsFacts> = {}) =>
@@ -33,37 +33,41 @@ const stateAt = (certifiedAt: number, changes: Partial<HeirsFacts> = {}) =>
     now: certifiedAt,
     ...changes,
   });
-/** How long heirs wait who go on with an earlier claim, days from its certificate. */
+/** The wait of heirs who continue an earlier claim, in days from that claim's certificate. */
 const daysWith = (earlier: EarlierClaim | null, changes: Partial<HeirsFacts> = {}): number =>
-  ((stateAt(AGAIN, { earlier, ...changes }).releasableAt ?? Infinity) - NOW) / DAY;
+  ((stateAt(SECOND_CERTIFIED_AT, { earlier, ...changes }).releasableAt ?? Infinity) - NOW) / DAY;
 const persons = (heir: string | null) => ({
   matches: quorum.map((index) =>
     matchBy(index, { backups: [{ backupId: BACKUP, persons: [{ personId: CLAIM_ID, executorDigest: heir }] }] }),
   ),
 });
 
-describe('when an heir goes on with a claim from another device', () => {
-  it('counts the wait from the first certificate, and a week at least from the second', () => {
+describe('when an heir continues an earlier claim from another device', () => {
+  it('counts the wait from the first certificate, but at least a week from the second', () => {
     expect(daysWith(earlierClaim(stateAt(NOW), KNOWN))).toBe(30);
     expect(daysWith(earlierClaim(stateAt(NOW - 9 * DAY), KNOWN))).toBe(27);
     expect(daysWith(null)).toBe(50);
     const earlier = earlierClaim(stateAt(NOW), KNOWN);
-    expect(stateAt(AGAIN, { earlier }).heirs).toMatchObject({ earlier, since: NOW, certifiedAt: AGAIN });
+    expect(stateAt(SECOND_CERTIFIED_AT, { earlier }).heirs).toMatchObject({
+      earlier,
+      since: NOW,
+      certifiedAt: SECOND_CERTIFIED_AT,
+    });
   });
 
-  it('asks for no week where the owner of a trial federation asks for less', () => {
+  it('shortens the one-week minimum when a trial policy sets a shorter wait', () => {
     const terms = { ...TERMS, waitingSeconds: 60 };
     expect(daysWith(earlierClaim(stateAt(NOW), KNOWN), { terms })).toBe(20 + 60_000 / DAY);
   });
 
-  it('keeps the holds, and what the owner was told', () => {
-    const held = earlierClaim(stateAt(NOW), { ...KNOWN, holds: [AGAIN - DAY] });
+  it('carries over the holds, and whether the owner was notified', () => {
+    const held = earlierClaim(stateAt(NOW), { ...KNOWN, holds: [SECOND_CERTIFIED_AT - DAY] });
     expect(daysWith(held)).toBe(33);
     expect(daysWith(earlierClaim(stateAt(NOW), KNOWN), { isOwnerTold: false })).toBe(30);
     expect(daysWith(earlierClaim(stateAt(NOW), { ...KNOWN, isOwnerTold: false }), { isOwnerTold: false })).toBe(60);
   });
 
-  it('takes over nothing of what the owner or guardians stopped, nor of what had no certificate in time', () => {
+  it('carries nothing over from a vetoed, rejected, uncertified or late claim', () => {
     expect(earlierClaim(stateAt(NOW, { vetoed: true }), KNOWN)).toBeNull();
     expect(earlierClaim(stateAt(NOW), { ...KNOWN, isRejected: true })).toBeNull();
     expect(earlierClaim(stateAt(NOW, { matches: [] }), KNOWN)).toBeNull();
@@ -71,7 +75,7 @@ describe('when an heir goes on with a claim from another device', () => {
     expect(earlierClaim(stateAt(NOW), { ...KNOWN, decidedBy: NOW - 1 })).toBeNull();
   });
 
-  it('takes over nothing from another heir', () => {
+  it("carries nothing over from another heir's claim", () => {
     const terms = { ...TERMS, named: [NOTARY, SPOUSE].map((digest) => ({ digest, guardianIndex: null })) };
     const earlier = earlierClaim(stateAt(NOW, { terms }), KNOWN);
     expect(earlier?.heir).toBe(NOTARY);
@@ -79,7 +83,7 @@ describe('when an heir goes on with a claim from another device', () => {
     expect(daysWith(earlier, { terms })).toBe(30);
   });
 
-  it('compares identities where nobody is named', () => {
+  it('requires the same claimant identity when no executor is named', () => {
     const terms = { ...TERMS, named: [], asksNamed: false };
     const about = { terms, ...persons(null) };
     const earlier = earlierClaim(stateAt(NOW, about), KNOWN);
@@ -87,15 +91,15 @@ describe('when an heir goes on with a claim from another device', () => {
     expect(daysWith(earlierClaim(stateAt(NOW, about), { ...KNOWN, isSamePerson: false }), about)).toBe(50);
   });
 
-  it('takes over nothing once the earlier claim has run out', () => {
+  it('carries nothing over once the earlier claim has expired', () => {
     const earlier = earlierClaim(stateAt(NOW), KNOWN)!;
     expect(earlier.expiresAt).toBe(NOW + (60 + 90) * DAY);
-    expect(daysWith({ ...earlier, expiresAt: AGAIN })).toBe(30);
-    expect(daysWith({ ...earlier, expiresAt: AGAIN - 1 })).toBe(50);
+    expect(daysWith({ ...earlier, expiresAt: SECOND_CERTIFIED_AT })).toBe(30);
+    expect(daysWith({ ...earlier, expiresAt: SECOND_CERTIFIED_AT - 1 })).toBe(50);
   });
 
-  it('goes on with what went on with another before it', () => {
-    const second = stateAt(AGAIN, { earlier: earlierClaim(stateAt(NOW), { ...KNOWN, holds: [1] }) });
+  it('carries the start, heir and holds through a chain of earlier claims', () => {
+    const second = stateAt(SECOND_CERTIFIED_AT, { earlier: earlierClaim(stateAt(NOW), { ...KNOWN, holds: [1] }) });
     const known = { ...KNOWN, isOwnerTold: false, holds: [2] };
     expect(earlierClaim(second, known)).toMatchObject({ since: NOW, heir: NOTARY, isOwnerTold: true, holds: [2, 1] });
   });

@@ -55,49 +55,49 @@ const decide = (changes: Partial<HeirsFacts> = {}): string => {
   return verdict.allowed ? 'ok' : verdict.code;
 };
 
-describe('when heirs ask a node for a backup', () => {
-  it('is theirs on the day, and not a millisecond before', () => {
+describe('the release decision for an inheritance claim', () => {
+  it('allows the release when the waiting period ends, and not a millisecond before', () => {
     expect(decide({ now: NOW + 30 * DAY - 1 })).toBe('DELAY_NOT_OVER');
     expect(decide()).toBe('ok');
   });
 
-  it('is theirs for 90 days after the longest that any node had them wait', () => {
+  it('expires 90 days after the longest possible waiting period', () => {
     expect(decide({ now: NOW + 150 * DAY })).toBe('ok');
     expect(decide({ now: NOW + 150 * DAY + 1 })).toBe('CLAIM_EXPIRED');
   });
 
-  it('is not, once the owner says no, until the last moment', () => {
+  it('gives CLAIM_VETOED for a veto, even on the release date', () => {
     expect(decide({ vetoed: true })).toBe('CLAIM_VETOED');
     expect(heirsBackupState(factsOf({ vetoed: true })).heirs.refusal).toMatchObject({ code: 'CLAIM_VETOED' });
   });
 
-  it('ends no earlier claim of the same heir where the owner says no to this one', () => {
+  it("drops the link to the heir's earlier claim when the owner vetoes this one", () => {
     const { heir } = heirsBackupState(factsOf()).heirs;
     const earlier = { since: NOW, expiresAt: NOW + DAY, heir, isSamePerson: true, isOwnerTold: true, holds: [] };
     expect(heirsBackupState(factsOf({ earlier })).heirs.earlier).toEqual(earlier);
     expect(heirsBackupState(factsOf({ earlier, vetoed: true })).heirs.earlier).toBeNull();
   });
 
-  it('is not before this node has said that it knows the certificate', () => {
+  it('gives DELAY_NOT_OVER until this node has acknowledged the certificate', () => {
     expect(decide({ certified: [], now: NOW + 100 * DAY })).toBe('DELAY_NOT_OVER');
-    // Nobody waits in a trial federation, and yet.
+    // This holds even with the zero wait of a trial federation.
     expect(decide({ certified: [], terms: { ...TERMS, waitingSeconds: 0 } })).toBe('DELAY_NOT_OVER');
   });
 
-  it('is not where the certificate came too late', () => {
+  it('gives CLAIM_EXPIRED when there is no certificate by the deadline', () => {
     const late = NOW + 181 * DAY;
     expect(decide({ certified: [certifiedBy(5, late, approvals)], now: late + 31 * DAY })).toBe('CLAIM_EXPIRED');
     expect(decide({ matches: [], now: late })).toBe('CLAIM_EXPIRED');
     expect(decide({ matches: [] })).toBe('NOT_MATCHED');
   });
 
-  it('says what is missing only once q guardians have approved', () => {
+  it('gives NOT_APPROVED before NOT_MATCHED while there are fewer than q approvals', () => {
     expect(decide({ ballots: ballotsWith(approvals.slice(1)), matches: [] })).toBe('NOT_APPROVED');
   });
 });
 
-describe('when the guardians who made a certificate no longer do, and those of the next epoch make another', () => {
-  it('counts what this node said of the first one, since its votes stand', () => {
+describe("when a certificate loses its matches and the next epoch's guardians form another", () => {
+  it("keeps this node's time for the first certificate, since its votes still stand", () => {
     const leaver = FIRST.indexes.find((index) => !SECOND.indexes.includes(index))!;
     const stayers = FIRST.indexes.filter((index) => index !== leaver);
     const first = [leaver, ...stayers.slice(1, size.approvalThreshold)].map((index) => approvalBy(index));
@@ -115,7 +115,7 @@ describe('when the guardians who made a certificate no longer do, and those of t
 });
 
 describe('when a certificate becomes valid only after a reshare', () => {
-  it('counts from when the guardians of the new config say so, on a newcomer too', () => {
+  it("starts the wait when the new config's guardians acknowledge it, also on a new guardian", () => {
     const newcomers = SECOND.indexes.filter((index) => !FIRST.indexes.includes(index));
     const signers = [...newcomers, ...SECOND.indexes.slice(0, SECOND.config.size.approvalThreshold - newcomers.length)];
     const certified = signers.map((index) => certifiedBy(index, NOW + DAY, approvals, SECOND));
@@ -127,7 +127,7 @@ describe('when a certificate becomes valid only after a reshare', () => {
   });
 });
 
-describe('when a claim of heirs gets older', () => {
+describe('the deadlines of an inheritance claim', () => {
   const stateAt = (now: number, admittedAt: number | null, votes = approvals) =>
     claimState({
       claimId: CLAIM_ID,
@@ -141,7 +141,7 @@ describe('when a claim of heirs gets older', () => {
       now,
     });
 
-  it('waits 14 days for its admission, and 180 from then on for its certificates', () => {
+  it('allow 14 days for admission, and then 180 days for certificates', () => {
     expect(stateAt(NOW + 14 * DAY, null, []).status).toBe('open');
     expect(stateAt(NOW + 14 * DAY + 1, null, []).status).toBe('expired');
     expect(stateAt(NOW + 190 * DAY, NOW + 10 * DAY, []).status).toBe('open');
@@ -149,31 +149,31 @@ describe('when a claim of heirs gets older', () => {
     expect(stateAt(NOW + 20 * DAY, NOW + 15 * DAY, []).status).toBe('expired');
   });
 
-  it('has no delay of its own: each backup has one', () => {
+  it('include no claim-wide delay, since each backup has its own', () => {
     expect(stateAt(NOW + DAY, NOW)).toMatchObject({ status: 'approved', approvedAt: NOW, delayEndsAt: null });
   });
 });
 
-describe('whatever fewer than t guardians say', () => {
+describe("when guardians' statements are dishonest or reordered", () => {
   const liars = FIRST.indexes.slice(0, size.recoverThreshold - 1);
-  const word = fc.record({
+  const statement = fc.record({
     index: fc.constantFrom(...liars),
     kind: fc.constantFrom('approve', 'reject', 'match', 'certified'),
     at: fc.integer({ min: 0, max: NOW }),
   });
 
-  it('releases nothing, in whatever order it comes', () => {
+  it('releases nothing on any statements from fewer than t guardians', () => {
     fc.assert(
-      fc.property(fc.array(word, { maxLength: 12 }), (words) => {
-        const votes = words.flatMap(({ index, kind, at }) =>
+      fc.property(fc.array(statement, { maxLength: 12 }), (statements) => {
+        const votes = statements.flatMap(({ index, kind, at }) =>
           kind === 'approve'
             ? [approvalBy(index, {}, FIRST, at)]
             : kind === 'reject'
               ? [{ vote: voteOf(index, 'reject'), knownAt: at }]
               : [],
         );
-        const matches = words.filter(({ kind }) => kind === 'match').map(({ index }) => matchBy(index));
-        const certified = words
+        const matches = statements.filter(({ kind }) => kind === 'match').map(({ index }) => matchBy(index));
+        const certified = statements
           .filter(({ kind }) => kind === 'certified')
           .map(({ index, at }) => certifiedBy(index, at, votes.slice(0, 1).concat(approvals.slice(0, 1))));
         expect(decide({ ballots: ballotsWith(votes), matches, certified, now: NOW + 1000 * DAY })).not.toBe('ok');
@@ -182,7 +182,7 @@ describe('whatever fewer than t guardians say', () => {
     );
   });
 
-  it('gives the same verdict on nodes that know the same, in whatever order', () => {
+  it('gives the same verdict regardless of the order of votes', () => {
     const shuffled = fc.shuffledSubarray([...approvals], { minLength: approvals.length });
     fc.assert(
       fc.property(shuffled, fc.integer({ min: 0, max: 200 }), (votes, day) => {

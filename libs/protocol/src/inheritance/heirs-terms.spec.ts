@@ -10,66 +10,72 @@ import { heirsTerms, heirsTermsThroughRecovery, looserForHeirs, policiesForHeirs
 const { membership } = FIRST;
 const DAYS = 86_400;
 const rules = { membership, unlock: 'phrase' } as const;
-const asked = (policies: Parameters<typeof heirsTerms>[0], openedOnDay: number) =>
+const termsOnDay = (policies: Parameters<typeof heirsTerms>[0], openedOnDay: number) =>
   heirsTerms(policies, rules, openedOnDay * DAY);
 const changed = (before: Partial<InheritancePolicy>, after: Partial<InheritancePolicy>) => [
   policyAsking(1, 0, before),
   policyAsking(2, 100, after),
 ];
 
-describe('when what heirs are asked is read', () => {
-  it('falls back on the federation, for whoever has the phrase', () => {
-    expect(asked([], 0)).toMatchObject({ waitingSeconds: 30 * DAYS, asksNamed: false, named: [], together: 1 });
+describe('heirsTerms', () => {
+  it("defaults to the federation's waiting period, with no named executor", () => {
+    expect(termsOnDay([], 0)).toMatchObject({ waitingSeconds: 30 * DAYS, asksNamed: false, named: [], together: 1 });
   });
 
   it.each<
-    [string, Partial<InheritancePolicy>, Partial<InheritancePolicy>, (terms: ReturnType<typeof asked>) => unknown]
+    [string, Partial<InheritancePolicy>, Partial<InheritancePolicy>, (terms: ReturnType<typeof termsOnDay>) => unknown]
   >([
-    ['waiting', { waitingSeconds: 60 * DAYS }, { waitingSeconds: 10 * DAYS }, (terms) => terms.waitingSeconds],
+    [
+      'the waiting period',
+      { waitingSeconds: 60 * DAYS },
+      { waitingSeconds: 10 * DAYS },
+      (terms) => terms.waitingSeconds,
+    ],
     ['approvals', { approvals: 5 }, { approvals: 3 }, (terms) => terms.approvals],
-    ['together', { together: 2 }, { together: 1 }, (terms) => terms.together],
-    ['the first day', { notBefore: 9 }, { notBefore: null }, (terms) => terms.notBefore],
-    ['silence', { silenceSeconds: 90 * DAYS }, { silenceSeconds: 0 }, (terms) => terms.silenceSeconds],
-    ['papers', { papers: ['appointment'] }, { papers: [] }, (terms) => terms.papers.length],
-    ['a stand-in', { standIn: false }, { standIn: true }, (terms) => terms.standIn],
+    ['the number of joint executors', { together: 2 }, { together: 1 }, (terms) => terms.together],
+    ['the notBefore date', { notBefore: 9 }, { notBefore: null }, (terms) => terms.notBefore],
+    ['the inactivity period', { silenceSeconds: 90 * DAYS }, { silenceSeconds: 0 }, (terms) => terms.silenceSeconds],
+    ['the required documents', { papers: ['appointment'] }, { papers: [] }, (terms) => terms.papers.length],
+    ['the stand-in rule', { standIn: false }, { standIn: true }, (terms) => terms.standIn],
   ])('loosens %s after 30 days, to the millisecond, and tightens it at once', (_, strict, loose, read) => {
-    const [strictly, loosely] = [asked([policyAsking(1, 0, strict)], 0), asked([policyAsking(1, 0, loose)], 0)].map(
-      read,
-    );
+    const [strictly, loosely] = [
+      termsOnDay([policyAsking(1, 0, strict)], 0),
+      termsOnDay([policyAsking(1, 0, loose)], 0),
+    ].map(read);
     expect(strictly).not.toEqual(loosely);
     const loosened = (at: number) => read(heirsTerms(changed(strict, loose), rules, at));
     expect(loosened(130 * DAY - 1)).toEqual(strictly);
     expect(loosened(130 * DAY)).toEqual(loosely);
-    expect(read(asked(changed(loose, strict), 100))).toEqual(strictly);
-    // Under a claim that was open before.
-    expect(read(asked(changed(loose, strict), 50))).toEqual(strictly);
-    expect(read(asked(changed(strict, loose), 50))).toEqual(strictly);
+    expect(read(termsOnDay(changed(loose, strict), 100))).toEqual(strictly);
+    // For a claim that was opened before the change.
+    expect(read(termsOnDay(changed(loose, strict), 50))).toEqual(strictly);
+    expect(read(termsOnDay(changed(strict, loose), 50))).toEqual(strictly);
   });
 
-  it('takes as named whom all policies name, until a new one has waited', () => {
+  it('names only executors common to all policies, until a change has waited 30 days', () => {
     const swapped = changed({ executors: [{ digest: NOTARY }] }, { executors: [{ digest: SPOUSE }] });
-    expect(asked(swapped, 110)).toMatchObject({ asksNamed: true, named: [] });
-    expect(asked(swapped, 130).named).toEqual([{ digest: SPOUSE, guardianIndex: null }]);
+    expect(termsOnDay(swapped, 110)).toMatchObject({ asksNamed: true, named: [] });
+    expect(termsOnDay(swapped, 130).named).toEqual([{ digest: SPOUSE, guardianIndex: null }]);
     const added = changed({ executors: [{ digest: NOTARY }] }, { executors: [{ digest: NOTARY }, { digest: SPOUSE }] });
-    expect(asked(added, 110).named.map(({ digest }) => digest)).toEqual([NOTARY]);
-    // Nobody named any more: whoever has the phrase, in 30 days.
+    expect(termsOnDay(added, 110).named.map(({ digest }) => digest)).toEqual([NOTARY]);
+    // With all executors removed, anyone with the phrase may claim after 30 days.
     const opened = changed({ executors: [{ digest: NOTARY }] }, { executors: [] });
-    expect(asked(opened, 110)).toMatchObject({ asksNamed: true });
-    expect(asked(opened, 130)).toMatchObject({ asksNamed: false });
+    expect(termsOnDay(opened, 110)).toMatchObject({ asksNamed: true });
+    expect(termsOnDay(opened, 130)).toMatchObject({ asksNamed: false });
   });
 
-  it('has no executor vote who is a guardian by any policy', () => {
+  it('treats an executor as a guardian if any policy in force says so', () => {
     const [now, before] = [{ executors: [{ digest: NOTARY, guardianIndex: 2 }] }, { executors: [{ digest: NOTARY }] }];
     for (const policies of [changed(before, now), changed(now, before)])
-      expect(asked(policies, 110).named).toEqual([{ digest: NOTARY, guardianIndex: 2 }]);
+      expect(termsOnDay(policies, 110).named).toEqual([{ digest: NOTARY, guardianIndex: 2 }]);
   });
 
-  it('keeps a plan that another one replaces, so that its contacts are told too', () => {
+  it('keeps a replaced plan in force for 30 days, so that its contacts are notified too', () => {
     const policies = [policyAsking(1, 0, {}, 'old'), policyAsking(2, 100, {}, 'new')];
     expect(policiesForHeirs(policies, 110 * DAY)).toHaveLength(2);
     expect(policiesForHeirs(policies, 130 * DAY)).toHaveLength(1);
     expect(policiesForHeirs([policyAsking(1, 0, {}), policyAsking(2, 100, {})], 110 * DAY)).toHaveLength(1);
-    // Of a backup that leaves heirs nothing.
+    // The same for a backup without an inheritance path.
     const alone = policies.map((each) => {
       const body = { ...(each.body as object), paths: {} };
       return { ...each, body: body as unknown as KnownPolicy['body'] };
@@ -78,49 +84,53 @@ describe('when what heirs are asked is read', () => {
     expect(policiesForHeirs(alone, 130 * DAY)).toHaveLength(1);
   });
 
-  it('has heirs wait for a month at least where no phrase guards the path, except in a trial', () => {
+  it('enforces a wait of at least 30 days on a path without a phrase, except in a trial', () => {
     const soon = [policyAsking(1, 0, { waitingSeconds: 7 * DAYS })];
     expect(heirsTerms(soon, { membership, unlock: 'quorum' }, 0).waitingSeconds).toBe(30 * DAYS);
-    expect(asked(soon, 0).waitingSeconds).toBe(7 * DAYS);
+    expect(termsOnDay(soon, 0).waitingSeconds).toBe(7 * DAYS);
     const current = { ...membership.current, policies: { ...membership.policies, trial: true as const } };
     const trial = { membership: { policies: current.policies, current }, unlock: 'quorum' } as const;
     expect(heirsTerms([policyAsking(1, 0, { waitingSeconds: 5 })], trial, 0).waitingSeconds).toBe(5);
   });
 
-  it('never asks less than any policy in force since the claim opened', () => {
+  it('never gives a shorter wait than the latest policy received after the claim opened', () => {
     const one = fc.record({ day: fc.integer({ min: 0, max: 90 }), waiting: fc.integer({ min: 7, max: 60 }) });
     let checked = 0;
     fc.assert(
-      fc.property(fc.array(one, { minLength: 1, maxLength: 8 }), fc.integer({ min: 0, max: 120 }), (said, opened) => {
-        const policies = said.map(({ day, waiting }, at) =>
-          policyAsking(at + 1, day, { waitingSeconds: waiting * DAYS }),
-        );
-        const stricterLater = said.filter(({ day }, at) => day > opened && at === said.length - 1);
-        const { waitingSeconds } = asked(policies, opened);
-        for (const { waiting } of stricterLater) expect(waitingSeconds).toBeGreaterThanOrEqual(waiting * DAYS);
-        checked += stricterLater.length;
-      }),
+      fc.property(
+        fc.array(one, { minLength: 1, maxLength: 8 }),
+        fc.integer({ min: 0, max: 120 }),
+        (changes, opened) => {
+          const policies = changes.map(({ day, waiting }, at) =>
+            policyAsking(at + 1, day, { waitingSeconds: waiting * DAYS }),
+          );
+          const stricterLater = changes.filter(({ day }, at) => day > opened && at === changes.length - 1);
+          const { waitingSeconds } = termsOnDay(policies, opened);
+          for (const { waiting } of stricterLater) expect(waitingSeconds).toBeGreaterThanOrEqual(waiting * DAYS);
+          checked += stricterLater.length;
+        },
+      ),
     );
     expect(checked).toBeGreaterThan(0);
   });
 });
 
-describe('when heirs come through the recovery path', () => {
+describe('heirsTermsThroughRecovery', () => {
   const recovery = (heirs?: false) => [
     { body: { number: 1, paths: { recovery: { approvals: 4, heirs } } } as never, receivedAt: 0 },
   ];
 
-  it('asks for somebody who is appointed', () => {
+  it("uses the recovery policy's approvals and the federation's waiting period", () => {
     const terms = heirsTermsThroughRecovery(recovery(), { membership }, 0);
     expect(terms).toMatchObject({ isThroughRecovery: true, approvals: 4, waitingSeconds: 30 * DAYS });
   });
 
-  it('is null where the owner wants none', () => {
+  it('returns null when the owner has excluded heirs', () => {
     expect(heirsTermsThroughRecovery(recovery(false), { membership }, 0)).toBeNull();
   });
 });
 
-describe('when an owner asks in what a change waits', () => {
+describe('looserForHeirs', () => {
   const strict: InheritancePolicy = {
     ...DEFAULT_INHERITANCE,
     waitingSeconds: 60 * DAYS,
@@ -142,7 +152,7 @@ describe('when an owner asks in what a change waits', () => {
     { papers: [] },
     { notBefore: null },
     { silenceSeconds: 0 },
-  ])('names what is less, and nothing that is more: %j', (loose) => {
+  ])('lists a loosened field, and not a tightened one: %j', (loose) => {
     expect(looserForHeirs({ ...strict, ...loose }, strict)).toEqual(Object.keys(loose));
     expect(looserForHeirs(strict, { ...strict, ...loose })).toEqual([]);
   });

@@ -23,8 +23,8 @@ const sinceOf = (overrides: readonly Override[], votes = approving) =>
   overriddenSince(overrides, about, ballotsWith(votes)[0]);
 const fewer = quorum.slice(1).map((index) => override(index, DIED));
 
-describe('when guardians take an owner key out of the way of heirs', () => {
-  it('takes q of them, each once, who approve the claim', () => {
+describe('when guardians override an owner key for heirs', () => {
+  it('requires q distinct guardians that approve the claim', () => {
     const first = quorum[0]!;
     expect(sinceOf([...fewer, override(first, DIED)])).toBe(DIED);
     expect(sinceOf(fewer)).toBeNull();
@@ -35,30 +35,30 @@ describe('when guardians take an owner key out of the way of heirs', () => {
 
   it.each<[string, () => Override]>([
     ['without a date', () => override(quorum[0]!, undefined)],
-    ['from before the death', () => override(quorum[0]!, DIED - 1)],
-    ['from a day to come', () => override(quorum[0]!, issuedAt + 1)],
+    ['dated before the death', () => override(quorum[0]!, DIED - 1)],
+    ['dated in the future', () => override(quorum[0]!, issuedAt + 1)],
     ['for another claim', () => override(quorum[0]!, DIED, { claimId: OTHER_CLAIM_ID })],
     ['on another backup', () => override(quorum[0]!, DIED, { backupId: 'A'.repeat(22) })],
     ['of another key', () => override(quorum[0]!, DIED, { ownerKey: digestOf('other') })],
     ['of another config', () => override(quorum[0]!, DIED, {}, SECOND)],
-  ])('counts none %s', (_, build) => {
+  ])('ignores an override %s', (_, build) => {
     expect(sinceOf([...fewer, build()])).toBeNull();
   });
 
-  it('is the latest day of any q, which one more guardian cannot make later', () => {
+  it('dates the override by the latest date in a quorum, which an extra guardian cannot delay', () => {
     const day = fc.integer({ min: 0, max: 100 });
     fc.assert(
       fc.property(fc.array(day, { minLength: q, maxLength: q }), day, (days, more) => {
-        const said = days.map((at, nth) => override(FIRST.indexes[nth]!, DIED + at * DAY));
+        const dated = days.map((at, nth) => override(FIRST.indexes[nth]!, DIED + at * DAY));
         const latest = DIED + Math.max(...days) * DAY;
-        expect(sinceOf(said)).toBe(latest);
-        expect(sinceOf([...said, override(FIRST.indexes[q]!, DIED + more * DAY)])).toBeLessThanOrEqual(latest);
+        expect(sinceOf(dated)).toBe(latest);
+        expect(sinceOf([...dated, override(FIRST.indexes[q]!, DIED + more * DAY)])).toBeLessThanOrEqual(latest);
       }),
       { numRuns: 20 },
     );
   });
 
-  it('takes the last word of a guardian that has corrected itself', () => {
+  it("uses a guardian's most recent override when it has signed several", () => {
     const corrected = override(quorum[0]!, DIED + DAY, { issuedAt: issuedAt + 1 });
     expect(sinceOf([...fewer, corrected, override(quorum[0]!, DIED + 9 * DAY)])).toBe(DIED + DAY);
   });

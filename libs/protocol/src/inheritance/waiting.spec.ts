@@ -13,8 +13,8 @@ const standing = new Set(votes.map(({ vote }) => vote.statement.id));
 const since = (certified: readonly Certified[], self: number | null = 5) =>
   waitingSince({ certified, standing, size, self: self === null ? null : parseGuardianIndex(self) });
 
-describe('when it is asked since when heirs wait', () => {
-  it('is since this node first knew, or since q guardians say that they did', () => {
+describe("the start of the heirs' waiting period", () => {
+  it("is the earlier of this node's time for the certificate and the q-th guardian's", () => {
     expect(since([])).toBeNull();
     expect(since([certifiedBy(5, 9, votes)])).toBe(9);
     const others = Array.from({ length: q }, (_, at) => certifiedBy(at + 1, 100 + at, votes));
@@ -23,7 +23,7 @@ describe('when it is asked since when heirs wait', () => {
     expect(since(others, null)).toBe(100 + q - 1);
   });
 
-  it('does not let fewer than q guardians shorten it, whatever they say', () => {
+  it('cannot be backdated by fewer than q guardians', () => {
     const liars = Array.from({ length: q - 1 }, (_, at) => [
       certifiedBy(at + 1, 0, votes),
       certifiedBy(at + 1, 1, votes),
@@ -32,7 +32,7 @@ describe('when it is asked since when heirs wait', () => {
     expect(since([...liars.flat(), certifiedBy(5, 9000, votes)])).toBe(9000);
   });
 
-  it('forgets what rests on a vote that was taken back', () => {
+  it('ignores a certified statement that relies on a retracted vote', () => {
     const gone = approvalBy(1, { check: 'copy' });
     expect(since([certifiedBy(5, 9, [gone])])).toBeNull();
   });
@@ -50,29 +50,29 @@ const facts = (changes: Partial<WaitingFacts> = {}): WaitingFacts => ({
   ...changes,
 });
 
-describe('when heirs wait', () => {
-  it('is for the time that the owner set', () => {
+describe("the heirs' waiting period", () => {
+  it("lasts as long as the owner's policy sets", () => {
     expect(waitingOf(facts())).toMatchObject({ until: NOW + 30 * DAY, reason: 'DELAY_NOT_OVER', isDoubled: false });
   });
 
   it.each<[string, Partial<WaitingFacts>]>([
-    ['somebody stands in', { hasStandIn: true }],
+    ['a stand-in claims', { hasStandIn: true }],
     ['no notice reached the owner', { isOwnerTold: false }],
     ['the owner never signed anything', { signedBefore: null }],
     ['the owner was silent for 400 days before', { signedBefore: NOW - 400 * DAY - 1 }],
-    ['they come through the recovery path', { terms: { ...TERMS, isThroughRecovery: true } }],
-    ['all of this is so', { hasStandIn: true, isOwnerTold: false, signedBefore: null }],
-  ])('is twice as long, once, when %s', (_, changes) => {
+    ['heirs claim through the recovery path', { terms: { ...TERMS, isThroughRecovery: true } }],
+    ['several reasons apply together', { hasStandIn: true, isOwnerTold: false, signedBefore: null }],
+  ])('is doubled exactly once when %s', (_, changes) => {
     expect(waitingOf(facts(changes))).toMatchObject({ until: NOW + 60 * DAY, isDoubled: true });
   });
 
-  it('says how long it is once the owner is told', () => {
+  it('reports when it would end if the owner were notified', () => {
     const untold = { isOwnerTold: false };
     expect(waitingOf(facts(untold))).toMatchObject({ until: NOW + 60 * DAY, untilIfTold: NOW + 30 * DAY });
     expect(waitingOf(facts({ ...untold, hasStandIn: true })).untilIfTold).toBe(NOW + 60 * DAY);
   });
 
-  it('says why it is twice as long', () => {
+  it('reports why it is doubled', () => {
     const doubledBy = (changes: Partial<WaitingFacts>) => waitingOf(facts(changes)).doubledBy;
     expect(doubledBy({})).toEqual([]);
     expect(doubledBy({ hasStandIn: true, terms: { ...TERMS, isThroughRecovery: true } })).toEqual([
@@ -82,7 +82,7 @@ describe('when heirs wait', () => {
     expect(doubledBy({ isOwnerTold: false, signedBefore: null })).toEqual(['owner-not-told', 'owner-silent']);
   });
 
-  it('is once as long when the owner was silent for 400 days to the millisecond', () => {
+  it('is not doubled when the owner was silent for exactly 400 days', () => {
     expect(waitingOf(facts({ signedBefore: NOW - 400 * DAY })).isDoubled).toBe(false);
   });
 
@@ -92,7 +92,7 @@ describe('when heirs wait', () => {
     expect(waitingOf(facts(long(365))).until).toBe(NOW + 365 * DAY);
   });
 
-  it('is until the last of all dates, and says which one that is', () => {
+  it('ends at the latest of delay, notBefore, silence and holds, and reports the reason', () => {
     const notBefore = NOW + 100 * DAY;
     expect(waitingOf(facts({ terms: { ...TERMS, notBefore } }))).toMatchObject({
       until: notBefore,
@@ -107,7 +107,7 @@ describe('when heirs wait', () => {
     expect(waitingOf(facts({ holds: [NOW + 20 * DAY, NOW] }))).toMatchObject({ until: NOW + 34 * DAY, reason: 'HELD' });
   });
 
-  it('does not end before every node with the same facts was ready for 90 days, whichever notices got through', () => {
+  it('leaves 90 days before expiry on every node, whether or not it notified the owner', () => {
     const day = fc.integer({ min: 0, max: 200 });
     fc.assert(
       fc.property(day, day, fc.array(day, { maxLength: 3 }), fc.boolean(), (waiting, silence, holds, hasStandIn) => {

@@ -29,7 +29,7 @@ describe('when a JSON file is read', () => {
     ['[]', 'file, line 1: the content must be an object'],
     [' \n', 'file is empty'],
     ['['.repeat(100_000), 'file has too many lists and objects'],
-  ])('throws TEXT_INVALID with the place and no value (%#)', (text, message) => {
+  ])('throws TEXT_INVALID with the location, without quoting the value (%#)', (text, message) => {
     expect(() => read(text)).toThrow(expect.objectContaining({ code: 'TEXT_INVALID', message }));
   });
 

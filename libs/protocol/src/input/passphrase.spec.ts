@@ -11,7 +11,7 @@ describe('when a passphrase is chosen', () => {
     ['invisible characters', '\u200edrei\u200b Mö\u00adwen\u200d\u2060', 'drei Möwen'],
     ['other spaces', 'drei\u00a0graue\tMöwen', 'drei graue Möwen'],
     ["an editor's punctuation", '“Ada’s” \ufb01ne mill – no…', '"Ada\'s" fine mill - no...'],
-  ])('reads text with %s as it is typed', (_title, text, typed) => {
+  ])('normalises text with %s', (_title, text, typed) => {
     expect(parseNewPassphrase(text)).toBe(typed);
   });
 

@@ -29,7 +29,7 @@ describe('when a text file is decoded', () => {
     );
   });
 
-  it('splits at every kind of line end, and drops lines that show nothing', () => {
+  it('splits at every kind of line ending, and drops visually blank lines', () => {
     expect(visibleLines('a\r\nb\rc\u2028d\n \u200b\n\n')).toEqual(['a', 'b', 'c', 'd']);
   });
 });
@@ -63,7 +63,7 @@ describe('when text goes to a terminal', () => {
     );
   });
 
-  it('keeps the value of JSON', () => {
+  it('does not change what JSON text parses to', () => {
     const value = { name: '\\\u009b\u202e\u001b' };
     expect(JSON.parse(escapeControls(JSON.stringify(value)))).toEqual(value);
   });

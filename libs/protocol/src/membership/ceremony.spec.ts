@@ -82,7 +82,7 @@ describe('when guardians sign a proposed config', () => {
 });
 
 describe('when signatures are gathered from several copies', () => {
-  it('unites them', () => {
+  it('merges the signatures', () => {
     const config = proposedConfig();
     const merged = mergeConfigSignatures(cosignConfig(config, bo.key), cosignConfig(config, cy.key));
     expect(signersOfConfig(merged)).toEqual([1, 2, 3]);

@@ -21,7 +21,7 @@ const STEPS = [
   { epoch: 3, before: SECOND, after: THIRD },
 ];
 
-describe.each(STEPS)('when a commit certificate for epoch $epoch is read', ({ before, after }) => {
+describe.each(STEPS)('when a commit certificate for epoch $epoch is verified', ({ before, after }) => {
   const { membership, indexes } = before;
   const { config } = after;
   const q = membership.size.approvalThreshold;
@@ -30,14 +30,14 @@ describe.each(STEPS)('when a commit certificate for epoch $epoch is read', ({ be
   const check = (texts: readonly string[], among = membership) =>
     codeOf(() => verifyCommitCertificate(texts, among, config));
 
-  it('takes q equal votes for the successor', () => {
+  it('accepts q matching votes for the successor', () => {
     const texts = votes({}, indexes.slice(-q));
     const certificate = verifyCommitCertificate(texts, membership, config);
     expect(certificate).toMatchObject({ successorId: config.id, proof: texts });
     expect(certificate.root).toHaveLength(43);
   });
 
-  it('throws QUORUM_NOT_REACHED for q − 1, for none, and for repeats', async () => {
+  it('throws QUORUM_NOT_REACHED for q − 1 votes, no votes, and duplicates', async () => {
     const fewer = votes({}, indexes.slice(0, q - 1));
     expect(await check([])).toBe('QUORUM_NOT_REACHED');
     expect(await check(fewer)).toBe('QUORUM_NOT_REACHED');
@@ -60,12 +60,12 @@ describe.each(STEPS)('when a commit certificate for epoch $epoch is read', ({ be
     expect(await check(commitVotes(before, CLAIM_ID))).toBe('CERTIFICATE_INVALID');
   });
 
-  it('throws WRONG_EPOCH for votes of the successor’s own guardians, who cannot make themselves current', async () => {
+  it("rejects votes by the successor's own guardians, who cannot certify their own config", async () => {
     expect(await check(commitVotes(after, config.id))).toBe('WRONG_EPOCH');
     expect(await check(commitVotes(after, config.id), after.membership)).toBe('CERTIFICATE_INVALID');
   });
 
-  it('takes votes of a later ballot, and throws CERTIFICATE_INVALID where they are of two', async () => {
+  it('accepts votes from a later ballot, and throws CERTIFICATE_INVALID for mixed ballots', async () => {
     const later = { ballot: 2, promiseIds: [CLAIM_ID] };
     expect(await check(votes(later))).toBe('none');
     expect(await check([...votes().slice(1), ...votes(later, [indexes[0]!])])).toBe('CERTIFICATE_INVALID');
@@ -76,12 +76,12 @@ describe.each(STEPS)('when a commit certificate for epoch $epoch is read', ({ be
     expect(await check([flipBitOf(first!, config.id), ...rest])).toBe('SIGNATURE_INVALID');
   });
 
-  it('takes votes of guardians that were restored since', async () => {
+  it('accepts votes by guardians that have since been restored', async () => {
     expect(await check(votes(), restored(before, indexes[0]!).membership)).toBe('none');
   });
 });
 
-describe.each(STEPS)('when an abort certificate for epoch $epoch is read', ({ before }) => {
+describe.each(STEPS)('when an abort certificate for epoch $epoch is verified', ({ before }) => {
   const { config, membership, indexes } = before;
   const q = membership.size.approvalThreshold;
   const abort = (by: readonly number[], fields: object = {}) =>
@@ -96,13 +96,13 @@ describe.each(STEPS)('when an abort certificate for epoch $epoch is read', ({ be
   const check = (texts: readonly string[], reshareId = CLAIM_ID) =>
     codeOf(() => verifyAbortCertificate(texts, membership, reshareId as never));
 
-  it('takes the votes of q guardians in one ballot, whatever promises they name', async () => {
+  it('accepts q votes from one ballot, even if they cite different promises', async () => {
     const [first, ...others] = indexes.slice(0, q);
     expect(await check(abort(indexes.slice(0, q)))).toBe('none');
     expect(await check([...abort([first!], { promiseIds: [config.id] }), ...abort(others)])).toBe('none');
   });
 
-  it('throws QUORUM_NOT_REACHED for q − 1, for none, and for repeats', async () => {
+  it('throws QUORUM_NOT_REACHED for q − 1 votes, no votes, and duplicates', async () => {
     const fewer = abort(indexes.slice(0, q - 1));
     expect(await check([])).toBe('QUORUM_NOT_REACHED');
     expect(await check([...fewer, ...fewer])).toBe('QUORUM_NOT_REACHED');
@@ -119,15 +119,15 @@ describe.each(STEPS)('when an abort certificate for epoch $epoch is read', ({ be
   });
 });
 
-describe('when a later epoch’s guardians vote for what the earlier ones decide', () => {
-  it('throws EPOCH_OVER for votes of an epoch before the one that is succeeded', async () => {
+describe('when a commit certificate skips an epoch', () => {
+  it("throws EPOCH_OVER for votes from an epoch older than the predecessor's", async () => {
     const code = await codeOf(() =>
       verifyCommitCertificate(commitVotes(FIRST, THIRD.config.id), SECOND.membership, THIRD.config),
     );
     expect(code).toBe('EPOCH_OVER');
   });
 
-  it('skips the number of a reshare that was aborted', () => {
+  it('accepts a successor that skips the epoch number of an aborted reshare', () => {
     const seats = nextSeats(FIRST, 3);
     const config = verifySuccessorConfig(successorText(FIRST, seats, 3), FIRST.membership);
     expect(verifyCommitCertificate(commitVotes(FIRST, config.id), FIRST.membership, config).successorId).toBe(

@@ -97,7 +97,7 @@ describe('verifyFoundingConfig', () => {
     expect(codeOf(() => verifyFoundingConfig(assembleEnvelope(configBody(), mixed).text))).toBe('SIGNATURE_INVALID');
   });
 
-  it('throws WRONG_FEDERATION when the invite names another one', () => {
+  it('throws WRONG_FEDERATION when a different federation id is expected', () => {
     expect(codeOf(() => verifyFoundingConfig(sealedText, filled(4)))).toBe('WRONG_FEDERATION');
   });
 });
@@ -120,21 +120,25 @@ describe('verifyProposedConfig', () => {
       'GUARDIAN_DUPLICATE',
     ],
     ['a threshold that a minority reaches', { recoverThreshold: 1 }, 'FEDERATION_SIZE_INVALID'],
-    ['fewer approvals than parts', { recoverThreshold: 3, approvalThreshold: 2 }, 'FEDERATION_SIZE_INVALID'],
+    [
+      'an approval threshold below the recover threshold',
+      { recoverThreshold: 3, approvalThreshold: 2 },
+      'FEDERATION_SIZE_INVALID',
+    ],
     [
       'a proposer that is not a guardian',
       { signer: { role: 'guardian', index: 4, key: textOf(keyOf(1)) } },
       'WRONG_SIGNER',
     ],
     ['a later epoch', { epoch: 2 }, 'CONFIG_INVALID'],
-    ['a federation', { federationId: filled(3) }, 'CONFIG_INVALID'],
+    ['a federation id in a founding config', { federationId: filled(3) }, 'CONFIG_INVALID'],
     ['a card of another epoch', { guardians: guardiansOf(...cards.slice(1), lateCard) }, 'WRONG_EPOCH'],
     ['a previous config', { previous: filled(3) }, 'CONFIG_INVALID'],
-  ])('refuses %s', (_, change, code) => {
+  ])('rejects %s', (_, change, code) => {
     expect(codeOf(() => verifyProposedConfig(signStatement(configBody(change), ...keys).text))).toBe(code);
   });
 
-  it('refuses a config that its proposer has not signed', () => {
+  it('rejects a config that its proposer has not signed', () => {
     expect(codeOf(() => verifyProposedConfig(signStatement(configBody(), keyOf(2)).text))).toBe('SIGNATURE_MISSING');
   });
 });
@@ -157,7 +161,7 @@ describe('getGuardian', () => {
 });
 
 describe('cards', () => {
-  it('throw CARD_INVALID with a sealing key of small order, to which nothing can be sealed', () => {
+  it('throw CARD_INVALID for a small-order sealing key', () => {
     expect(codeOf(() => verifyCard(cardOf(keyOf(1), 0).text))).toBe('CARD_INVALID');
     const cards = [keyOf(1), keyOf(2), keyOf(3)].map((key, at) => cardOf(key, at === 1 ? 0 : undefined).text);
     const guardians = cards.map((card, at) => ({ index: at + 1, card }));
@@ -172,7 +176,7 @@ describe('card bundles', () => {
     announcement: verifyUrlAnnouncement(announcementOf(keyOf(1)).text, textOf(keyOf(1))),
   };
 
-  it('come back from their string', () => {
+  it('round-trip through their text encoding', () => {
     const read = parseCardBundle(`  ${encodeCardBundle(bundle)}\n`);
     expect(read.card.id).toBe(bundle.card.id);
     expect(read.announcement.id).toBe(bundle.announcement.id);
@@ -186,12 +190,12 @@ describe('card bundles', () => {
     expect(codeOf(() => parseCardBundle(text))).toBe('CARD_INVALID');
   });
 
-  it('refuse an announcement by another key', () => {
+  it('reject an announcement by another key', () => {
     const foreign = verifyUrlAnnouncement(announcementOf(keyOf(2)).text, textOf(keyOf(2)));
     expect(codeOf(() => parseCardBundle(encodeCardBundle({ ...bundle, announcement: foreign })))).toBe('WRONG_SIGNER');
   });
 
-  it('refuse URLs that are neither https nor loopback', () => {
+  it('reject URLs that are neither https nor loopback', () => {
     for (const url of [
       'http://guardian.example',
       'ftp://127.0.0.1',
@@ -202,7 +206,7 @@ describe('card bundles', () => {
     }
   });
 
-  it('let the newest announcement win, and of two as new always the same one', () => {
+  it('let the newest announcement win, and break ties deterministically', () => {
     const [older, newer, twin] = [
       announcementOf(keyOf(1), NOW),
       announcementOf(keyOf(1), NOW + 1),

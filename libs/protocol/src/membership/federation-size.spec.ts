@@ -10,7 +10,7 @@ const anySize = fc
   .chain((n) => fc.integer({ min: Math.floor(n / 2) + 1, max: n }).map((t) => [n, t] as const))
   .chain(([n, t]) => fc.integer({ min: t, max: n }).map((q) => FederationSize.of(n, t, q)));
 
-describe('when a size is made', () => {
+describe('when a FederationSize is constructed', () => {
   it.each([
     [3, 2, 2],
     [3, 3, 3],
@@ -42,7 +42,7 @@ describe('when a size is made', () => {
     expect(() => FederationSize.of(n, t, q)).toThrow(withCode('FEDERATION_SIZE_INVALID'));
   });
 
-  it('names the field and the bound', () => {
+  it('names the field and its bounds in the error message', () => {
     expect(() => FederationSize.of(2, 2, 2)).toThrow('federation size must be 3 to 50, got 2');
     expect(() => FederationSize.of(4, 2, 3)).toThrow('recoverThreshold must be 3 to 4, got 2');
   });
@@ -54,7 +54,7 @@ describe('when a size is made', () => {
     [6, 4],
     [15, 8],
     [50, 26],
-  ])('takes for %i guardians a majority of %i by default', (n, majority) => {
+  ])('defaults for %i guardians to a majority of %i', (n, majority) => {
     expect(FederationSize.defaults(n).toJSON()).toEqual({
       guardians: n,
       recoverThreshold: majority,
@@ -66,7 +66,7 @@ describe('when a size is made', () => {
     expect(() => FederationSize.defaults(n)).toThrow(withCode('FEDERATION_SIZE_INVALID'));
   });
 
-  it('cannot be changed and shows itself', () => {
+  it('is immutable, and formats itself as t-of-n', () => {
     const size = FederationSize.of(5, 3, 4);
     expect(() => Object.assign(size, { approvalThreshold: 1 })).toThrow(TypeError);
     expect(size.toString()).toBe('3-of-5, 4 to approve');
@@ -100,14 +100,17 @@ describe('when thresholds are derived', () => {
     [5, 5, 5, 1, 5, 4, 0, 4],
     [7, 4, 5, 3, 5, 4, 2, 1],
     [50, 26, 26, 25, 27, 25, 24, 1],
-  ])('gives for %i, %i, %i', (n, t, q, rejections, receipts, peers, absences, liars) => {
-    const size = FederationSize.of(n, t, q);
-    expect(size.rejectionsToClose).toBe(rejections);
-    expect(size.minReceipts).toBe(receipts);
-    expect(size.startupPeers).toBe(peers);
-    expect(size.tolerableAbsences).toBe(absences);
-    expect(size.tolerableLiars).toBe(liars);
-  });
+  ])(
+    'derives rejections, receipts, peers and tolerances for n = %i, t = %i, q = %i',
+    (n, t, q, rejections, receipts, peers, absences, liars) => {
+      const size = FederationSize.of(n, t, q);
+      expect(size.rejectionsToClose).toBe(rejections);
+      expect(size.minReceipts).toBe(receipts);
+      expect(size.startupPeers).toBe(peers);
+      expect(size.tolerableAbsences).toBe(absences);
+      expect(size.tolerableLiars).toBe(liars);
+    },
+  );
 
   it.each([
     [0, 3],
@@ -134,9 +137,12 @@ describe('when guesses are bounded', () => {
     [5, 3, 3, 1, 20],
     [5, 3, 3, 2, 30],
     [5, 3, 3, 5, Number.POSITIVE_INFINITY],
-  ])('%i guardians, t = %i, q = %i, %i corrupt: %p of 10', (n, t, q, corrupt, guesses) => {
-    expect(FederationSize.of(n, t, q).maxGuesses(10, corrupt)).toBe(guesses);
-  });
+  ])(
+    'n = %i, t = %i, q = %i with %i corrupt guardians allows %p guesses at a limit of 10',
+    (n, t, q, corrupt, guesses) => {
+      expect(FederationSize.of(n, t, q).maxGuesses(10, corrupt)).toBe(guesses);
+    },
+  );
 
   it.each([
     [0, 0],
@@ -150,7 +156,7 @@ describe('when guesses are bounded', () => {
 });
 
 describe('properties of every size', () => {
-  it('keep what the protocol builds on', () => {
+  it('satisfy the quorum intersection, receipt and guess-bound invariants', () => {
     fc.assert(
       fc.property(anySize, (size) => {
         const { guardians: n, recoverThreshold: t, approvalThreshold: q } = size;
@@ -173,7 +179,7 @@ describe('properties of every size', () => {
     );
   });
 
-  it('have a quorum exactly from q distinct guardians on', () => {
+  it('have a quorum exactly when enough distinct guardians are counted', () => {
     const index = fc.integer({ min: 1, max: 255 }).map((number) => parseGuardianIndex(number));
     fc.assert(
       fc.property(anySize, fc.array(index, { maxLength: 80 }), (size, list: GuardianIndex[]) => {

@@ -9,7 +9,7 @@ const nonce = encodeBase64url(new Uint8Array(32).fill(7));
 const otherNonce = encodeBase64url(new Uint8Array(32).fill(8));
 const other = sealedConfig(5, { name: 'Harbour' });
 
-describe.each(EPOCHS)('when guardians call the config of epoch $epoch current', (federation) => {
+describe.each(EPOCHS)('freshness proofs in epoch $epoch', (federation) => {
   const { config, membership, indexes } = federation;
   const q = config.size.approvalThreshold;
   const answer = (index: number, fields: object = {}, common: object = {}) =>
@@ -22,7 +22,7 @@ describe.each(EPOCHS)('when guardians call the config of epoch $epoch current', 
   const assemble = (of: readonly number[], wanted = nonce, about = config) =>
     assembleCurrentConfig(of.map(checked), about, wanted);
 
-  it('takes the word of q of them', () => {
+  it('confirm the current config with proofs from q guardians', () => {
     expect(assemble(indexes.slice(-q).toReversed()).guardians).toEqual(indexes.slice(-q));
   });
 
@@ -59,24 +59,24 @@ describe.each(EPOCHS)('when guardians call the config of epoch $epoch current', 
     expect(check(flipBitOf(answer(1), nonce))).toThrow(refusal('SIGNATURE_INVALID'));
   });
 
-  it('throws GENERATION_SUPERSEDED for the answer of a former machine', () => {
+  it('throws GENERATION_SUPERSEDED for a proof from a superseded generation', () => {
     const { membership: later } = restored(federation, 1);
     expect(() => verifyFreshnessProof(answer(1), later, nonce, 1)).toThrow(refusal('GENERATION_SUPERSEDED'));
     expect(verifyFreshnessProof(answer(1, {}, { generation: 2 }), later, nonce, 1).by.generation).toBe(2);
   });
 });
 
-describe('when a guardian has not heard of the next epoch', () => {
+describe('when a guardian and a client are in different epochs', () => {
   const text = guardianStatement(FIRST.config, 1, 'currency', { nonce, configId: FIRST.config.id });
 
-  it('throws EPOCH_OVER, and cannot help the next config to a quorum', () => {
+  it("throws EPOCH_OVER for an old-epoch proof, and rejects it in the new config's quorum", () => {
     expect(() => verifyFreshnessProof(text, SECOND.membership, nonce, 1)).toThrow(refusal('EPOCH_OVER'));
     const old = verifyFreshnessProof(text, FIRST.membership, nonce, 1);
     expect(() => assembleCurrentConfig([old], SECOND.config, nonce)).toThrow(refusal('WRONG_CONFIG'));
   });
 
-  it('throws WRONG_EPOCH in the eyes of who knows only the epoch before', () => {
-    const young = guardianStatement(SECOND.config, 1, 'currency', { nonce, configId: SECOND.config.id });
-    expect(() => verifyFreshnessProof(young, FIRST.membership, nonce, 1)).toThrow(refusal('WRONG_EPOCH'));
+  it('throws WRONG_EPOCH for a proof from an epoch that the verifier does not know yet', () => {
+    const newer = guardianStatement(SECOND.config, 1, 'currency', { nonce, configId: SECOND.config.id });
+    expect(() => verifyFreshnessProof(newer, FIRST.membership, nonce, 1)).toThrow(refusal('WRONG_EPOCH'));
   });
 });

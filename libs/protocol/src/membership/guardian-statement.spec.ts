@@ -22,8 +22,8 @@ import {
 
 const filled = (fill: number): string => encodeBase64url(new Uint8Array(32).fill(fill));
 
-describe('when a statement is of an epoch that was aborted', () => {
-  it('throws EPOCH_OVER, since nobody needs to wait for it', async () => {
+describe('when a statement is from an aborted epoch', () => {
+  it('throws EPOCH_OVER, since that epoch will never begin', async () => {
     const { config, membership } = reshared(FIRST, 3);
     const fields = { nonce: filled(6), configId: config.id };
     const common: object = { epoch: 2 };
@@ -32,20 +32,20 @@ describe('when a statement is of an epoch that was aborted', () => {
   });
 });
 
-describe.each(EPOCHS)('when a guardian’s statement of epoch $epoch is read', (federation) => {
+describe.each(EPOCHS)('when a guardian’s statement of epoch $epoch is verified', (federation) => {
   const { config, membership, epoch } = federation;
   const text = (index: number, common: object = {}, fields: object = {}) =>
     guardianStatement(config, index, 'currency', { nonce: filled(6), configId: config.id, ...fields }, common);
   const codeFor = (altered: string, expected: ExpectedSigner = {}, among = membership) =>
     codeOf(() => verifyGuardianStatement(altered, 'currency', among, expected));
 
-  it('says as whom it was signed, in which config and by which generation', () => {
+  it("returns the signer's index, config, epoch and generation", () => {
     const by = { configId: config.id, epoch, index: 3, generation: 1 };
     expect(verifyGuardianStatement(text(3), 'currency', membership).by).toEqual(by);
     expect(verifyGuardianStatement(text(3), 'currency', SECOND.membership).by).toEqual(by);
     const later = restored(federation, 3).membership;
-    const young = verifyGuardianStatement(text(3, { generation: 2 }), 'currency', later);
-    expect(young.by).toEqual({ ...by, generation: 2 });
+    const newer = verifyGuardianStatement(text(3, { generation: 2 }), 'currency', later);
+    expect(newer.by).toEqual({ ...by, generation: 2 });
   });
 
   it.each<[string, string, ExpectedSigner, string]>([
@@ -59,11 +59,11 @@ describe.each(EPOCHS)('when a guardian’s statement of epoch $epoch is read', (
     ['a generation that was not acknowledged', text(1, { generation: 2 }), {}, 'GENERATION_UNKNOWN'],
     ['one flipped bit', flipBitOf(text(1), filled(6)), {}, 'SIGNATURE_INVALID'],
     ['another type', guardianStatement(config, 1, 'winding-down', { configId: config.id }), {}, 'WRONG_TYPE'],
-  ])('refuses %s', async (_, altered, expected, code) => {
+  ])('rejects %s', async (_, altered, expected, code) => {
     expect(await codeFor(altered, expected)).toBe(code);
   });
 
-  it('refuses a superseded generation with GENERATION_SUPERSEDED, unless the caller takes them', async () => {
+  it('throws GENERATION_SUPERSEDED for a superseded generation, unless the caller allows it', async () => {
     const later = restored(restored(federation, 1), 1, 4).membership;
     for (const generation of [1, 2]) {
       expect(await codeFor(text(1, { generation }), {}, later)).toBe('GENERATION_SUPERSEDED');
@@ -73,14 +73,14 @@ describe.each(EPOCHS)('when a guardian’s statement of epoch $epoch is read', (
     expect(await codeFor(text(1, { generation: 4 }), {}, later)).toBe('none');
   });
 
-  it('refuses a generation’s number with the key of another', async () => {
+  it("throws WRONG_SIGNER for a statement signed with another generation's key", async () => {
     const later = restored(federation, 1).membership;
     const { body } = verifyGuardianStatement(text(1), 'currency', membership);
     const lying = signStatement({ ...body, generation: 2 }, generationKey(config, 1));
     expect(await codeFor(lying.text, { superseded: true }, later)).toBe('WRONG_SIGNER');
   });
 
-  it('is taken back from storage as it was accepted, whatever has become of its config since', async () => {
+  it('reloads a stored statement, and checks its recorded signer and its type', async () => {
     const accepted = verifyGuardianStatement(text(3), 'currency', membership);
     const stored = acceptedStatement(accepted.text, 'currency', accepted.by);
     expect([stored.id, stored.by]).toEqual([accepted.id, accepted.by]);
@@ -92,8 +92,8 @@ describe.each(EPOCHS)('when a guardian’s statement of epoch $epoch is read', (
   });
 });
 
-describe('when a statement is of two epochs at once', () => {
-  it('is refused: a key of one epoch signs nothing in another', async () => {
+describe("when a statement is signed with an earlier epoch's key", () => {
+  it('throws WRONG_SIGNER', async () => {
     const { body } = verifyGuardianStatement(
       guardianStatement(FIRST.config, 1, 'winding-down', { configId: FIRST.config.id }),
       'winding-down',
@@ -106,19 +106,19 @@ describe('when a statement is of two epochs at once', () => {
   });
 });
 
-describe('when a statement is of a config that is agreed and not current', () => {
+describe('when a statement is from an agreed config that is not yet current', () => {
   const { config } = SECOND;
   const text = (common: object = {}) => guardianStatement(config, 1, 'winding-down', { configId: config.id }, common);
   const codeFor = (altered: string, expected: ExpectedSigner) =>
     codeOf(() => verifyGuardianStatement(altered, 'winding-down', FIRST.membership, expected));
 
-  it('is taken only where the caller names that config', async () => {
+  it('is accepted only if the caller passes that config', async () => {
     expect(await codeFor(text(), {})).toBe('WRONG_EPOCH');
     const { by } = verifyGuardianStatement(text(), 'winding-down', FIRST.membership, { agreed: config });
     expect(by).toEqual({ configId: config.id, epoch: 2, index: 1, generation: 1 });
   });
 
-  it('is refused as any other is, and those of the config in force are still taken', async () => {
+  it('gets the usual epoch and generation checks, and the current config stays accepted', async () => {
     const before = FIRST.config;
     const current = guardianStatement(before, 1, 'winding-down', { configId: before.id });
     expect(await codeFor(current, { agreed: config })).toBe('none');
@@ -128,8 +128,8 @@ describe('when a statement is of a config that is agreed and not current', () =>
   });
 });
 
-describe('when an epoch must have begun', () => {
-  it('takes any up to the one in force, and throws WRONG_EPOCH beyond it', async () => {
+describe('requireEpochStarted', () => {
+  it('accepts epochs up to the current one, and throws WRONG_EPOCH for later ones', async () => {
     const check = (epoch: number, among = SECOND.membership) =>
       codeOf(() => requireEpochStarted({ epoch, type: 'veto' }, among));
     expect([await check(1), await check(2), await check(3)]).toEqual(['none', 'none', 'WRONG_EPOCH']);

@@ -35,7 +35,7 @@ describe.each([...EPOCHS, everybody])(
       return guardianStatement(config, by, 'instance-acknowledgement', fields);
     };
 
-    it('takes min(q, n − 1) others, and acts with its new key', () => {
+    it('accepts min(q, n − 1) acknowledgements from others, and switches to the new key', () => {
       const some = texts(others.slice(0, needed));
       const instance = assembleInstance(some, membership);
       expect(instance).toEqual({
@@ -51,13 +51,13 @@ describe.each([...EPOCHS, everybody])(
       expect(later.findKey(config, config.guardians[0]!)).toBe(nextKey);
     });
 
-    it('throws QUORUM_NOT_REACHED for one less, and counts repeats once', async () => {
+    it('throws QUORUM_NOT_REACHED for one acknowledgement too few, even with duplicates', async () => {
       const [claim, ...few] = texts(others.slice(0, needed - 1));
       expect(await codeFor([claim, ...few])).toBe('QUORUM_NOT_REACHED');
       expect(await codeFor([claim, ...few, ...few])).toBe('QUORUM_NOT_REACHED');
     });
 
-    it('takes q − 1 others, and no fewer, once its operator says that the former machine is destroyed', async () => {
+    it('needs exactly q − 1 acknowledgements if the operator declares the old node destroyed', async () => {
       const nextKey = encodeBase64url(generationKey(config, own, 2).publicKey);
       const claim = guardianStatement(config, own, 'instance-claim', { next: 2, nextKey, formerDestroyed: true });
       const acknowledged = others.slice(0, config.size.approvalThreshold - 1).map((by) => ack(by, claim));
@@ -88,7 +88,7 @@ describe.each([...EPOCHS, everybody])(
       expect(await codeFor(texts(others, { next: 4, from: 3 }), later)).toBe('none');
     });
 
-    it('is superseded from the start by a higher generation that was known before it', () => {
+    it('keeps the highest generation when a lower one arrives later', () => {
       const late = restored(restored(federation, own, 3), own, 2).membership;
       const guardian = config.guardians[0]!;
       expect([late.generationOf(config.epoch, own), late.findKey(config, guardian, 2)]).toEqual([3, nextKey]);
@@ -98,7 +98,7 @@ describe.each([...EPOCHS, everybody])(
       expect(await codeFor(texts(others, { next: 3, from: 2 }))).toBe('GENERATION_UNKNOWN');
     });
 
-    it('throws INSTANCE_INVALID for a number that does not rise, and for a key that is not its own', async () => {
+    it('throws INSTANCE_INVALID for a generation that does not increase, and for a reused key', async () => {
       const { membership: later } = restored(federation, own, 3);
       const claim = (next: number, key: string, generation = 1) =>
         guardianStatement(config, own, 'instance-claim', { next, nextKey: key }, { generation });
@@ -122,11 +122,11 @@ describe.each([...EPOCHS, everybody])(
   },
 );
 
-describe('when a node goes by its own word', () => {
+describe('when a node applies its own knowledge of instances', () => {
   const { config, membership } = FIRST;
   const by = (index: number, generation = 1) => ({ epoch: config.epoch, index, generation }) as SignedBy;
 
-  it('takes nothing new from below an instance that it acknowledged, before others have', () => {
+  it('treats older generations as superseded once it has acknowledged a newer one itself', () => {
     const own = { acknowledged: [by(2, 2)], recalls: null };
     const judged = membership.with({ own });
     expect([1, 2].map((generation) => judged.isSuperseded(by(2, generation)))).toEqual([true, false]);
@@ -134,7 +134,7 @@ describe('when a node goes by its own word', () => {
     expect(judged.with({ terms: null }).isSuperseded(by(2))).toBe(true);
   });
 
-  it('takes what it signed itself as long as it has to learn it again', () => {
+  it("accepts its own superseded generation's statements while it recovers them", () => {
     const { membership: later } = restored(restored(FIRST, 1), 2);
     const recalling = later.with({ own: { acknowledged: [], recalls: 1 } });
     expect([1, 2].map((index) => recalling.isSuperseded(by(index)))).toEqual([false, true]);
@@ -142,7 +142,7 @@ describe('when a node goes by its own word', () => {
 });
 
 describe('when a restored guardian acknowledges another', () => {
-  it('does so as its newest generation, and what it acknowledged stays when it is restored again', () => {
+  it('the acknowledgement is valid, and stays valid after its signer is restored again', () => {
     const once = restored(FIRST, 1);
     const texts = instanceTexts(once, 2);
     expect(assembleInstance(texts, once.membership).generation).toBe(2);
@@ -150,18 +150,18 @@ describe('when a restored guardian acknowledges another', () => {
   });
 });
 
-describe('when an instance is of an epoch that is over', () => {
-  it('is one there, and none in the epoch in force', () => {
+describe('when an instance belongs to a past epoch', () => {
+  it('raises the generation in that epoch only, not in the current one', () => {
     const instance = assembleInstance(instanceTexts(FIRST, 1), SECOND.membership);
     const membership = SECOND.membership.with({ instances: [instance] });
     expect(membership.generationOf(1, 1)).toBe(2);
     expect(membership.generationOf(2, 1)).toBe(1);
   });
 
-  it('has acknowledgements of that epoch only', async () => {
+  it('throws INSTANCE_INVALID for acknowledgements from another epoch', async () => {
     const [claim] = instanceTexts(FIRST, 1);
-    const [, ...young] = instanceTexts(SECOND, 1);
-    expect(await codeOf(() => assembleInstance([claim, ...young], SECOND.membership))).toBe('INSTANCE_INVALID');
+    const [, ...newer] = instanceTexts(SECOND, 1);
+    expect(await codeOf(() => assembleInstance([claim, ...newer], SECOND.membership))).toBe('INSTANCE_INVALID');
     const { next, nextKey } = parseEnvelopeOf(claim, 'instance-claim').body;
     const fields = { claimId: parseEnvelope(claim).id, guardianIndex: 1, next, nextKey };
     const crossed = [3, 4, 5, 6].map((by) => guardianStatement(SECOND.config, by, 'instance-acknowledgement', fields));

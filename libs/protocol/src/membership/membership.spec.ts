@@ -23,7 +23,7 @@ const signedBy = ({ config }: typeof FIRST, index: number, generation = 1): Sign
 };
 
 describe('when a membership has several configs', () => {
-  it('knows them by id and by epoch, and which is in force', async () => {
+  it('finds configs by id and by epoch, and knows the current one', async () => {
     expect(membership.current.id).toBe(THIRD.config.id);
     expect([1, 2, 3, 4].map((epoch) => membership.findEpoch(epoch)?.id ?? null)).toEqual([
       FIRST.config.id,
@@ -36,7 +36,7 @@ describe('when a membership has several configs', () => {
     expect(await codeOf(() => membership.getConfig(CLAIM_ID))).toBe('WRONG_CONFIG');
   });
 
-  it('throws EPOCH_OVER for a config that was in force once, WRONG_CONFIG for one that never was', async () => {
+  it('throws EPOCH_OVER for a past config, and WRONG_CONFIG for an unknown one', async () => {
     const require = (configId: string) => codeOf(() => membership.requireCurrent(configId));
     expect(await require(THIRD.config.id)).toBe('none');
     expect(await require(FIRST.config.id)).toBe('EPOCH_OVER');
@@ -50,7 +50,7 @@ describe('when a membership has several configs', () => {
     expect([hasGuardian(FIRST.config, 2), hasGuardian(SECOND.config, 2)]).toEqual([true, false]);
   });
 
-  it('lets a key count only in the config in force and the newest generation', () => {
+  it('counts a signer only in the current config and its newest generation', () => {
     const later = restored(THIRD, 4).membership;
     expect(membership.countsNow(signedBy(THIRD, 4))).toBe(true);
     expect(membership.countsNow(signedBy(SECOND, 4))).toBe(false);
@@ -60,7 +60,7 @@ describe('when a membership has several configs', () => {
     expect(later.isSuperseded(signedBy(SECOND, 4))).toBe(false);
   });
 
-  it('splits what guardians signed by config, leaving nothing out and nothing twice', () => {
+  it('groups statements by config, with no omissions or duplicates', () => {
     const signer = fc
       .constantFrom(FIRST, SECOND, THIRD)
       .chain((each) =>
@@ -86,7 +86,7 @@ describe('when guardians were restored', () => {
   const grown = [2, 3].reduce((federation, next) => restored(federation, 1, next), restored(restored(SECOND, 4), 3, 5));
   const { instances, chain } = grown.membership;
 
-  it('answers alike in whatever order it hears of the instances', () => {
+  it('gives the same generations and keys regardless of the order of instances', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray([...instances], { minLength: instances.length }), (order) => {
         const shuffled = new Membership({ chain, instances: order });
@@ -99,7 +99,7 @@ describe('when guardians were restored', () => {
     );
   });
 
-  it('knows every key that was ever one, by its generation', () => {
+  it('keeps the keys of all past generations', () => {
     const [ada] = SECOND.config.guardians;
     const keyOf = (generation: number) => encodeBase64url(generationKey(SECOND.config, 1, generation).publicKey);
     expect(grown.membership.keysOf(SECOND.config, ada!)).toEqual([keyOf(3), keyOf(2), keyOf(1)]);
@@ -113,16 +113,16 @@ describe('when guardians were restored', () => {
   });
 });
 
-describe('when a node asks whom it speaks with', () => {
+describe("a membership's list of members", () => {
   const rolesOf = (of: Membership) => of.members.map(({ guardian, role, epoch }) => [guardian.index, role, epoch]);
   const staying = (indexes: readonly number[], epoch: number) => indexes.map((index) => [index, 'staying', epoch]);
 
-  it('is with the guardians of the config in force', () => {
+  it('contains the guardians of the current config', () => {
     expect(rolesOf(FIRST.membership)).toEqual(staying([1, 2, 3, 4, 5], 1));
     expect(FIRST.membership.members[0]).toMatchObject({ signingKey: FIRST.seats.get(1)!.publicKey });
   });
 
-  it('is with those of an agreed config too: who comes in, who stays, who goes', () => {
+  it("includes an agreed config's guardians, marked as joining, staying or leaving", () => {
     const agreed = verifySuccessorConfig(successorText(FIRST, nextSeats(FIRST), 2), FIRST.membership);
     const joining = [6, 7].map((index) => [index, 'joining', 2]);
     const stay = staying([3, 4, 5], 1);
@@ -135,19 +135,19 @@ describe('when a node asks whom it speaks with', () => {
     expect(rolesOf(FIRST.membership.with({ agreed }).with({ agreed: null }))).toEqual(rolesOf(FIRST.membership));
   });
 
-  it('is with those that left last, and no longer with those that left before', () => {
-    const young = staying([3, 4, 5, 6, 7], 2);
-    expect(rolesOf(SECOND.membership)).toEqual([...staying([1], 2), [2, 'leaving', 1], ...young]);
+  it('includes guardians that left in the last reshare, but not in earlier ones', () => {
+    const newer = staying([3, 4, 5, 6, 7], 2);
+    expect(rolesOf(SECOND.membership)).toEqual([...staying([1], 2), [2, 'leaving', 1], ...newer]);
     const gone = reshared(SECOND, 3, nextSeats(SECOND, 3, [3], [])).membership;
     expect(rolesOf(gone)).toEqual([...staying([1], 3), [3, 'leaving', 2], ...staying([4, 5, 6, 7], 3)]);
   });
 
-  it('lets who left come back under its index with new keys', () => {
+  it('lets a former guardian return under its index with new keys', () => {
     const back = new Map(nextSeats(SECOND, 3, [], [])).set(2, memberOf('Bo', undefined, 3));
     expect(rolesOf(reshared(SECOND, 3, back).membership)).toEqual(staying([1, 2, 3, 4, 5, 6, 7], 3));
   });
 
-  it('knows everybody by the key of the newest generation', () => {
+  it('gives each member the signing key of its newest generation', () => {
     const key = encodeBase64url(generationKey(SECOND.config, 4, 2).publicKey);
     const found = restored(SECOND, 4).membership.members.find(({ guardian }) => guardian.index === 4);
     expect(found?.signingKey).toBe(key);

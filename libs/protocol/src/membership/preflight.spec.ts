@@ -30,7 +30,7 @@ describe('when preflight reports are judged', () => {
     expect(codes(reports((from) => (from === 2 ? null : {})))).toEqual([['NO_REPORT', 2, 2]]);
   });
 
-  it('finds VERSION_DIFFERS', () => {
+  it('finds VERSION_DIFFERS for a guardian with another protocol version', () => {
     expect(codes(reports((from) => (from === 3 ? { protocolVersion: 2 } : {})))).toEqual([['VERSION_DIFFERS', 3, 3]]);
   });
 

@@ -37,14 +37,14 @@ describe.each([FIRST, SECOND])('when a config follows that of epoch $epoch', (be
     () =>
       verifySuccessorConfig(successorText(before, of, at, change), membership);
 
-  it('is agreed with q signatures of the one before and all of its own', () => {
+  it('is agreed with signatures from q old guardians and all new ones', () => {
     const agreed = read()();
     expect(agreed).toMatchObject({ epoch, federationId: membership.federationId });
     expect(agreed.guardians.map(({ index }) => index)).toEqual([...seats.keys()]);
     expect(agreed.statement.body.previous).toBe(config.id);
   });
 
-  it('throws QUORUM_NOT_REACHED for q − 1 of the one before, and counts one guardian once', async () => {
+  it('throws QUORUM_NOT_REACHED for q − 1 old guardians, even with duplicates', async () => {
     const few = oldKeys.slice(0, q - 1);
     expect(await codeOf(read({ keys: [...few, ...newKeys] }))).toBe('QUORUM_NOT_REACHED');
     expect(await codeOf(read({ keys: [...few, ...few, ...newKeys] }))).toBe('QUORUM_NOT_REACHED');
@@ -56,7 +56,7 @@ describe.each([FIRST, SECOND])('when a config follows that of epoch $epoch', (be
     }
   });
 
-  it('throws WRONG_SIGNER when its proposer is no guardian of the one before, or has not signed', async () => {
+  it('throws WRONG_SIGNER when its proposer is not an old guardian, or has not signed', async () => {
     const [index] = [...seats.keys()].slice(-1);
     const signer = { role: 'guardian', index, key: seats.get(index!)!.publicKey };
     expect(await codeOf(read({ body: { signer } }))).toBe('WRONG_SIGNER');
@@ -81,7 +81,7 @@ describe.each([FIRST, SECOND])('when a config follows that of epoch $epoch', (be
     expect(await codeOf(read({}, late))).toBe('WRONG_EPOCH');
   });
 
-  it('throws GUARDIAN_DUPLICATE for two seats of one guardian', async () => {
+  it('throws GUARDIAN_DUPLICATE for one guardian under two indexes', async () => {
     expect(await codeOf(read({}, new Map(seats).set(99, seats.get(1)!)))).toBe('GUARDIAN_DUPLICATE');
   });
 
@@ -89,7 +89,7 @@ describe.each([FIRST, SECOND])('when a config follows that of epoch $epoch', (be
     expect(await codeOf(read({ body: { recoverThreshold: 1 } }))).toBe('FEDERATION_SIZE_INVALID');
   });
 
-  it('throws SIGNATURE_INVALID when one signature of its own guardians has a flipped bit', async () => {
+  it("rejects a flipped bit in a new or an old guardian's signature", async () => {
     const text = successorText(before, seats, epoch);
     const { signatures } = JSON.parse(text);
     const bad = flipBitOf(text, signatures.at(-1).signature);
@@ -113,7 +113,7 @@ describe('when a guardian proposes the next config', () => {
   const propose = (index = 3, key = keyOf(index)) =>
     proposeSuccessor(proposal, membership, { index, generation: 1, key });
 
-  it('carries its signature, keeps name and policies, and is not agreed', async () => {
+  it("has only the proposer's signature, keeps the name and policies, and is not yet agreed", async () => {
     const proposed = propose();
     expect(proposed.agreeing).toEqual([3]);
     expect(signersOfConfig(proposed)).toEqual([]);
@@ -122,7 +122,7 @@ describe('when a guardian proposes the next config', () => {
     expect(await codeOf(() => verifySuccessorConfig(proposed.statement.text, membership))).toBe('QUORUM_NOT_REACHED');
   });
 
-  it('is agreed once q guardians of the config before have signed it and all of its own, in any order', () => {
+  it('is agreed once q old guardians and all new ones have signed, in any order', () => {
     const first = propose();
     const keys = [...[...seats.values()].map(({ key }) => key), keyOf(1), keyOf(5)];
     const [odd, even] = [1, 0].map((half) =>
@@ -134,7 +134,7 @@ describe('when a guardian proposes the next config', () => {
     expect(verifySuccessorConfig(merged.statement.text, membership).id).toBe(first.id);
   });
 
-  it('throws WRONG_SIGNER for a proposer that is none of its guardians, and for the signature of a stranger', async () => {
+  it('throws WRONG_SIGNER for a proposer or cosigner that is not a guardian', async () => {
     const [newcomer] = [...seats.values()].slice(-1);
     expect(await codeOf(() => propose(3, newcomer!.key))).toBe('WRONG_SIGNER');
     expect(await codeOf(() => cosignConfig(propose(), memberOf('Mallory').key))).toBe('WRONG_SIGNER');
@@ -152,9 +152,9 @@ describe('when a guardian proposes the next config', () => {
   });
 });
 
-describe('when a key of an earlier epoch returns', () => {
+describe('when a successor config reuses a key', () => {
   const fresh = memberOf('Fresh', undefined, 3);
-  /** A member whose card has keys of one's choice. */
+  /** A member whose card has the given keys. */
   const memberWith = (epoch: number, key: SigningKey, sealingKey = fresh.card.body.sealingKey): TestMember => {
     const publicKey = encodeBase64url(key.publicKey);
     const body = { ...fresh.card.body, epoch, signer: { role: 'node', key: publicKey }, sealingKey };
@@ -168,7 +168,7 @@ describe('when a key of an earlier epoch returns', () => {
   const first = FIRST.seats.get(2)!;
   const second = SECOND.seats.get(1)!;
 
-  it('throws CONFIG_INVALID, for a signing key and for a sealing key, of the epoch before and of any other', async () => {
+  it('throws CONFIG_INVALID for a signing or sealing key from any earlier epoch', async () => {
     expect(await read(SECOND, 1, memberWith(3, fresh.key))).toBe('none');
     for (const { key, card } of [first, second]) {
       expect(await read(SECOND, 1, memberWith(3, key))).toBe('CONFIG_INVALID');
@@ -176,24 +176,24 @@ describe('when a key of an earlier epoch returns', () => {
     }
   });
 
-  it('throws CONFIG_INVALID for the key of a later generation', async () => {
+  it("throws CONFIG_INVALID for a restored guardian's generation key", async () => {
     const key = generationKey(FIRST.config, 1, 2);
     expect(await read(FIRST, 6, memberWith(2, key))).toBe('none');
     expect(await read(restored(FIRST, 5), 6, memberWith(2, generationKey(FIRST.config, 5, 2)))).toBe('CONFIG_INVALID');
   });
 });
 
-describe('when a guardian of the config before was restored', () => {
+describe('when a guardian of the previous config was restored', () => {
   const text = successorText(FIRST, nextSeats(FIRST), 2);
 
-  it('counts its signature by the newest generation only, and any in a chain that was agreed long ago', async () => {
+  it("counts only its newest generation's signature, unless superseded keys are allowed", async () => {
     const { membership } = restored(FIRST, 2);
     expect(await codeOf(() => verifySuccessorConfig(text, membership))).toBe('QUORUM_NOT_REACHED');
     expect(await codeOf(() => verifySuccessorConfig(text, membership, { superseded: true }))).toBe('none');
     const keys = [1, 2, 3].map((index) => generationKey(FIRST.config, index, index === 2 ? 2 : 1));
     const own = [...nextSeats(FIRST).values()].map(({ key }) => key);
-    const young = successorText(FIRST, nextSeats(FIRST), 2, { keys: [...keys, ...own] });
-    expect(await codeOf(() => verifySuccessorConfig(young, membership))).toBe('none');
+    const newer = successorText(FIRST, nextSeats(FIRST), 2, { keys: [...keys, ...own] });
+    expect(await codeOf(() => verifySuccessorConfig(newer, membership))).toBe('none');
   });
 });
 

@@ -20,7 +20,7 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     indexes.slice(0, count).map((index) => vote(index, number, name));
   const harbour = { number: 1, name: 'Harbour', policies };
 
-  it('lists them with who signed, the first one first', () => {
+  it('lists a proposal with its distinct signers, earliest first', () => {
     const [one, two] = indexes as [number, number];
     const late = vote(one, 1, 'Harbour', 1_760_000_900_000);
     const found = listTermsProposals([late, vote(two, 1, 'Harbour'), vote(two, 1, 'Harbour')], membership);
@@ -28,7 +28,7 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(found).toEqual([{ ...harbour, signedBy: [two, one], proposedAt, isPossible: true }]);
   });
 
-  it('lists rivals each for itself, and says which cannot reach q any more', () => {
+  it('marks a proposal as impossible once rival votes prevent it from reaching q', () => {
     const rest = indexes.slice(q - 1).map((index) => vote(index, 1, 'Quay'));
     const isPossible = (others: readonly TermsVote[]) =>
       listTermsProposals([...votes(q - 1, 1, 'Harbour'), ...others], membership).map((each) => [
@@ -39,18 +39,18 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(isPossible(rest)).toEqual(['Harbour', false]);
   });
 
-  it('says that neither of two that have q can hold', () => {
+  it('marks both rival proposals as impossible when each has q votes', () => {
     const both = [...votes(q, 1, 'Harbour'), ...votes(q, 1, 'Quay')];
     expect(listTermsProposals(both, membership).map(({ isPossible }) => isPossible)).toEqual([false, false]);
   });
 
-  it('forgets what is numbered no higher than the terms in force', () => {
+  it('omits proposals numbered no higher than the terms in force', () => {
     const all = [...votes(q, 2, 'Pier'), vote(indexes[0]!, 1, 'Harbour'), vote(indexes[0]!, 3, 'Quay')];
     const changed = membership.with({ terms: findTerms(all, membership) });
     expect(listTermsProposals(all, changed).map(({ name }) => name)).toEqual(['Quay']);
   });
 
-  it('numbers new terms with the lowest that is free, whatever one guardian has taken', () => {
+  it('picks the lowest free number, even if one guardian has used a very high one', () => {
     expect(nextTermsNumber([], membership)).toBe(1);
     expect(nextTermsNumber([vote(indexes[0]!, 1, 'Harbour'), vote(indexes[0]!, 1_000_000, 'Quay')], membership)).toBe(
       2,
@@ -59,7 +59,7 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(nextTermsNumber(all, membership.with({ terms: findTerms(all, membership) }))).toBe(5);
   });
 
-  it('lets a guardian sign one of each number, and knows it again', () => {
+  it('lets a guardian sign one proposal per number, and recognises a repeat', () => {
     const own = [vote(indexes[0]!, 1, 'Harbour')];
     expect(termsDecision(harbour, [], membership)).toEqual({ allowed: true, isSigned: false });
     expect(termsDecision(harbour, own, membership)).toEqual({ allowed: true, isSigned: true });
@@ -70,7 +70,7 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(rival).toMatchObject({ code: 'TERMS_RIVAL_SIGNED' });
   });
 
-  it('refuses TERMS_OUTDATED up to the number in force', () => {
+  it('gives TERMS_OUTDATED for a number no higher than that of the terms in force', () => {
     const all = votes(q, 2, 'Pier');
     const changed = membership.with({ terms: findTerms(all, membership) });
     for (const number of [1, 2]) {

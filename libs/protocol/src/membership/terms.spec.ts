@@ -17,7 +17,7 @@ describe.each(EPOCHS)('when guardians change the terms in epoch $epoch', (federa
     indexes.slice(0, count).map((index) => vote(index, number, name));
   const nameOf = (all: readonly TermsVote[]) => findTerms(all, membership)?.name ?? null;
 
-  it('takes what q of them have signed alike, and the config’s own before', () => {
+  it("adopts terms that q guardians have signed, in place of the config's", () => {
     const terms = findTerms(votes(q, 1, 'Harbour'), membership)!;
     expect(terms).toMatchObject({ configId: config.id, number: 1, name: 'Harbour', policies: config.policies });
     expect(terms.proof).toHaveLength(q);
@@ -26,18 +26,18 @@ describe.each(EPOCHS)('when guardians change the terms in epoch $epoch', (federa
     expect(membership.policies).toEqual(config.policies);
   });
 
-  it('takes none with q − 1, however often they repeat it', () => {
+  it('adopts nothing with q − 1 votes, even with duplicates', () => {
     expect(nameOf(votes(q - 1, 1, 'Harbour'))).toBeNull();
     expect(nameOf([...votes(q - 1, 1, 'Harbour'), ...votes(q - 1, 1, 'Harbour')])).toBeNull();
   });
 
-  it('takes the highest number that has q', () => {
+  it('adopts the highest number that has q votes', () => {
     const old = votes(q, 1, 'Harbour');
     expect(nameOf([...old, ...votes(q - 1, 2, 'Quay')])).toBe('Harbour');
     expect(nameOf([...votes(q, 2, 'Quay'), ...old])).toBe('Quay');
   });
 
-  it('adds up neither two contents nor two numbers', () => {
+  it('does not add up votes with different content or different numbers', () => {
     const half = votes(q - 1, 1, 'Harbour');
     const last = indexes.at(-1)!;
     expect(nameOf([...half, vote(last, 1, 'Quay')])).toBeNull();
@@ -47,23 +47,23 @@ describe.each(EPOCHS)('when guardians change the terms in epoch $epoch', (federa
     expect(nameOf([...half, other])).toBeNull();
   });
 
-  it('keeps what has q when one guardian signs something else under the same number', () => {
+  it('keeps terms with q votes when one guardian equivocates under the same number', () => {
     expect(nameOf([...votes(q, 1, 'Harbour'), vote(indexes[0]!, 1, 'Quay')])).toBe('Harbour');
   });
 
-  it('takes neither of two contents that have q under one number', () => {
+  it('adopts neither of two conflicting terms that both have q votes under one number', () => {
     const both = [...votes(q, 2, 'Harbour'), ...votes(q, 2, 'Quay')];
     expect(nameOf(both)).toBeNull();
     expect(nameOf([...both, ...votes(q, 1, 'Pier')])).toBe('Pier');
   });
 
-  it('keeps them when a guardian that signed is restored, and takes nothing new from its former key', async () => {
+  it('keeps terms after a signer is restored, and rejects new votes from its superseded key', async () => {
     const { membership: later } = restored(federation, 1);
     expect(findTerms(votes(q, 1, 'Harbour'), later)?.name).toBe('Harbour');
     expect(await codeOf(() => verifyTermsVote(textOf(1, 1, 'Harbour'), later))).toBe('GENERATION_SUPERSEDED');
   });
 
-  it('comes to the same in any order and with any repeats', () => {
+  it('gives the same result regardless of order and duplicates', () => {
     const all = indexes.flatMap((index) => [vote(index, 1, 'Harbour'), vote(index, 1, 'Quay'), vote(index, 2, 'Pier')]);
     const picks = fc
       .uniqueArray(fc.nat(all.length - 1))
@@ -89,7 +89,7 @@ describe('when terms are of another config', () => {
       policies: config.policies,
     });
 
-  it('throws EPOCH_OVER for those of an epoch that is over, and never counts them', async () => {
+  it('throws EPOCH_OVER for votes from a past epoch, and never counts them', async () => {
     expect(await codeOf(() => verifyTermsVote(text(1), SECOND.membership))).toBe('EPOCH_OVER');
     const old = FIRST.indexes.map((index) => verifyTermsVote(text(index), FIRST.membership));
     expect(findTerms(old, FIRST.membership)?.name).toBe('Harbour');
@@ -98,7 +98,7 @@ describe('when terms are of another config', () => {
     expect(findTerms(mixed, SECOND.membership)).toBeNull();
   });
 
-  it('ends with its config', () => {
+  it("does not apply an old config's terms to its successor", () => {
     const terms = findTerms(
       FIRST.indexes.map((index) => verifyTermsVote(text(index), FIRST.membership)),
       FIRST.membership,

@@ -24,8 +24,8 @@ import {
 
 type Texts = ReturnType<typeof instanceTexts>;
 
-/** Generations in both epochs, some acknowledged by generations after the first, and terms signed by one restored later. */
-function grown(): Federation {
+/** Restores in both epochs, some acknowledged by restored guardians, and terms whose signer is restored later. */
+function federationWithHistory(): Federation {
   const first = restored(restored(restored(FIRST, 1), 3), 1, 3);
   const second = restored(reshared(first), 6);
   const { config, membership } = second;
@@ -36,15 +36,15 @@ function grown(): Federation {
   return restored({ ...second, membership: membership.with({ terms: findTerms(votes, membership) }) }, 4);
 }
 
-const federation = grown();
+const federation = federationWithHistory();
 const record = toMembershipRecord(federation.membership);
 const { federationId } = FIRST.membership;
 const read = (changed: MembershipRecord, expected = federationId) => codeOf(() => verifyMembership(changed, expected));
 /** Flips a bit in the last signature of a text. */
-const spoilt = (text: string): string => flipBitOf(text, JSON.parse(text).signatures.at(-1).signature);
+const withBadSignature = (text: string): string => flipBitOf(text, JSON.parse(text).signatures.at(-1).signature);
 
-describe('when a membership is read', () => {
-  it('comes back as it was written', () => {
+describe('when a membership record is verified', () => {
+  it('round-trips through JSON', () => {
     const parsed = membershipRecord.parse(JSON.parse(JSON.stringify(record)));
     const membership = verifyMembership(parsed, federationId);
     expect(membership).toEqual(federation.membership);
@@ -55,26 +55,26 @@ describe('when a membership is read', () => {
     ]);
   });
 
-  it('comes back from one config, and from a chain that skips an epoch', () => {
+  it('round-trips a single config, and a chain that skips an epoch', () => {
     for (const each of [FIRST, foundedFederation(3), reshared(FIRST, 7), reshared(SECOND)]) {
       expect(verifyMembership(toMembershipRecord(each.membership)).current.id).toBe(each.config.id);
     }
   });
 
-  it('leaves out what is agreed and not current', () => {
+  it('omits an agreed config that is not yet current', () => {
     const agreed = FIRST.membership.with({ agreed: SECOND.config });
     expect(toMembershipRecord(agreed)).toEqual(toMembershipRecord(FIRST.membership));
   });
 
-  it('is read though guardians whose signatures it carries were restored after they had signed', async () => {
+  it('verifies when its signers were restored after signing', async () => {
     const first = restored(restored(FIRST, 1), 2);
-    const young = reshared(FIRST);
+    const newer = reshared(FIRST);
     const instances = [...first.membership.instances];
-    const late = young.membership.with({ instances });
+    const late = newer.membership.with({ instances });
     expect(await read(toMembershipRecord(late))).toBe('none');
   });
 
-  it('is read though a guardian has claimed, in an epoch that is over, the key that another has in the next', async () => {
+  it("verifies when a past epoch's instance claims another guardian's key of the next epoch", async () => {
     const nextKey = SECOND.seats.get(6)!.publicKey;
     const claim = guardianStatement(FIRST.config, 1, 'instance-claim', { next: 2, nextKey });
     const fields = { claimId: parseEnvelope(claim).id, guardianIndex: 1, next: 2, nextKey };
@@ -95,15 +95,15 @@ describe('when one part of a membership is altered', () => {
   const withSuccessor = (change: object) => ({ ...record, successors: [{ ...successor, ...change }] });
   const eachText = (texts: readonly string[]) => {
     expect(texts).not.toHaveLength(0);
-    return texts.map((_, at) => texts.with(at, spoilt(texts[at]!)));
+    return texts.map((_, at) => texts.with(at, withBadSignature(texts[at]!)));
   };
 
   it('throws SIGNATURE_INVALID for a flipped bit in the founding config', async () => {
-    expect(await read({ ...record, founding: spoilt(record.founding) })).toBe('SIGNATURE_INVALID');
+    expect(await read({ ...record, founding: withBadSignature(record.founding) })).toBe('SIGNATURE_INVALID');
   });
 
-  it('throws SIGNATURE_INVALID for a flipped bit in a later config, QUORUM_NOT_REACHED in an old guardian’s signature', async () => {
-    expect(await read(withSuccessor({ config: spoilt(successor.config) }))).toBe('SIGNATURE_INVALID');
+  it("rejects a flipped bit in a new or an old guardian's signature on a successor config", async () => {
+    expect(await read(withSuccessor({ config: withBadSignature(successor.config) }))).toBe('SIGNATURE_INVALID');
     const { signatures } = JSON.parse(successor.config);
     const few = flipBitOf(successor.config, signatures[1].signature);
     expect(await read(withSuccessor({ config: few }))).toBe('QUORUM_NOT_REACHED');
@@ -138,7 +138,7 @@ describe('when one part of a membership is altered', () => {
     }
   });
 
-  it('throws GENERATION_UNKNOWN when a generation is left out whose key signed something else', async () => {
+  it('throws GENERATION_UNKNOWN when a generation that signed another part is omitted', async () => {
     expect(await read({ ...record, instances })).toBe('GENERATION_UNKNOWN');
   });
 
@@ -152,17 +152,17 @@ describe('when one part of a membership is altered', () => {
   });
 });
 
-describe('when instance claims are put together with their acknowledgements', () => {
-  it('keeps the order of the claims, and leaves out what nobody has acknowledged', () => {
+describe('groupInstances', () => {
+  it('keeps the order of instance claims, and omits unacknowledged ones', () => {
     const [first, second, third] = [1, 2, 3].map((index) => instanceTexts(FIRST, index)) as [Texts, Texts, Texts];
     const acknowledgements = [second.slice(1), first.slice(1), instanceTexts(FIRST, 4).slice(1)].flat();
     expect(groupInstances([first[0], third[0], second[0]], acknowledgements)).toEqual([first, second]);
   });
 });
 
-describe('when a node reads what it knows of instances, in the order of their claims', () => {
-  const young = restored(FIRST, 2);
-  const [second] = toMembershipRecord(young.membership).instances as [string[]];
+describe('when a node loads possibly incomplete instances in the order of their claims', () => {
+  const newer = restored(FIRST, 2);
+  const [second] = toMembershipRecord(newer.membership).instances as [string[]];
   const generationsIn = (instances: string[][]) => {
     const membership = verifyMembership({ ...toMembershipRecord(FIRST.membership), instances }, federationId, {
       partial: true,
@@ -171,16 +171,16 @@ describe('when a node reads what it knows of instances, in the order of their cl
     return [1, 2].map((index) => membership.generationOf(1, index));
   };
 
-  it('counts one that is acknowledged by a generation which claimed after it', () => {
-    const first = instanceTexts(young, 1, { by: [2, 3, 4] });
+  it('counts an instance acknowledged by a generation that is listed after it', () => {
+    const first = instanceTexts(newer, 1, { by: [2, 3, 4] });
     expect(generationsIn([first, second])).toEqual([2, 2]);
     expect(generationsIn([first])).toEqual([1, 1]);
   });
 
-  it('passes over an acknowledgement that does not verify, and no more', () => {
+  it('skips an invalid acknowledgement, and still counts the valid ones', () => {
     const [claim, bad, ...good] = instanceTexts(FIRST, 1) as [string, string, ...string[]];
-    expect(generationsIn([[claim, spoilt(bad), ...good]])).toEqual([2, 1]);
-    expect(generationsIn([[claim, spoilt(bad), ...good.slice(1)]])).toEqual([1, 1]);
+    expect(generationsIn([[claim, withBadSignature(bad), ...good]])).toEqual([2, 1]);
+    expect(generationsIn([[claim, withBadSignature(bad), ...good.slice(1)]])).toEqual([1, 1]);
   });
 
   it('keeps one acknowledgement of each guardian, however many it signs', () => {

@@ -8,7 +8,7 @@ import { policyInForce } from './policy-in-force.js';
 
 const DAY = 86_400_000;
 
-describe.each(EPOCHS)('when the policy for a claim is asked in epoch $epoch', ({ membership, config }) => {
+describe.each(EPOCHS)('the recovery policy in force in epoch $epoch', ({ membership, config }) => {
   const q = config.size.approvalThreshold;
   const n = config.size.guardians;
   const known = (number: number, day: number, recovery: RecoveryPolicy): KnownPolicy => ({
@@ -18,7 +18,7 @@ describe.each(EPOCHS)('when the policy for a claim is asked in epoch $epoch', ({
   const inForce = (policies: readonly KnownPolicy[], openedOnDay: number) =>
     policyInForce(policies, membership, openedOnDay * DAY);
 
-  it('falls back on the federation, whose q no policy can go below', () => {
+  it("defaults to the federation's delay, and clamps approvals between q and n", () => {
     expect(inForce([], 0)).toEqual({ delaySeconds: 86_400, approvals: 0, heirs: true });
     expect(inForce([known(1, 0, {})], 1)).toMatchObject({ delaySeconds: 86_400 });
     const needed = (approvals?: number) =>
@@ -30,12 +30,12 @@ describe.each(EPOCHS)('when the policy for a claim is asked in epoch $epoch', ({
   it('lets the owner choose a shorter delay than the federation', () => {
     expect(inForce([known(1, 0, { delaySeconds: 2 })], 1).delaySeconds).toBe(2);
   });
-  it('takes a stricter policy at once, under an open claim too', () => {
+  it('applies a stricter policy at once, even to an open claim', () => {
     const policies = [known(1, 0, { delaySeconds: 10 }), known(2, 5, { delaySeconds: 20, approvals: 4 })];
     expect(inForce(policies, 6)).toMatchObject({ delaySeconds: 20, approvals: 4 });
     expect(inForce(policies, 4)).toMatchObject({ delaySeconds: 20, approvals: 4 });
   });
-  it('takes a looser policy after 7 days, and never under a claim that was open by then', () => {
+  it('applies a looser policy after 7 days, and only to claims opened after that', () => {
     const policies = [
       known(1, 0, { delaySeconds: 20, approvals: 4 }),
       known(2, 10, { delaySeconds: 10, approvals: 4 }),
@@ -44,7 +44,7 @@ describe.each(EPOCHS)('when the policy for a claim is asked in epoch $epoch', ({
     expect(inForce(policies, 16.9).delaySeconds).toBe(20);
     expect(inForce(policies, 17).delaySeconds).toBe(10);
   });
-  it('takes the stricter side of a policy that is stricter in one field and looser in another', () => {
+  it("applies a mixed change's stricter field at once, and its looser field after 7 days", () => {
     const policies = [known(1, 0, { delaySeconds: 20 }), known(2, 10, { delaySeconds: 10, approvals: 5 })];
     expect(inForce(policies, 12)).toMatchObject({ delaySeconds: 20, approvals: 5 });
     expect(inForce(policies, 18)).toMatchObject({ delaySeconds: 10, approvals: 5 });
@@ -59,29 +59,30 @@ describe.each(EPOCHS)('when the policy for a claim is asked in epoch $epoch', ({
     expect(inForce(policies, 8).delaySeconds).toBe(20);
     expect(inForce(policies, 9).delaySeconds).toBe(10);
   });
-  it('goes by number, not by order of arrival', () => {
+  it('orders policies by number, not by arrival', () => {
     const policies = [known(2, 1, { delaySeconds: 30 }), known(1, 3, { delaySeconds: 10 })];
     expect(inForce(policies, 20).delaySeconds).toBe(30);
   });
-  it('lets heirs in only after 7 days, and shuts them out at once', () => {
+  it('allows heirs only 7 days after the change, but excludes them at once', () => {
     expect(inForce([known(1, 0, { heirs: false }), known(2, 10, {})], 16.9).heirs).toBe(false);
     expect(inForce([known(1, 0, { heirs: false }), known(2, 10, {})], 17).heirs).toBe(true);
     expect(inForce([known(1, 0, {}), known(2, 10, { heirs: false })], 9).heirs).toBe(false);
   });
-  it('counts exactly those that no later one had ended when the claim opened', () => {
+  it('is the strictest of the policies not yet superseded when the claim opened', () => {
     const one = fc.record({ day: fc.integer({ min: 0, max: 20 }), delay: fc.integer({ min: 1, max: 5 }) });
     fc.assert(
-      fc.property(fc.array(one, { maxLength: 12 }), fc.integer({ min: 0, max: 25 }), (said, opened) => {
-        const policies = said.map(({ day, delay }, at) => known(at + 1, day, { delaySeconds: delay }));
-        const counted = said.filter(
-          ({ delay }, at) => !said.slice(at + 1).some((later) => later.day + (later.delay < delay ? 7 : 0) <= opened),
+      fc.property(fc.array(one, { maxLength: 12 }), fc.integer({ min: 0, max: 25 }), (changes, opened) => {
+        const policies = changes.map(({ day, delay }, at) => known(at + 1, day, { delaySeconds: delay }));
+        const counted = changes.filter(
+          ({ delay }, at) =>
+            !changes.slice(at + 1).some((later) => later.day + (later.delay < delay ? 7 : 0) <= opened),
         );
-        const strictest = said.length === 0 ? 86_400 : Math.max(...counted.map(({ delay }) => delay));
+        const strictest = changes.length === 0 ? 86_400 : Math.max(...counted.map(({ delay }) => delay));
         expect(inForce(policies, opened).delaySeconds).toBe(strictest);
       }),
     );
   });
-  it('reads thousands that have waited long enough without comparing each with each', () => {
+  it('is computed in linear time for thousands of old policies', () => {
     let reads = 0;
     const policies = Array.from({ length: 5000 }, (_, at) => {
       const policy = known(at + 1, at / 1000, { delaySeconds: 5000 - at });
@@ -99,7 +100,7 @@ describe.each(EPOCHS)('when the policy for a claim is asked in epoch $epoch', ({
 });
 
 describe('when guardians have changed the terms of the federation', () => {
-  it('falls back on these', () => {
+  it('uses the changed terms as the default policy', () => {
     const { config, membership, indexes } = SECOND;
     const policies = { ...config.policies, recoveryDelaySeconds: 7 };
     const fields = { configId: config.id, number: 1, name: config.name, policies };

@@ -15,7 +15,7 @@ describe.each(EPOCHS)('when a claimant asks for an attempt in epoch $epoch', ({ 
     expect(verifyAttemptRequest(request, expected).id).toBe(request.id);
   });
 
-  it('refuses another claim, another key, another federation, another config', async () => {
+  it('rejects another claim, another key, another federation, another config', async () => {
     const check = (change: object, text = request.text) =>
       codeOf(() => verifyAttemptRequest(text, { ...expected, ...change }));
     expect(await check({ claimId: OTHER_CLAIM_ID })).toBe('WRONG_SUBJECT');
@@ -28,7 +28,7 @@ describe.each(EPOCHS)('when a claimant asks for an attempt in epoch $epoch', ({ 
   });
 });
 
-describe('when a claimant has not heard of the next epoch', () => {
+describe("when a claimant uses the previous epoch's config", () => {
   it('throws EPOCH_OVER for its attempt request', async () => {
     const request = buildAttemptRequest(attempt(1), FIRST.config, keyOf('session'), NOW);
     const expected = { membership: SECOND.membership, claimId: CLAIM_ID, sessionKey: textOf('session') };

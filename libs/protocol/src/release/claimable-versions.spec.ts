@@ -33,9 +33,9 @@ describe('when versions of a backup are claimed', () => {
     ['only the newest', [3], []],
     ['only the newest while an override is not in effect', [3], [['b', NOW + 1]]],
     ['only the newest where another key was overridden', [3], [['a', NOW]]],
-    ['what the overridden key replaced', [3, 2], [['b', NOW]]],
+    ['also the version that the overridden key replaced', [3, 2], [['b', NOW]]],
     [
-      'all where every key that replaced one was overridden',
+      'all versions when every replacing key was overridden',
       [3, 2, 1],
       [
         ['a', NOW],
@@ -51,11 +51,11 @@ describe('when versions of a backup are claimed', () => {
     expect(numbersOf(claimableVersions(versions, undated(overrides), NOW))).toEqual(expected);
   });
 
-  it('gives none of none', () => {
+  it('gives an empty list when there are no versions', () => {
     expect(claimableVersions([], undated([['a', 0]]), NOW)).toEqual([]);
   });
 
-  it('always has the newest, and an older one exactly where every newer one is by an overridden key', () => {
+  it('always includes the newest, and an older one only if all newer ones are by overridden keys', () => {
     fc.assert(
       fc.property(versionsOf, overridesOf, (versions, overrides) => {
         const found = claimableVersions(versions, overrides, NOW);
@@ -69,7 +69,7 @@ describe('when versions of a backup are claimed', () => {
     );
   });
 
-  it('loses none by another override, by time, or by the order in which versions are named', () => {
+  it('only grows with more overrides or time, and does not depend on input order', () => {
     fc.assert(
       fc.property(versionsOf, overridesOf, fc.constantFrom(...KEYS), fc.nat(), (versions, overrides, key, later) => {
         const found = numbersOf(claimableVersions(versions, overrides, NOW));
@@ -85,7 +85,7 @@ describe('when versions of a backup are claimed', () => {
     );
   });
 
-  it('gives what there was before the key was in the wrong hands, where guardians say since when', () => {
+  it("gives the last version before the key's compromise when the override is dated", () => {
     const versions = [1, 2, 3].map((number) => {
       return { manifestId: `m${number}`, backupVersion: number, madeBy: 'a', committedAt: number * 10 };
     });
@@ -93,7 +93,7 @@ describe('when versions of a backup are claimed', () => {
       numbersOf(claimableVersions(versions, new Map([['a', { effectiveAt, since: at }]]), NOW));
     expect([since(30), since(29), since(10)]).toEqual([[3], [2], [1]]);
     expect(since(10, NOW + 1)).toEqual([3]);
-    // A node that was away has taken all of them since then: better what a thief has made than nothing.
+    // A node that was offline received all of them after that date: a thief's version is better than none.
     expect(since(9)).toEqual([3, 2, 1]);
   });
 });

@@ -46,19 +46,19 @@ describe.each(settings)(
       return finishEvaluation(evaluations, input, blinded.blind, config.size);
     };
 
-    it('gives with any t of them what the whole key would give', () => {
+    it('combines any t evaluations to the output of the whole OPRF key', () => {
       for (const some of [indexes.slice(0, t), indexes.slice(-t).toReversed(), indexes]) {
         expect(finish(...some).reveal()).toEqual(evaluateWhole(key, input));
       }
     });
 
-    it('refuses t − 1 and one guardian t times with EVALUATION_INVALID', async () => {
+    it('throws EVALUATION_INVALID for t − 1 guardians, even with duplicates', async () => {
       const fewer = indexes.slice(0, t - 1);
       expect(await codeOf(() => finish(...fewer))).toBe('EVALUATION_INVALID');
       expect(await codeOf(() => finish(...fewer, ...fewer))).toBe('EVALUATION_INVALID');
     });
 
-    it('names what does not prove the guardian’s own part EVALUATION_INVALID', async () => {
+    it('throws EVALUATION_INVALID for a wrong share, evaluated point or proof', async () => {
       const wrong = [
         textOf(1, {}, sharing.parts.get(3)),
         textOf(1, { beta: encodeBase64url(blinded.alpha) }),
@@ -69,13 +69,13 @@ describe.each(settings)(
       for (const text of wrong) expect(await codeOf(() => read(1, text))).toBe('EVALUATION_INVALID');
     });
 
-    it('names one of another attempt EVALUATION_INVALID, and one of another guardian WRONG_SIGNER', async () => {
+    it('throws EVALUATION_INVALID for another attempt, and WRONG_SIGNER for another guardian', async () => {
       expect(await codeOf(() => read(1, textOf(1, { attempt: 2 })))).toBe('EVALUATION_INVALID');
       expect(await codeOf(() => read(1, textOf(1, { claimId: OTHER_CLAIM_ID })))).toBe('EVALUATION_INVALID');
       expect(await codeOf(() => read(1, textOf(3)))).toBe('WRONG_SIGNER');
     });
 
-    it('refuses one of a former machine with GENERATION_SUPERSEDED', async () => {
+    it('throws GENERATION_SUPERSEDED for an evaluation by a superseded generation', async () => {
       const federation = EPOCHS.find((each) => each.config === config)!;
       const { membership } = restored(federation, 1);
       expect(await codeOf(() => read(1, textOf(1), { ...expectedOf(1), membership }))).toBe('GENERATION_SUPERSEDED');
@@ -83,19 +83,19 @@ describe.each(settings)(
   },
 );
 
-describe('when evaluations are of two configs', () => {
-  const [old, young] = settings as [(typeof settings)[0], (typeof settings)[0]];
+describe('when evaluations span two configs', () => {
+  const [old, newer] = settings as [(typeof settings)[0], (typeof settings)[0]];
   const membership = SECOND.membership;
 
-  it('refuses one of another config than the attempt’s with EPOCH_OVER, so that parts are never mixed', async () => {
-    expect(await codeOf(() => young.read(1, old.textOf(1)))).toBe('EPOCH_OVER');
-    expect(await codeOf(() => old.read(1, young.textOf(1), { ...old.expectedOf(1), membership }))).toBe('EPOCH_OVER');
-    expect(await codeOf(() => old.read(1, young.textOf(1)))).toBe('WRONG_EPOCH');
-    const crossed = young.textOf(1, { configId: FIRST.config.id });
-    expect(await codeOf(() => young.read(1, crossed))).toBe('WRONG_CONFIG');
+  it("rejects an evaluation from a config other than the attempt's, so shares are never mixed", async () => {
+    expect(await codeOf(() => newer.read(1, old.textOf(1)))).toBe('EPOCH_OVER');
+    expect(await codeOf(() => old.read(1, newer.textOf(1), { ...old.expectedOf(1), membership }))).toBe('EPOCH_OVER');
+    expect(await codeOf(() => old.read(1, newer.textOf(1)))).toBe('WRONG_EPOCH');
+    const crossed = newer.textOf(1, { configId: FIRST.config.id });
+    expect(await codeOf(() => newer.read(1, crossed))).toBe('WRONG_CONFIG');
   });
 
-  it('still reads those of an attempt that was ticketed in the epoch before', async () => {
+  it('still accepts evaluations for an attempt ticketed in the previous epoch', async () => {
     expect(await codeOf(() => old.read(2, old.textOf(2), { ...old.expectedOf(2), membership }))).toBe('none');
   });
 });

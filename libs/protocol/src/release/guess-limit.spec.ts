@@ -12,7 +12,7 @@ describe.each(EPOCHS)('when guardians unlock in epoch $epoch', ({ config, member
   const limit = (...unlocks: ReturnType<typeof unlock>[]) => limitInForce(10, unlocks, membership);
   const fewer = Array.from({ length: q - 1 }, (_, at) => unlock(at + 1, 20));
 
-  it('is in force what q distinct guardians agree on, an absolute value of at most 30', () => {
+  it('raises the guess limit to the highest value that q distinct guardians allow', () => {
     expect(limit()).toBe(10);
     expect(limit(...fewer)).toBe(10);
     expect(limit(...fewer, unlock(1, 30))).toBe(10);
@@ -24,13 +24,13 @@ describe.each(EPOCHS)('when guardians unlock in epoch $epoch', ({ config, member
   });
 });
 
-describe('when unlocks are of two configs', () => {
+describe('when unlocks span two configs', () => {
   const unlock = (index: number, { config } = FIRST) => {
     const fields = { manifestId: MANIFEST_ID, path: 'recovery', limit: 20 };
     return verifyUnlock(guardianStatement(config, index, 'unlock', fields), SECOND.membership);
   };
 
-  it('stays in force what one config agreed on, and nothing that a mixture did', () => {
+  it('keeps a limit agreed within one config, and ignores a quorum that mixes two', () => {
     expect(
       limitInForce(
         10,

@@ -11,7 +11,7 @@ import { releaseDecision, type ReleaseFacts } from './release-decision.js';
 const HOUR = 3_600_000;
 const MONTH = LIMITS.claimLifetimeSeconds * 1000;
 
-/** Everything that a case may choose. */
+/** The inputs that a test case can vary. */
 interface Given {
   readonly votes: readonly KnownVote[];
   readonly now: number;
@@ -25,7 +25,7 @@ interface Given {
   readonly change?: Partial<ReleaseFacts>;
 }
 
-describe.each(EPOCHS)('when a backup is asked for in epoch $epoch', (federation) => {
+describe.each(EPOCHS)('the release decision in epoch $epoch', (federation) => {
   const { membership, config, indexes } = federation;
   const q = config.size.approvalThreshold;
   const votes = (count: number, decision: 'approve' | 'reject' = 'approve'): KnownVote[] =>
@@ -81,16 +81,21 @@ describe.each(EPOCHS)('when a backup is asked for in epoch $epoch', (federation)
     ['CLAIM_REJECTED', { votes: votes(q), now: due, change: { status: 'rejected' } }, 'an earlier rejection', {}],
     ['CLAIM_WITHDRAWN', { votes: votes(q), now: due, isWithdrawn: true }, 'its withdrawal', {}],
     ['CLAIM_WITHDRAWN', { votes: votes(q), now: due, change: { status: 'withdrawn' } }, 'an earlier withdrawal', {}],
-    ['CLAIM_WITHDRAWN', { votes: votes(q), now: due, isWithdrawn: true, released: true }, 'it after a release', {}],
-    ['CLAIM_EXPIRED', { votes: votes(q), now: due + MONTH + 1 }, 'its end', {}],
-    ['CLAIM_EXPIRED', { votes: votes(q - 1), now: NOW + MONTH + 1 }, 'its end without a certificate', {}],
-    ['CLAIM_EXPIRED', { votes: votes(q), now: due, change: { status: 'expired' } }, 'an earlier end', {}],
-    ['CLAIM_EXPIRED', { votes: votes(q), now: due + MONTH + 1, slower: 9 * 86_400 }, 'its end on this backup', {}],
+    [
+      'CLAIM_WITHDRAWN',
+      { votes: votes(q), now: due, isWithdrawn: true, released: true },
+      'a withdrawal after a release',
+      {},
+    ],
+    ['CLAIM_EXPIRED', { votes: votes(q), now: due + MONTH + 1 }, 'its expiry', {}],
+    ['CLAIM_EXPIRED', { votes: votes(q - 1), now: NOW + MONTH + 1 }, 'its expiry without a certificate', {}],
+    ['CLAIM_EXPIRED', { votes: votes(q), now: due, change: { status: 'expired' } }, 'an earlier expiry', {}],
+    ['CLAIM_EXPIRED', { votes: votes(q), now: due + MONTH + 1, slower: 9 * 86_400 }, 'its expiry for this backup', {}],
     ['BACKUP_SUPERSEDED', { votes: votes(q), now: due, change: { isClaimable: false } }, 'a newer version', {}],
     [
       'NOT_APPROVED',
       { votes: votes(q - 1), now: due, change: { isClaimable: false } },
-      'q − 1, whatever took its place',
+      'q − 1 approvals on a superseded version',
       { approvals: q - 1 },
     ],
     ['NOT_APPROVED', { votes: votes(q - 1), now: due }, 'q − 1', { approvals: q - 1, approvalsNeeded: q }],
@@ -103,18 +108,18 @@ describe.each(EPOCHS)('when a backup is asked for in epoch $epoch', (federation)
     ['BACKUP_NOT_FOUND', { votes: votes(q), now: due, change: { backup: null } }, 'no such backup', {}],
     ['CLAIM_VETOED', { votes: votes(q), now: due, vetoed: true }, 'a veto', {}],
     ['DELAY_NOT_OVER', { votes: votes(q), now: due - 1 }, 'an hour less a millisecond', { releasableAt: due }],
-  ])('is refused with %s', (code, given, _, details) => {
+  ])('is rejected with %s', (code, given, _, details) => {
     expect(decide(given)).toMatchObject({ allowed: false, code, details });
   });
 
-  it('tells nobody before the certificate whether there is a backup', () => {
+  it('does not reveal whether a backup exists or is vetoed before there is a certificate', () => {
     const few = votes(q - 1);
     const missing = decide({ votes: few, now: due, change: { backup: null } });
     expect(missing).toEqual(decide({ votes: few, now: due }));
     expect(missing).toEqual(decide({ votes: few, now: due, vetoed: true }));
   });
 
-  it('is allowed only with q standing approvals, no veto, and a delay that is over, whatever the facts', () => {
+  it('is only ever allowed with q standing approvals, no veto and an elapsed delay', () => {
     // Weighted towards release: with uniform choices almost no run has a quorum, and the property checks nothing.
     const rarely = fc.nat(7).map((drawn) => drawn === 7);
     const voters = fc

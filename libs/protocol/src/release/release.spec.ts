@@ -32,7 +32,7 @@ describe.each(EPOCHS)('when a claimant proves the memorable information in epoch
   const check = (change: object = {}, index = 1, text = request.text) =>
     codeOf(() => verifyReleaseRequest(text, { ...expected, ...change }, index));
 
-  it('is taken with both signatures, for this claim, core, path and guardian only', async () => {
+  it('accepts a doubly signed request only for its claim, manifest, path and guardian', async () => {
     expect(await check()).toBe('none');
     expect(await check({ claimId: MANIFEST_ID })).toBe('WRONG_SUBJECT');
     expect(await check({ manifestId: CLAIM_ID })).toBe('WRONG_SUBJECT');
@@ -43,14 +43,14 @@ describe.each(EPOCHS)('when a claimant proves the memorable information in epoch
     expect(await check({}, 1, flipBitOf(request.text, MANIFEST_ID))).toBe('SIGNATURE_INVALID');
   });
 
-  it('is refused without the claim key', async () => {
+  it('rejects a release request that is not signed by the claim key', async () => {
     const guess = buildReleaseRequest(wanted, config, { ...keys, claimKey: keyOf('wrong') }, NOW, rng);
     expect(await check({}, 1, guess.text)).toBe('SIGNATURE_MISSING');
     const forged = guess.text.replace(textOf('wrong'), textOf('claim key'));
     expect(await check({}, 1, forged)).toBe('SIGNATURE_INVALID');
   });
 
-  it('replaces the owner key only of its own backup', async () => {
+  it('accepts an owner key change only for its own backup and claim', async () => {
     const backupId = 'AAAAAAAAAAAAAAAAAAAAAA';
     const change = {
       claimId: CLAIM_ID,
@@ -68,12 +68,12 @@ describe.each(EPOCHS)('when a claimant proves the memorable information in epoch
   });
 });
 
-describe('when a claimant is in an epoch that has not begun here', () => {
-  const young = { ...expected, membership: FIRST.membership };
+describe('when a claimant is in an epoch that this node has not reached', () => {
+  const inFirstEpoch = { ...expected, membership: FIRST.membership };
 
-  it('throws WRONG_EPOCH for its release request and its owner key', async () => {
+  it('throws WRONG_EPOCH for a release request and for an owner key change', async () => {
     const request = buildReleaseRequest(wanted, SECOND.config, keys, NOW, rng);
-    expect(await codeOf(() => verifyReleaseRequest(request, young))).toBe('WRONG_EPOCH');
+    expect(await codeOf(() => verifyReleaseRequest(request, inFirstEpoch))).toBe('WRONG_EPOCH');
     const backupId = 'AAAAAAAAAAAAAAAAAAAAAA';
     const fields = {
       claimId: CLAIM_ID,
@@ -83,7 +83,7 @@ describe('when a claimant is in an epoch that has not begun here', () => {
       newOwnerKey: textOf('new'),
     };
     const change = buildOwnerKey(fields as never, SECOND.config, keys, NOW);
-    expect(await codeOf(() => verifyOwnerKey(change, young, backupId))).toBe('WRONG_EPOCH');
+    expect(await codeOf(() => verifyOwnerKey(change, inFirstEpoch, backupId))).toBe('WRONG_EPOCH');
   });
 });
 
@@ -128,7 +128,7 @@ describe.each(EPOCHS)('when guardians release in epoch $epoch', ({ config, membe
   const open = async (index: number, answer?: ReturnType<typeof answerOf>) =>
     openReleasedParts(answer ?? answerOf(index, await sealedOf(index)), expectedOf(index), pair);
 
-  it('combines any t parts to s', async () => {
+  it('combines any t shares to the release secret s', async () => {
     const some = indexes.slice(-t - 1).toReversed();
     const parts = await Promise.all(some.map((index) => open(index)));
     const combined = combineReleasedParts(parts, multiplyBase(secret), config.size);
@@ -136,7 +136,7 @@ describe.each(EPOCHS)('when guardians release in epoch $epoch', ({ config, membe
     expect(combined.shards).toEqual(some.slice(0, t).map(shardOf));
   });
 
-  it('refuses t − 1 guardians, one guardian t times, and parts of another s, with RELEASE_INVALID', async () => {
+  it('throws RELEASE_INVALID for t − 1 shares, duplicates, and shares of another secret', async () => {
     const parts = await Promise.all(indexes.slice(0, t).map((index) => open(index)));
     const fewer = parts.slice(1);
     const combine = (some: typeof parts, key = multiplyBase(secret)) =>
@@ -146,7 +146,7 @@ describe.each(EPOCHS)('when guardians release in epoch $epoch', ({ config, membe
     expect(await combine(parts, multiplyBase(sharing.parts.get(1)!))).toBe('RELEASE_INVALID');
   });
 
-  it('names what is wrong with a guardian’s parts', async () => {
+  it('throws a specific code for a wrong shard, share, ciphertext, subject or signer', async () => {
     expect(await codeOf(async () => open(1, answerOf(1, await sealedOf(1, shardOf(3)))))).toBe('SHARD_DIGEST_MISMATCH');
     expect(await codeOf(async () => open(1, answerOf(1, await sealedOf(1, shardOf(1), sharing.parts.get(3)))))).toBe(
       'COMMITMENT_MISMATCH',
@@ -167,8 +167,8 @@ describe.each(EPOCHS)('when guardians release in epoch $epoch', ({ config, membe
   });
 });
 
-describe('when a guardian releases for an epoch that is over', () => {
-  it('throws EPOCH_OVER, as its parts fit no others', async () => {
+describe('when a guardian releases shares of a past epoch', () => {
+  it('throws EPOCH_OVER, since they cannot be combined with current shares', async () => {
     const fields = { claimId: CLAIM_ID, manifestId: MANIFEST_ID, path: 'recovery', requestId: CLAIM_ID };
     const text = guardianStatement(FIRST.config, 1, 'release', {
       ...fields,

@@ -3,21 +3,21 @@ import fc from 'fast-check';
 import { LIMITS } from '../limits.js';
 import { ticketQuotaDecision } from './ticket.js';
 
-const MOST = LIMITS.ticketsPerClaim;
+const MAX_TICKETS = LIMITS.ticketsPerClaim;
 
-describe('when heirs ask for tickets where there is nothing to guess', () => {
-  it('throws ATTEMPTS_TOO_MANY after ten, or for a number far ahead', () => {
+describe('the ticket quota on an inheritance path without a phrase', () => {
+  it('gives ATTEMPTS_TOO_MANY after ten tickets, or for an attempt number too far ahead', () => {
     const decide = (attempt: number, last: number, given: number) => {
       const verdict = ticketQuotaDecision({ attempt, last, given });
       return verdict.allowed ? 'allowed' : verdict.code;
     };
-    expect([decide(5, 4, MOST - 1), decide(5, 4, MOST)]).toEqual(['allowed', 'ATTEMPTS_TOO_MANY']);
-    expect([decide(4 + MOST, 4, 0), decide(5 + MOST, 4, 0)]).toEqual(['allowed', 'ATTEMPTS_TOO_MANY']);
+    expect([decide(5, 4, MAX_TICKETS - 1), decide(5, 4, MAX_TICKETS)]).toEqual(['allowed', 'ATTEMPTS_TOO_MANY']);
+    expect([decide(4 + MAX_TICKETS, 4, 0), decide(5 + MAX_TICKETS, 4, 0)]).toEqual(['allowed', 'ATTEMPTS_TOO_MANY']);
   });
 
-  it('leaves nine of ten numbers to others, whatever one claim asks for', () => {
+  it('never lets one claim advance the attempt counter beyond 100', () => {
     let highest = 0;
-    const greediest = Array.from({ length: 100 }, (_, at) => (at + 1) * MOST);
+    const greediest = Array.from({ length: 100 }, (_, at) => (at + 1) * MAX_TICKETS);
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 1000 }), { maxLength: 200 }), (wanted) => {
         let [last, given] = [0, 0];

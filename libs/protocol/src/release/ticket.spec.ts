@@ -16,7 +16,7 @@ const counter = (change: Partial<AttemptCounter> = {}): AttemptCounter => ({
   ...change,
 });
 
-describe('when a ticket is asked for', () => {
+describe('decideTicket', () => {
   const spent = counter({ last: 4, lastAttempt: attempt(4) });
   const moved = (number: number, name = 'alpha') => attempt(number, name, { configId: SECOND.config.id });
 
@@ -40,10 +40,10 @@ describe('when a ticket is asked for', () => {
     ['the last number', counter({ last: 9 }), attempt(10), 'grant'],
     ['a number beyond the limit', counter({ last: 10 }), attempt(11), 'locked'],
     ['a number beyond the limit from a fresh counter', counter(), attempt(11), 'locked'],
-    ['none that another version has used up', counter({ last: 4, elsewhere: 6 }), attempt(5), 'locked'],
-    ['the last that another version left over', counter({ last: 3, elsewhere: 6 }), attempt(4), 'grant'],
+    ['a guess that another version has used up', counter({ last: 4, elsewhere: 6 }), attempt(5), 'locked'],
+    ['the last guess that another version has left', counter({ last: 3, elsewhere: 6 }), attempt(4), 'grant'],
     [
-      'the same again though another version has used up the rest',
+      'a repeated attempt after another version has used up the rest',
       counter({ last: 4, lastAttempt: attempt(4), elsewhere: 9 }),
       attempt(4),
       'repeat',
@@ -65,7 +65,7 @@ describe('when a ticket is asked for', () => {
     expect(decideTicket(state, request)).toBe(decision);
   });
 
-  it('never lets more guesses through than the limit over two versions that count together, in any interleaving', () => {
+  it('enforces the guess limit across two versions that share it, in any interleaving', () => {
     const asks = fc.array(
       fc.record({ node: fc.nat(6), version: fc.nat(1), number: fc.integer({ min: 1, max: 5 }), name: fc.nat(2) }),
       { maxLength: 200, size: 'max' },
@@ -96,7 +96,7 @@ describe('when a ticket is asked for', () => {
     expect(runsAtLimit).toBeGreaterThan(0);
   });
 
-  it('never lets more guesses through than the formula says, in any interleaving with c < q corrupt guardians', () => {
+  it('never allows more than maxGuesses, in any interleaving with c < q corrupt guardians', () => {
     const sizes = fc
       .constantFrom([3, 2, 2], [4, 3, 3], [5, 3, 3], [5, 3, 4], [7, 4, 5])
       .map(([n, t, q]) => FederationSize.of(n, t, q));
@@ -154,7 +154,7 @@ describe.each(EPOCHS)('when tickets are counted in epoch $epoch', (federation) =
   const fewer = texts(...indexes.slice(0, q - 1));
   const last = indexes.at(-1)!;
 
-  it('is a quorum at q distinct guardians on one attempt', () => {
+  it("forms a quorum from q distinct guardians' tickets for one attempt", () => {
     const found = verifyTickets([...fewer, verifyTicket(texts(last)[0]!, membership, last)], wanted);
     expect(found.tickets.map(({ guardian }) => guardian)).toEqual([...indexes.slice(0, q - 1), last]);
     expect(found.tickets[0]!.by).toMatchObject({ configId: config.id, epoch: config.epoch, generation: 1 });
@@ -170,21 +170,21 @@ describe.each(EPOCHS)('when tickets are counted in epoch $epoch', (federation) =
     ['another number', [...fewer, ticketText(last, here(3))], 'TICKET_INVALID'],
     ['another α', [...fewer, ticketText(last, here(2, 'other'))], 'TICKET_INVALID'],
     ['another claim', [...fewer, ticketText(last, here(2, 'alpha', { claimId: OTHER_CLAIM_ID }))], 'TICKET_INVALID'],
-    ['another core', [...fewer, ticketText(last, here(2, 'alpha', { manifestId: CLAIM_ID }))], 'TICKET_INVALID'],
+    ['another manifest', [...fewer, ticketText(last, here(2, 'alpha', { manifestId: CLAIM_ID }))], 'TICKET_INVALID'],
     ['another config', [...fewer, ticketText(last, here(2, 'alpha', { configId: CLAIM_ID }))], 'WRONG_CONFIG'],
     ['another epoch', [...fewer, ticketText(last, here(2), { epoch: 9 })], 'WRONG_EPOCH'],
     ['another federation', [...fewer, ticketText(last, here(2), { federationId: CLAIM_ID })], 'WRONG_FEDERATION'],
     ['an unknown generation', [...fewer, ticketText(last, here(2), { generation: 2 })], 'GENERATION_UNKNOWN'],
     ['a flipped bit', [...fewer, flipBitOf(texts(last)[0]!, MANIFEST_ID)], 'SIGNATURE_INVALID'],
-  ])('refuses %s', async (_, tickets, code) => {
+  ])('rejects %s', async (_, tickets, code) => {
     expect(await codeOf(() => verifyTickets(tickets, wanted))).toBe(code);
   });
 
-  it('refuses a ticket of another guardian than expected with WRONG_SIGNER', async () => {
+  it('throws WRONG_SIGNER for a ticket by an unexpected guardian', async () => {
     expect(await codeOf(() => verifyTicket(texts(1)[0]!, membership, 3))).toBe('WRONG_SIGNER');
   });
 
-  it('refuses a ticket of a former machine with GENERATION_SUPERSEDED, unless it was accepted before', async () => {
+  it("throws GENERATION_SUPERSEDED for an old generation's ticket, unless accepted earlier", async () => {
     const { membership: later } = restored(federation, last);
     const tickets = [...fewer, ...texts(last)];
     expect(await codeOf(() => verifyTickets(tickets, { ...wanted, membership: later }))).toBe('GENERATION_SUPERSEDED');
@@ -193,7 +193,7 @@ describe.each(EPOCHS)('when tickets are counted in epoch $epoch', (federation) =
   });
 });
 
-describe('when tickets are of two configs', () => {
+describe('when tickets span two configs', () => {
   const ticketIn = ({ config }: typeof FIRST, index: number) =>
     guardianStatement(config, index, 'ticket', attempt(2, 'alpha', { configId: config.id }));
   const check = (tickets: string[], { config }: typeof FIRST) =>
@@ -201,14 +201,14 @@ describe('when tickets are of two configs', () => {
       verifyTickets(tickets, { membership: SECOND.membership, attempt: attempt(2, 'alpha', { configId: config.id }) }),
     );
 
-  it('counts those of an epoch that is over in their own config', async () => {
+  it("counts a past epoch's tickets only in their own config", async () => {
     const old = [1, 2, 3].map((index) => ticketIn(FIRST, index));
     expect(await check(old, FIRST)).toBe('none');
     expect(await check(old.slice(1), FIRST)).toBe('TICKETS_TOO_FEW');
     expect(await check(old, SECOND)).toBe('TICKET_INVALID');
   });
 
-  it('makes no quorum of a mixture', async () => {
+  it('throws TICKET_INVALID for a quorum that mixes two configs', async () => {
     const mixed = [ticketIn(FIRST, 1), ticketIn(FIRST, 3), ticketIn(SECOND, 6), ticketIn(SECOND, 7)];
     expect(await check(mixed, FIRST)).toBe('TICKET_INVALID');
     expect(await check(mixed, SECOND)).toBe('TICKET_INVALID');

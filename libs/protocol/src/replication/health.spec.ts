@@ -22,7 +22,7 @@ describe('range digests', () => {
     expect(digestsOf(ids).differingFrom(digestsOf(ids.slice(1)).ranges())).toEqual([rangeOf('id 0')]);
   });
 
-  it('tell two ids of one range apart', () => {
+  it('distinguish two ids in the same range', () => {
     const twin = ids.slice(1).find((id) => rangeOf(id) === rangeOf('id 0'))!;
     expect(digestsOf(['id 0']).differingFrom(digestsOf([twin]).ranges())).toEqual([rangeOf(twin)]);
   });
@@ -64,12 +64,12 @@ describe('the replication tally of a 3-of-5 federation', () => {
     });
   });
 
-  it('leaves out a version only if n − q + 1 guardians know it as retired', () => {
+  it('omits a version only if n − q + 1 guardians report it as retired', () => {
     expect(tally([1], { retiredBy: [2, 3] }).underReplicated).toBe(1);
     expect(tally([1], { retiredBy: [2, 3, 4] }).byHolders).toEqual([]);
   });
 
-  it('has another digest when another guardian lacks the version', () => {
+  it('changes its digest when a different guardian lacks the version', () => {
     expect(tally([1, 2, 3, 4]).digest).not.toBe(tally([1, 2, 3, 5]).digest);
   });
 });

@@ -36,17 +36,20 @@ describe('when a statement of the first epoch is reported', () => {
   );
 });
 
-describe('when one guardian reports a statement of a machine that was replaced', () => {
+describe('when one guardian reports a statement by a superseded generation', () => {
   const { membership } = restored(FIRST, 1);
   const replacedAt = acknowledgedAt(membership.instances[0]!);
 
-  it.each(['approval', 'rejection'] as const)('counts the %s only if it was accepted before that', (kind) => {
-    const countsAt = (firstReportedAt: number) =>
-      countsWhenReported(
-        signedInFirst(kind),
-        { isCorroborated: false, firstReportedAt },
-        { membership, witnessEpoch: 1, claimEpoch: 1 },
-      );
-    expect([countsAt(replacedAt), countsAt(replacedAt + 1)]).toEqual([true, false]);
-  });
+  it.each(['approval', 'rejection'] as const)(
+    'counts the %s only if it was first reported by the time of the restore',
+    (kind) => {
+      const countsAt = (firstReportedAt: number) =>
+        countsWhenReported(
+          signedInFirst(kind),
+          { isCorroborated: false, firstReportedAt },
+          { membership, witnessEpoch: 1, claimEpoch: 1 },
+        );
+      expect([countsAt(replacedAt), countsAt(replacedAt + 1)]).toEqual([true, false]);
+    },
+  );
 });

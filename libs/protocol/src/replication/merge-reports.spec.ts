@@ -16,7 +16,7 @@ describe('when reports of a 3-of-4 federation are merged', () => {
   });
   const merge = (...reports: HistoryReport[]) => mergeReports(reports, FederationSize.of(4, 3, 3), T);
 
-  it('takes the q-th earliest time, so that one guardian moves it neither back nor forward', () => {
+  it('uses the q-th earliest time, so that one guardian cannot backdate or postdate a statement', () => {
     const honest = [report(1, 10), report(2, 20), report(3, 30)];
     expect(merge(...honest, report(4, 0)).entries).toMatchObject([{ isConfirmed: true, receivedAt: 20 }]);
     expect(merge(...honest, report(4, T + HOUR)).entries).toMatchObject([{ isConfirmed: true, receivedAt: 30 }]);
@@ -25,15 +25,15 @@ describe('when reports of a 3-of-4 federation are merged', () => {
   it.each([
     ['does not list it', report(3, null, { ownerKey: 'other' })],
     ['is a repeat', report(2, 5)],
-    ['is not of a guardian in office', report(3, 5, { isWitness: false })],
-  ])('keeps a statement, dated now, and names no owner key when the q-th report %s', (_, last) => {
+    ['is not from a witness', report(3, 5, { isWitness: false })],
+  ])('keeps a statement unconfirmed and dated now, with no owner key, when the q-th report %s', (_, last) => {
     expect(merge(report(1, 10), report(2, 20), last)).toMatchObject({
       ownerKey: null,
       entries: [{ text: 'policy', isConfirmed: false, receivedAt: T }],
     });
   });
 
-  it('names the owner key that q guardians name', () => {
+  it('returns the owner key that q guardians report', () => {
     expect(merge(report(1, 1, { ownerKey: 'thief' }), report(2, 1), report(3, 1), report(4, 1)).ownerKey).toBe('key');
   });
 

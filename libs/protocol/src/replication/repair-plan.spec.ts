@@ -25,7 +25,7 @@ const HEALTHY: Replication = {
   lacking: [],
   digest: '',
 };
-const SHORT: Replication = { ...HEALTHY, repairable: 1, lacking: [{ index: 3, backups: 1 }], digest: 'gap' };
+const UNDER_REPLICATED: Replication = { ...HEALTHY, repairable: 1, lacking: [{ index: 3, backups: 1 }], digest: 'gap' };
 const READY: RepairSignal = { hasNeed: true, isReady: true, lacking: 0, verified: null };
 const OPEN: RepairAttempt = {
   reshareId: 'r',
@@ -36,8 +36,8 @@ const OPEN: RepairAttempt = {
   isAcceptable: true,
 };
 
-const found = observeReplication(repairStateIn(null, 'c1', 0), SHORT, [], T - HOUR);
-const notified = observeReplication(found, SHORT, [], T);
+const found = observeReplication(repairStateIn(null, 'c1', 0), UNDER_REPLICATED, [], T - HOUR);
+const notified = observeReplication(found, UNDER_REPLICATED, [], T);
 const consenting = (state: RepairState, at = T): RepairState => ({ ...state, need: { ...state.need!, consentAt: at } });
 const peersOf = (second: RepairSignal | null, third = second) =>
   new Map([
@@ -52,8 +52,8 @@ const plan = (facts: Partial<RepairFacts>, now = T) =>
 
 describe('a shortage of shares', () => {
   it('is notified only after it has lasted an hour', () => {
-    expect(observeReplication(found, SHORT, [], T - 1).need?.notifiedAt).toBeNull();
-    expect(observeReplication(notified, SHORT, [], T + DAY).need?.notifiedAt).toBe(T);
+    expect(observeReplication(found, UNDER_REPLICATED, [], T - 1).need?.notifiedAt).toBeNull();
+    expect(observeReplication(notified, UNDER_REPLICATED, [], T + DAY).need?.notifiedAt).toBe(T);
   });
 
   it('ends when a complete comparison finds none, and not when a guardian is silent', () => {
@@ -61,7 +61,7 @@ describe('a shortage of shares', () => {
     expect(observeReplication(consenting(notified), HEALTHY, [], T).need).toBeNull();
   });
 
-  it('takes no consent into the next config', () => {
+  it("does not carry the operator's consent over to the next config", () => {
     expect(repairStateIn(consenting(notified), 'c2', T).need).toBeNull();
   });
 });
@@ -91,7 +91,7 @@ describe('the repair plan', () => {
     [[5, 4, 3], 3],
   ])('has one proposer among guardians that lack %j versions: guardian %d', (counts, leader) => {
     const lacking = counts.map((backups, at) => ({ index: at + 1, backups }));
-    const state = consenting(observeReplication(found, { ...SHORT, lacking }, [], T));
+    const state = consenting(observeReplication(found, { ...UNDER_REPLICATED, lacking }, [], T));
     const proposers = [1, 2, 3].filter((self) => {
       const others = lacking.filter(({ index }) => index !== self);
       const peers = new Map(others.map(({ index, backups }) => [index, { ...READY, lacking: backups }]));
@@ -134,14 +134,17 @@ describe('the repair plan', () => {
     const seeing = (state: RepairState, replication: Replication): RepairState =>
       observeReplication(observeReplication(state, replication, [], T), replication, [], T + HOUR);
 
-    it('does not repeat one that changed nothing, unless the operator asks', () => {
-      const state = seeing(refreshed, SHORT);
+    it('does not repeat an ineffective refresh, unless the operator asks', () => {
+      const state = seeing(refreshed, UNDER_REPLICATED);
       expect(plan({ state, isAutomatic: true }, T + 99 * DAY)).toMatchObject({ stage: 'ineffective', action: null });
       expect(plan({ state: consenting(state) }).action).toEqual({ type: 'propose' });
     });
 
     it('waits a week before it repairs new damage automatically, also of the same backup', () => {
-      for (const state of [seeing(refreshed, { ...SHORT, digest: 'other' }), seeing(seeing(refreshed, HEALTHY), SHORT)])
+      for (const state of [
+        seeing(refreshed, { ...UNDER_REPLICATED, digest: 'other' }),
+        seeing(seeing(refreshed, HEALTHY), UNDER_REPLICATED),
+      ])
         expect(plan({ state, isAutomatic: true }, T + 2 * DAY)).toMatchObject({
           stage: 'proposed',
           automaticAt: T + 7 * DAY,
@@ -160,7 +163,7 @@ describe('a plain refresh', () => {
     }) as unknown as ProposedConfig;
   const membership = { ...terms, current: configOf({}) } as unknown as Membership;
 
-  it('changes nothing but keys', () => {
+  it('is one that changes only the keys', () => {
     expect(isPlainRefresh(configOf({}), membership)).toBe(true);
   });
 
@@ -171,7 +174,7 @@ describe('a plain refresh', () => {
     { body: { name: 'Other' } },
     { body: { policies: { recoveryDelaySeconds: 0 } } },
     { body: { afterTheft: true } },
-  ])('is none with %j', (change) => {
+  ])('excludes a config with %j', (change) => {
     expect(isPlainRefresh(configOf(change), membership)).toBe(false);
   });
 });

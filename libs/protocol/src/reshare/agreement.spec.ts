@@ -21,11 +21,11 @@ const standing = (...agreements: ReshareAgreement[]) => agreementStatus(proposal
 describe('when guardians agree to a reshare', () => {
   const staying = others.filter((index) => seats.has(index));
 
-  it('begins with the proposer alone', () => {
+  it('starts with only the proposer agreeing', () => {
     expect(standing()).toEqual({ agreeing: [first], joining: [], agreed: null });
   });
 
-  it('is agreed once q guardians before and all of the next have signed, newcomers through any guardian', () => {
+  it("is agreed once q old and all new guardians have signed, with newcomers' signatures relayed", () => {
     const all = [first, ...staying].map(own);
     const { agreed, joining } = standing(...all);
     expect([agreed, joining]).toEqual([null, [first, ...staying]]);
@@ -34,7 +34,7 @@ describe('when guardians agree to a reshare', () => {
     expect(whole.joining).toEqual([...seats.keys()]);
   });
 
-  it('is not agreed with q − 1 of those before, though all of the next have signed', () => {
+  it('is not agreed with q − 1 old guardians, even if all new ones have signed', () => {
     const strangers = new Map([...seats.values()].map((member, at) => [100 + at, member]));
     const replacing = proposalTo(FIRST, strangers);
     const keys = [...strangers.values()].map(({ key }) => key);
@@ -54,7 +54,7 @@ describe('when guardians agree to a reshare', () => {
     expect([agreed, joining.includes(victim as never)]).toEqual([null, false]);
   });
 
-  it('counts neither strangers nor what was signed under another reshare', () => {
+  it('ignores signatures by strangers and agreements to another reshare', () => {
     const elsewhere = agreement(staying[0]!, [keyOf(staying[0]!)], config.id);
     expect(standing(agreement(first, [memberOf('Mallory').key]), elsewhere).agreeing).toEqual([first]);
   });

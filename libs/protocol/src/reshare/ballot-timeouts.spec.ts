@@ -5,7 +5,7 @@ import { ballotToPromise, type BallotState } from './ballot-timeouts.js';
 const MINUTE = 60_000;
 const HOURS = 60;
 const QUORUM = 3;
-const BEGUN: BallotState = {
+const INITIAL_STATE: BallotState = {
   promised: 0,
   callSeenAt: null,
   isCalledOff: false,
@@ -17,9 +17,9 @@ const BEGUN: BallotState = {
 /** The highest ballot that q of them have promised, or a later one. */
 const byQuorum = (ballots: readonly number[]): number => ballots.toSorted((a, b) => b - a)[QUORUM - 1] ?? 0;
 
-/** Every minute of q honest guardians that see the freeze call at different times, and of two others that say anything. */
-function* minutes(seenAt: readonly number[], lies: readonly number[]): Generator<readonly number[]> {
-  let all = seenAt.map((at): BallotState => ({ ...BEGUN, callSeenAt: at * MINUTE }));
+/** Simulates, minute by minute, q honest guardians that see the freeze call at different times, and two liars. */
+function* simulateMinutes(seenAt: readonly number[], lies: readonly number[]): Generator<readonly number[]> {
+  let all = seenAt.map((at): BallotState => ({ ...INITIAL_STATE, callSeenAt: at * MINUTE }));
   for (let minute = 0; ; minute++) {
     const now = minute * MINUTE;
     const lie = lies[minute % lies.length]!;
@@ -35,14 +35,14 @@ function* minutes(seenAt: readonly number[], lies: readonly number[]): Generator
   }
 }
 
-describe('when old guardians give up on a ballot', () => {
-  it('meet in one of either parity, however far apart they saw the freeze call and whatever liars say', () => {
+describe('ballot timeouts', () => {
+  it('converge honest guardians on a ballot of either parity, despite late starts and liars', () => {
     const late = fc.array(fc.nat({ max: 5 * HOURS }), { minLength: QUORUM, maxLength: QUORUM });
     const lies = fc.array(fc.constantFrom(0, 1, 2, 5, 1000), { minLength: 1, maxLength: 50 });
     fc.assert(
-      fc.property(late, lies, fc.constantFrom(0, 1), (seenAt, said, parity) => {
+      fc.property(late, lies, fc.constantFrom(0, 1), (seenAt, lying, parity) => {
         let minute = 0;
-        for (const ballots of minutes(seenAt, said)) {
+        for (const ballots of simulateMinutes(seenAt, lying)) {
           const [first = 0] = ballots;
           if (first > 0 && first % 2 === parity && ballots.every((ballot) => ballot === first)) return;
           expect(minute++).toBeLessThan(Math.max(...seenAt) + 5 * HOURS);
@@ -51,11 +51,11 @@ describe('when old guardians give up on a ballot', () => {
     );
   });
 
-  it('waits ten minutes for ballot 0, unless it is called off', () => {
-    const seen = { ...BEGUN, callSeenAt: 0 };
+  it('leave ballot 0 after ten minutes, or at once if the reshare is called off', () => {
+    const seen = { ...INITIAL_STATE, callSeenAt: 0 };
     expect([ballotToPromise(seen, 10 * MINUTE - 1), ballotToPromise(seen, 10 * MINUTE)]).toEqual([null, 1]);
-    expect(ballotToPromise({ ...BEGUN, isCalledOff: true }, 0)).toBe(1);
-    expect(ballotToPromise(BEGUN, 1000 * MINUTE)).toBeNull();
+    expect(ballotToPromise({ ...INITIAL_STATE, isCalledOff: true }, 0)).toBe(1);
+    expect(ballotToPromise(INITIAL_STATE, 1000 * MINUTE)).toBeNull();
   });
 
   it.each([
@@ -63,9 +63,9 @@ describe('when old guardians give up on a ballot', () => {
     [3, 8],
     [9, 60],
   ])(
-    'gives ballot %d %d minutes from the moment when q are in it, and none if it can decide nothing',
+    'leave ballot %d %d minutes after q guardians have promised it, or at once if it cannot decide',
     (promised, wait) => {
-      const standing = { ...BEGUN, promised, promisedByQuorum: promised, quorumSince: 0 };
+      const standing = { ...INITIAL_STATE, promised, promisedByQuorum: promised, quorumSince: 0 };
       expect(ballotToPromise(standing, wait * MINUTE - 1)).toBeNull();
       expect(ballotToPromise(standing, wait * MINUTE)).toBe(promised + 1);
       expect(ballotToPromise({ ...standing, isForbidden: true }, 0)).toBe(promised + 1);
@@ -73,7 +73,7 @@ describe('when old guardians give up on a ballot', () => {
     },
   );
 
-  it('follows q others at once', () => {
-    expect(ballotToPromise({ ...BEGUN, promised: 2, promisedByQuorum: 7 }, 0)).toBe(7);
+  it('jump at once to a higher ballot that q guardians have promised', () => {
+    expect(ballotToPromise({ ...INITIAL_STATE, promised: 2, promisedByQuorum: 7 }, 0)).toBe(7);
   });
 });

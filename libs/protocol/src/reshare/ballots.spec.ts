@@ -7,11 +7,11 @@ import { Ballots, type BallotVote, type ReshareOutcome } from './ballots.js';
 
 const ABORT: ReshareOutcome = { decision: 'abort' };
 const commitTo = (root: string): ReshareOutcome => ({ decision: 'commit', courseId: 'course' as StatementId, root });
-/** A lying conductor can have two things prepared. */
+/** A lying coordinator can get two different outcomes prepared. */
 const PREPARED = [commitTo('a'), commitTo('b')];
-const MOST_BALLOT = 6;
+const MAX_BALLOT = 6;
 
-/** All that was ever signed in one reshare: whatever somebody could show to anybody. */
+/** Every statement signed in one reshare, any of which could be shown to any guardian. */
 class Reshare {
   readonly ballots: Ballots;
   readonly votes: BallotVote[] = [];
@@ -86,7 +86,7 @@ class Reshare {
     return new Set(enough.map(([key]) => JSON.stringify((JSON.parse(key) as unknown[])[1])));
   }
 
-  /** Whose votes and promises contradict each other. */
+  /** Guardians whose votes and promises contradict each other. */
   get provedLiars(): readonly GuardianIndex[] {
     const broken = this.ballots.brokenPromises.map(([voteId]) => this.votes.find(({ id }) => id === voteId)!.index);
     return [...new Set(broken)];
@@ -105,13 +105,13 @@ interface Step {
 }
 const step = fc.record({
   who: fc.nat({ max: 9 }),
-  ballot: fc.nat({ max: MOST_BALLOT }),
+  ballot: fc.nat({ max: MAX_BALLOT }),
   isPromise: fc.boolean(),
   which: fc.nat({ max: 20 }),
 });
 
 /** Honest guardians keep the rules; liars sign whatever others accept. */
-function take(reshare: Reshare, { who, ballot, isPromise, which }: Step): void {
+function applyStep(reshare: Reshare, { who, ballot, isPromise, which }: Step): void {
   const index = reshare.all[who % reshare.all.length]!;
   const isHonest = reshare.honest.includes(index);
   const promised = reshare.promised.get(index) ?? 0;
@@ -142,17 +142,17 @@ const SIZES = [
   [7, 5, 2],
 ] as const;
 
-describe.each(SIZES)('when %d guardians decide, %d of whom are a quorum and %d lie', (guardians, quorum, liars) => {
+describe.each(SIZES)('ballots with %d guardians, a quorum of %d and %d liars', (guardians, quorum, liars) => {
   const majority = Math.floor(guardians / 2) + 1;
   const begin = (): Reshare => new Reshare(FederationSize.of(guardians, majority, quorum), liars);
   const steps = fc.array(step, { minLength: 25 * guardians, maxLength: 60 * guardians });
 
-  it('never decides two outcomes', () => {
+  it('never decide two outcomes', () => {
     let decisions = 0;
     fc.assert(
       fc.property(steps, (all) => {
         const reshare = begin();
-        for (const each of all) take(reshare, each);
+        for (const each of all) applyStep(reshare, each);
         expect(reshare.decided.size).toBeLessThan(2);
         expect(reshare.provedLiars.filter((index) => reshare.honest.includes(index))).toEqual([]);
         expect(reshare.ballots.certificate() === null).toBe(reshare.decided.size === 0);
@@ -164,16 +164,16 @@ describe.each(SIZES)('when %d guardians decide, %d of whom are a quorum and %d l
   });
 
   if (guardians - liars >= quorum)
-    it('lets any q honest ones decide at any time, or see that people have to', () => {
+    it('let any q honest guardians reach a decision, or detect that it needs manual settlement', () => {
       let decisions = 0;
       fc.assert(
         fc.property(steps, fc.nat(), (all, rotation) => {
           const reshare = begin();
-          for (const each of all) take(reshare, each);
+          for (const each of all) applyStep(reshare, each);
           const { honest } = reshare;
           const some = honest.map((_, at) => honest[(at + rotation) % honest.length]!).slice(0, quorum);
           // At most the second of two ballots in a row has the parity that their last votes allow.
-          const ballot = [MOST_BALLOT + 1, MOST_BALLOT + 2].find((next) => {
+          const ballot = [MAX_BALLOT + 1, MAX_BALLOT + 2].find((next) => {
             for (const index of some) reshare.promise(index, next);
             return reshare.ballots.needsSettlement(next) || reshare.choices(next).length > 0;
           });
@@ -189,7 +189,7 @@ describe.each(SIZES)('when %d guardians decide, %d of whom are a quorum and %d l
       expect(decisions).toBeGreaterThan(0);
     });
   else
-    it('lets the honest ones decide nothing alone, since they are fewer than q', () => {
+    it('decide nothing with only the honest guardians, who are fewer than q', () => {
       const reshare = begin();
       for (const index of reshare.honest) reshare.vote(index, 0, PREPARED[0]!, []);
       for (const ballot of [1, 2]) {
@@ -200,8 +200,8 @@ describe.each(SIZES)('when %d guardians decide, %d of whom are a quorum and %d l
     });
 });
 
-describe('when as many lie as quorums have in common', () => {
-  it('can decide both, so that the bound is the best there is', () => {
+describe('when 2q − n guardians lie', () => {
+  it('two outcomes can be decided, so the bound is tight, and the liar is identified', () => {
     const reshare = new Reshare(FederationSize.of(3, 2, 2), 1);
     const [liar, ...honest] = reshare.all as [GuardianIndex, GuardianIndex, GuardianIndex];
     for (const index of [liar, honest[0]]) reshare.vote(index, 0, PREPARED[0]!, []);
@@ -213,7 +213,7 @@ describe('when as many lie as quorums have in common', () => {
   });
 });
 
-describe('when a promise or a vote is against the rules', () => {
+describe('validation of promises and votes', () => {
   const id = (text: string): StatementId => text as StatementId;
   const at = (index: number): GuardianIndex => index as GuardianIndex;
   const begin = (): Ballots => {
@@ -229,7 +229,7 @@ describe('when a promise or a vote is against the rules', () => {
   const all = ['p1', 'p2', 'p3'].map(id);
   const vote = { id: id('v2'), index: at(2), ballot: 2, outcome: PREPARED[0]!, promiseIds: all };
 
-  it('takes what is within them, and says what they leave open', () => {
+  it('accepts valid ones, and reports which outcomes may be voted for', () => {
     const ballots = begin();
     expect(ballots.choices(2)).toEqual([{ outcome: PREPARED[0], promiseIds: all }]);
     expect(ballots.promisedByQuorum).toBe(2);
@@ -244,26 +244,26 @@ describe('when a promise or a vote is against the rules', () => {
     ['promises for another ballot', { promiseIds: [...all.slice(0, 2), id('q3')] }],
     ['promises of fewer than q', { promiseIds: all.slice(0, 2) }],
     ['one promise three times', { promiseIds: [all[1]!, all[1]!, all[1]!] }],
-    ['a promise that nobody has seen', { promiseIds: [...all, id('p9')] }],
+    ['an unknown promise', { promiseIds: [...all, id('p9')] }],
     ['promises in ballot 0', { ballot: 0 }],
   ])('throws VOTE_INVALID for %s', (_, change) => {
     expect(() => begin().addVote({ ...vote, ...change })).toThrow(expect.objectContaining({ code: 'VOTE_INVALID' }));
   });
 
   it.each([
-    ['a last vote that nobody has seen', { lastVoteId: id('v9') }],
-    ['the last vote of another', { lastVoteId: id('v1') }],
+    ['an unknown last vote', { lastVoteId: id('v9') }],
+    ["another guardian's last vote", { lastVoteId: id('v1') }],
     ['ballot 0', { ballot: 0 }],
     ['a last vote in the same ballot', { lastVoteId: id('v2'), ballot: 2 }],
   ])('throws VOTE_INVALID for a promise with %s', (_, change) => {
     const promise = { id: id('p8'), index: at(2), ballot: 3, lastVoteId: null };
     const ballots = begin();
     ballots.addVote(vote);
-    const take = () => ballots.addPromise({ ...promise, ...change });
-    expect(take).toThrow(expect.objectContaining({ code: 'VOTE_INVALID' }));
+    const applyStep = () => ballots.addPromise({ ...promise, ...change });
+    expect(applyStep).toThrow(expect.objectContaining({ code: 'VOTE_INVALID' }));
   });
 
-  it('leaves two values at the top to people', () => {
+  it('requires manual settlement when the highest last votes conflict', () => {
     const ballots = new Ballots(FederationSize.of(4, 3, 3));
     for (const [index, outcome] of PREPARED.entries())
       ballots.addVote({ id: id(`v${index}`), index: at(index + 1), ballot: 0, outcome, promiseIds: [] });

@@ -13,14 +13,14 @@ type ParcelFields = ReturnType<typeof toParcelFields>;
 const GROUP_ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
 const FIELD_ORDER = 2n ** 255n - 19n;
 
-/** Another way to write a number that is the same modulo something, 32 bytes, least significant first. */
-function writtenAnew(text: string, change: (value: bigint) => bigint): string {
+/** Transforms a 32-byte little-endian number, to build a non-canonical encoding. */
+function reencoded(text: string, change: (value: bigint) => bigint): string {
   const bytes = decodeBase64url(text).toReversed();
   const value = change(BigInt(`0x${Buffer.from(bytes).toString('hex')}`));
   return encodeBase64url(new Uint8Array(Buffer.from(value.toString(16).padStart(64, '0'), 'hex').reverse()));
 }
 
-describe('when a dealing is wrong', () => {
+describe('when a dealing is invalid', () => {
   const before = federationOf(3);
   let held: HeldBackup;
   let other: HeldBackup;
@@ -42,7 +42,7 @@ describe('when a dealing is wrong', () => {
     return new Map(all).set(a!, { ...own, paths: new Map(own.paths).set('recovery', recovery) });
   }
 
-  it('throws DEALING_INVALID, naming the dealer, for all that everybody can see', async () => {
+  it('throws DEALING_INVALID, naming the dealer, for every publicly verifiable fault', async () => {
     const { content, root } = await made.deal(2);
     const [first] = content.backups;
     const path = first!.paths.recovery!;
@@ -63,7 +63,7 @@ describe('when a dealing is wrong', () => {
       'trailing identity': changed({ oprfCommitments: [constant, encodeBase64url(new Uint8Array(32))] }),
       'no point at all': changed({ oprfCommitments: [constant, encodeBase64url(new Uint8Array(32).fill(255))] }),
       'a point that is not canonical': changed({
-        oprfCommitments: [constant, writtenAnew(slope, (value) => FIELD_ORDER - value)],
+        oprfCommitments: [constant, reencoded(slope, (value) => FIELD_ORDER - value)],
       }),
       'the constant term of another path': changed({ oprfCommitments: path.releaseCommitments }),
       'another constant term': changed({ oprfCommitments: [slope, slope] }),
@@ -80,7 +80,7 @@ describe('when a dealing is wrong', () => {
       'a parcel for guardian 0': numbered(0),
       'a parcel for guardian 256': numbered(256),
     };
-    const said = Object.entries(wrong).map(async ([what, each]) => {
+    const outcomes = Object.entries(wrong).map(async ([what, each]) => {
       try {
         await verifyDealing(made.batch, 2, rootOfDealing(each), each);
         return [what, 'accepted'];
@@ -89,8 +89,8 @@ describe('when a dealing is wrong', () => {
         return [what, `${code} ${String(message.startsWith('dealing of guardian 2 '))}`];
       }
     });
-    expect(await Promise.all(said)).toEqual(Object.keys(wrong).map((what) => [what, 'DEALING_INVALID true']));
-    // Right in itself, and not what was signed, or of another dealer.
+    expect(await Promise.all(outcomes)).toEqual(Object.keys(wrong).map((what) => [what, 'DEALING_INVALID true']));
+    // Valid content, but under another root or another dealer's index.
     for (const [dealer, signed] of [
       [2, (await made.deal(3)).root],
       [3, root],
@@ -111,13 +111,13 @@ describe('when a dealing is wrong', () => {
   }
 
   /** @returns backups that the second guardian complains of when it finds this in its parcel */
-  async function badOf(parcel: readonly unknown[]): Promise<readonly StatementId[]> {
+  async function rejectedBackups(parcel: readonly unknown[]): Promise<readonly StatementId[]> {
     const plaintext = utf8(JSON.stringify(parcel));
     const sealed = await sealTo(parcelContext(made.batch, 1, 2), plaintext, new Uint8Array(32).fill(7));
     return (await made.open(1, 2, await dealingWith(sealed))).opened.bad;
   }
 
-  it('names the backups whose parts are not those that were committed to', async () => {
+  it('lists the backups whose sub-shares do not match the commitments', async () => {
     const fieldsOf = async (recipient: number, reshare = made): Promise<readonly [ParcelFields, ParcelFields]> => {
       const { parts } = (await reshare.open(1, recipient, await reshare.deal(1))).opened;
       return [toParcelFields(parts.get(a!)!), toParcelFields(parts.get(b!)!)];
@@ -138,22 +138,23 @@ describe('when a dealing is wrong', () => {
       'k of the other path': giving({ k: inheritance.k }),
       'k of another backup': giving({ k: second.paths.recovery!.k }),
       'k of another dealing': giving({ k: elsewhere.paths.recovery!.k }),
-      'a scalar that is not canonical': giving({ k: writtenAnew(recovery.k, (value) => value + GROUP_ORDER) }),
+      'a scalar that is not canonical': giving({ k: reencoded(recovery.k, (value) => value + GROUP_ORDER) }),
       'the shard of another guardian': giving({ shard }),
       'another nonce': [{ ...first, nonce: second.nonce }, second],
       'a path fewer': [{ ...first, paths: { recovery } }, second],
     };
-    expect(await badOf([first, second])).toEqual([]);
-    for (const [what, parcel] of Object.entries(wrong)) expect([what, await badOf(parcel)]).toEqual([what, [a]]);
-    expect(await badOf([second, first])).toEqual([a, b]);
-    expect(await badOf([first])).toEqual([b]);
+    expect(await rejectedBackups([first, second])).toEqual([]);
+    for (const [what, parcel] of Object.entries(wrong))
+      expect([what, await rejectedBackups(parcel)]).toEqual([what, [a]]);
+    expect(await rejectedBackups([second, first])).toEqual([a, b]);
+    expect(await rejectedBackups([first])).toEqual([b]);
   });
 
-  it('takes a parcel for another guardian, or that nobody can read, for bad as a whole', async () => {
+  it('marks all backups bad for an unreadable parcel, and throws for one that was not signed', async () => {
     const dealing = await made.deal(1);
     const changed = await dealingWith(dealing.parcels.get(3)!);
     expect((await made.open(1, 2, changed)).opened.bad).toEqual([a, b]);
-    // These are other bytes than were signed: somebody else may have the right ones.
+    // These bytes differ from the signed digest, so another node may have the right ones.
     await expect(made.open(1, 2, { ...dealing, parcels: changed.parcels })).rejects.toMatchObject({
       code: 'DEALING_INVALID',
     });

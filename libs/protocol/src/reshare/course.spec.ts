@@ -14,30 +14,30 @@ const ids = (text: string): ReadonlySet<StatementId> => new Set([...text] as Sta
 const freezes = (...committed: string[]) =>
   committed.map((text, at) => ({ index: parseGuardianIndex(at + 1), committed: ids(text) }));
 
-describe('when a course says what a reshare takes along', () => {
+describe('requireCompleteCourse', () => {
   const whole: Course = { freezes: freezes('abc', 'ab', 'bcd'), batches: [ids('ab'), ids('c')], leftBehind: ids('d') };
   const check = (change: Partial<Course> = {}, dealable = '') =>
     codeOf(() => {
       requireCompleteCourse({ ...whole, ...change }, SIZE, (id) => dealable.includes(id));
     });
 
-  it('is taken when it has all that anybody who stopped had committed', async () => {
+  it('accepts a course that covers every backup committed by a frozen guardian', async () => {
     expect(await check()).toBe('none');
     expect(await check({ freezes: freezes('', '', ''), batches: [], leftBehind: ids('') })).toBe('none');
   });
 
-  it('throws QUORUM_NOT_REACHED for freezes of q − 1 guardians, however often they are in it', async () => {
+  it('throws QUORUM_NOT_REACHED for freezes by q − 1 guardians, even with duplicates', async () => {
     const two = freezes('abc', 'bcd');
     expect(await check({ freezes: two })).toBe('QUORUM_NOT_REACHED');
     expect(await check({ freezes: [...two, ...two] })).toBe('QUORUM_NOT_REACHED');
   });
 
   it.each<[string, Partial<Course>, string]>([
-    ['forgets a backup', { leftBehind: ids('') }, ''],
-    ['has one in two batches', { batches: [ids('ab'), ids('bc')] }, ''],
-    ['carries one over and leaves it behind', { leftBehind: ids('cd') }, ''],
-    ['has one that nobody has committed', { batches: [ids('ab'), ids('ce')] }, ''],
-    ['leaves one behind that can be dealt', {}, 'd'],
+    ['omits a committed backup', { leftBehind: ids('') }, ''],
+    ['has a backup in two batches', { batches: [ids('ab'), ids('bc')] }, ''],
+    ['both carries over a backup and leaves it behind', { leftBehind: ids('cd') }, ''],
+    ['has a backup that no guardian has committed', { batches: [ids('ab'), ids('ce')] }, ''],
+    ['leaves behind a backup that can be dealt', {}, 'd'],
   ])('throws COURSE_INVALID when it %s', async (_, change, dealable) => {
     expect(await check(change, dealable)).toBe('COURSE_INVALID');
   });
@@ -62,7 +62,7 @@ describe('when tickets prove how many guesses were spent', () => {
     expect(proven([...second, ticket(stayer!, moved, SECOND), ...others.slice(1)])).toBe(2);
   });
 
-  it('is raised by no number of tickets of fewer than q', () => {
+  it('is not raised by any number of tickets from fewer than q guardians', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(q - 2), fc.integer({ min: 3, max: 30 }), fc.nat(3))), (lies) => {
         const honest = indexes.map((index) => ticket(index, attempt(2)));

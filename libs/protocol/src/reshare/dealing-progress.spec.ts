@@ -67,7 +67,7 @@ describe('dealingProgress', () => {
     expect(progressAt(0, [oneLacks(), batchOf(2, 'c', { 3: 'dealt' })], 'loss').open).toEqual([1, 2]);
   });
 
-  it('gives up on nobody with fewer than q responses', () => {
+  it('gives up on no guardian while there are fewer than q responses', () => {
     expect(progressAt(60 * MINUTE, [batchOf(1, 'ab', { 1: 'a' })], 'loss')).toEqual(WAITING);
   });
 

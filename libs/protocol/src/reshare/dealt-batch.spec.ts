@@ -35,7 +35,7 @@ describe('when a batch is dealt', () => {
     expect(few.select()).toBeNull();
   });
 
-  it('names new guardians that have said nothing, and prefers dealings that more can work with', () => {
+  it('lists silent new guardians as away, and prefers dealings with more acknowledgements', () => {
     const batch = dealtBatch(indexes(1, 5), indexes(3, 6));
     expect(batch.select()).toEqual({ dealers: [1, 2, 3], away: [7] });
     expect(batch.isComplete).toBe(false);
@@ -52,13 +52,13 @@ describe('when a batch is dealt', () => {
     expect(batch.select()).toEqual({ dealers: [1, 2, 3], away: [] });
   });
 
-  it('takes an acknowledgement for the last word, so that nobody keeps a dealing out with both', () => {
+  it("lets an acknowledgement override the same guardian's complaint", () => {
     const batch = dealtBatch();
     batch.complain(one, six);
     expect(batch.isUsable(one)).toBe(true);
   });
 
-  it('never uses what a proved liar dealt: two dealings, or a wrong answer', () => {
+  it('never selects a dealer that equivocated or answered a complaint wrongly', () => {
     const batch = dealtBatch();
     batch.addDealing(one, idOf('another'));
     batch.answer(two, six, false);
@@ -69,7 +69,7 @@ describe('when a batch is dealt', () => {
     expect(batch.select()).toBeNull();
   });
 
-  it('comes to the same on every node, in whichever order and however often it hears of things', () => {
+  it('gives the same selection regardless of the order and repetition of events', () => {
     const pair = fc.tuple(fc.constantFrom(...indexes(1, 5)), fc.constantFrom(...indexes(3, 7)));
     const event = fc.record({ pair, kind: fc.nat(4) });
     const apply = (batch: DealtBatch, { pair: [dealer, recipient], kind }: { pair: GuardianIndex[]; kind: number }) => {
@@ -91,7 +91,7 @@ describe('when a batch is dealt', () => {
     );
   });
 
-  it('finds a selection that serves all honest new guardians, whatever liars deal, claim and complain of', () => {
+  it('finds a selection for all honest new guardians despite bad dealings and false complaints', () => {
     // Honest dealers answer every complaint rightly; one honest guardian may have died on either side.
     fc.assert(
       fc.property(fc.nat(2 ** 10), fc.nat(2 ** 10), (claims, lies) => {

@@ -6,7 +6,7 @@ import { reshared } from '../membership/members.fixture.js';
 import type { PreparedBackup } from './prepare.js';
 import { federationOf, heldBackup, reshareOf, type Federation, type HeldBackup } from './reshare.fixture.js';
 
-/** One reshare: who goes, how many come, who of the next ones is away until it is over, and which of the present ones deal. */
+/** One reshare: who leaves, how many join, which new guardian is offline throughout, and who deals. */
 const step = fc.record({
   leaving: fc.nat(4),
   joining: fc.integer({ min: 0, max: 2 }),
@@ -17,7 +17,7 @@ const step = fc.record({
 
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
-/** A part of k that somebody had in an epoch, or has. */
+/** A share of k from the current or a past epoch. */
 interface Part {
   readonly index: number;
   readonly part: ScalarBytes;
@@ -26,14 +26,14 @@ interface Part {
 interface State {
   readonly federation: Federation;
   readonly held: HeldBackup;
-  /** Fewer than t of each epoch that is over: what was not destroyed, on a lost disk or in an old share file. */
+  /** Fewer than t shares of each past epoch, which survive on a lost disk or in an old share file. */
   readonly leftovers: readonly (readonly Part[])[];
 }
 
 const partsOf = ({ parcels }: HeldBackup): readonly Part[] =>
   [...parcels].map(([index, { paths }]) => ({ index, part: paths.get('recovery')!.oprfPart }));
 
-/** As many in a row as are wanted, from any place on. */
+/** `many` consecutive elements, starting at `from` and wrapping around. */
 const some = <T>(all: readonly T[], from: number, many: number): readonly T[] =>
   Array.from({ length: many }, (_, at) => all[(from + at) % all.length]!);
 
@@ -60,7 +60,7 @@ async function next({ federation, held, leftovers }: State, how: Step, name: str
     manifest,
     after.membership,
   );
-  // The others go on without one only where t + 1 have their parts.
+  // A guardian can be missing only if t + 1 others have their shares.
   const canMiss = prepared.size >= threshold + 2 && !how.isBackLater;
   const away = canMiss && how.away !== null ? some([...prepared.keys()], how.away, 1) : [];
   const present = [...prepared].filter(([index]) => !away.includes(index));
@@ -74,23 +74,24 @@ async function next({ federation, held, leftovers }: State, how: Step, name: str
 
 beforeAll(cryptoReady);
 
-it('keeps a backup for any t of the present guardians, and for nobody with fewer of them, over any reshares', async () => {
+it('keeps the OPRF key recoverable from t current shares only, across any series of reshares', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 3 }), fc.nat(6), async (steps, from) => {
       const founded = federationOf(3);
       let state: State = { federation: founded, held: await heldBackup(founded, 'a'), leftovers: [] };
       for (const [at, how] of steps.entries()) state = await next(state, how, `reshare ${String(at)}`);
       const { oprfKey } = state.held.known.manifest.body.header.paths.recovery!;
-      const give = (parts: readonly Part[]): boolean => encodeBase64url(multiplyBase(combineParts(parts))) === oprfKey;
+      const yieldsOprfKey = (parts: readonly Part[]): boolean =>
+        encodeBase64url(multiplyBase(combineParts(parts))) === oprfKey;
       const t = state.federation.config.size.recoverThreshold;
       const present = partsOf(state.held);
-      for (const start of present.keys()) expect(give(some(present, start, t))).toBe(true);
+      for (const start of present.keys()) expect(yieldsOprfKey(some(present, start, t))).toBe(true);
       const tooFew = some(present, from, t - 1);
-      expect(give(tooFew)).toBe(false);
+      expect(yieldsOprfKey(tooFew)).toBe(false);
       for (const former of state.leftovers) {
-        expect(give(former)).toBe(false);
+        expect(yieldsOprfKey(former)).toBe(false);
         const others = former.filter(({ index }) => tooFew.every((each) => each.index !== index));
-        if (others.length > 0) expect(give([...tooFew, ...others])).toBe(false);
+        if (others.length > 0) expect(yieldsOprfKey([...tooFew, ...others])).toBe(false);
       }
     }),
     { numRuns: 8 },

@@ -25,14 +25,14 @@ const successorOf = (federation: Federation, by = federation.indexes[0]!, seated
     keys: [generationKey(federation.config, by, federation.membership.generationOf(federation.epoch, by))],
   });
 
-/** The same with a card of the first guardian that lacks what only a reshare needs. */
+/** The same seats, with the reshare key removed from the first guardian's card. */
 function withoutReshareKey(seats: Seats): Seats {
   const [[index, member], ...others] = [...seats] as [[number, TestMember], ...[number, TestMember][]];
   const { reshareKey: _, ...body } = member.card.body;
   return new Map([[index, { ...member, card: verifyCard(signStatement(body as never, member.key).text) }], ...others]);
 }
 
-describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federation) => {
+describe.each(EPOCHS)('a reshare proposal in epoch $epoch', (federation) => {
   const { config, membership, indexes } = federation;
   const keysOf = (among = membership) =>
     config.guardians.map((guardian) => ({ index: guardian.index, key: among.findKey(config, guardian) }));
@@ -47,7 +47,7 @@ describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federat
     });
   const check = (fields: object = {}, among = membership) => codeOf(() => verifyReshareProposal(text(fields), among));
 
-  it('is taken with the newest key of each guardian', async () => {
+  it("is accepted only with each guardian's newest key", async () => {
     expect(await check()).toBe('none');
     const later = restored(federation, indexes[1]!).membership;
     expect(await check({ keys: keysOf(later) }, later)).toBe('none');
@@ -57,16 +57,16 @@ describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federat
   it.each<[string, () => object]>([
     ['a guardian is missing', () => ({ keys: keysOf().slice(1) })],
     [
-      'one has another key',
+      'a guardian has a wrong key',
       () => ({ keys: keysOf().map((each, at) => (at === 0 ? { ...each, key: CLAIM_ID } : each)) }),
     ],
-    ['one has another index', () => ({ keys: [...keysOf().slice(0, -1), { ...keysOf().at(-1), index: 99 }] })],
+    ['a guardian has a wrong index', () => ({ keys: [...keysOf().slice(0, -1), { ...keysOf().at(-1), index: 99 }] })],
     [
       'its config has a second signature',
       () => ({ successor: successorText(federation, nextSeats(federation), federation.epoch + 1) }),
     ],
-    ['its config says nothing of the theft that it gives as reason', () => ({ reason: 'theft' })],
-    ['a guardian has no key for it', () => ({ successor: successorOf(federation, undefined, withoutReshareKey) })],
+    ['its reason is theft but its config lacks afterTheft', () => ({ reason: 'theft' })],
+    ['a guardian has no reshare key', () => ({ successor: successorOf(federation, undefined, withoutReshareKey) })],
     ['it ends before it begins', () => ({ deadline: ISSUED_AT })],
     ['it takes longer than a day', () => ({ deadline: ISSUED_AT + RESHARE_MS + 1 })],
   ])('throws PROPOSAL_INVALID when %s', async (_, fields) => {
@@ -77,7 +77,7 @@ describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federat
     expect(await check({}, reshared(federation).membership)).toBe('EPOCH_OVER');
   });
 
-  describe('and another is asked to sign', () => {
+  describe('when another guardian is asked to sign it', () => {
     const proposal = verifyReshareProposal(text(), membership);
     const signed = (count: number, change: object = {}) =>
       Array.from({ length: count }, (_, at) => ({
@@ -89,7 +89,7 @@ describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federat
       return verdict.allowed ? 'yes' : verdict.code;
     };
 
-    it('does so when all that it signed before was aborted, and again for the same one', () => {
+    it('allows it if all earlier proposals were aborted, or if it has signed this one already', () => {
       expect(decide([])).toBe('yes');
       expect(decide(signed(MAX_PROPOSALS_PER_DAY - 1))).toBe('yes');
       expect(
@@ -97,21 +97,21 @@ describe.each(EPOCHS)('when a guardian proposes to leave epoch $epoch', (federat
       ).toBe('yes');
     });
 
-    it('refuses with RESHARE_PENDING while one is not', () => {
+    it('gives RESHARE_PENDING while an earlier proposal is not aborted', () => {
       expect(decide(signed(1, { isAborted: false }))).toBe('RESHARE_PENDING');
     });
 
-    it('refuses with RESHARES_TOO_MANY after eight in a day, and not the day after', () => {
+    it('gives RESHARES_TOO_MANY after eight proposals, until 24 hours have passed', () => {
       expect(decide(signed(MAX_PROPOSALS_PER_DAY))).toBe('RESHARES_TOO_MANY');
       expect(decide(signed(MAX_PROPOSALS_PER_DAY), ISSUED_AT + 23 * HOUR_MS)).toBe('yes');
     });
 
-    it('refuses with RESHARE_OVER where an aborted one led to the same epoch', () => {
+    it('gives RESHARE_OVER when an aborted proposal had the same target epoch', () => {
       expect(decide(signed(1, { epoch: proposal.successor.epoch }))).toBe('RESHARE_OVER');
       expect(decide(signed(1, { epoch: proposal.successor.epoch - 1 }))).toBe('yes');
     });
 
-    it('refuses with RESHARE_OVER after the deadline', () => {
+    it('gives RESHARE_OVER at the deadline', () => {
       expect(decide([], ISSUED_AT + RESHARE_MS)).toBe('RESHARE_OVER');
     });
   });

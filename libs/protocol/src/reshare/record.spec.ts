@@ -59,8 +59,8 @@ function recordOf(...statements: readonly ReshareStatement[]): ReshareRecord {
   return record;
 }
 
-/** All that a record says. */
-const toldBy = (record: ReshareRecord) => ({
+/** A comparable snapshot of a record's state. */
+const snapshotOf = (record: ReshareRecord) => ({
   standing: record.standing,
   batches: [...record.batches.values()]
     .toSorted((a, b) => a.number - b.number)
@@ -125,10 +125,10 @@ function wholeReshare(): readonly ReshareStatement[] {
   ];
 }
 
-describe('when a whole reshare is put together', () => {
+describe('the record of a complete reshare', () => {
   const all = wholeReshare();
 
-  it('tells how far it has come', () => {
+  it('has the agreed config, course, prepared guardians and commit certificate', () => {
     const record = recordOf(...all);
     expect([record.agreed?.id, record.courses.size, record.held.size]).toEqual([agreed.id, 1, indexes.length]);
     const [course] = [...record.courses.values()];
@@ -141,19 +141,19 @@ describe('when a whole reshare is put together', () => {
     expect(record.certificate?.votes).toHaveLength(q);
   });
 
-  it('is the same in whichever order and however often statements come', () => {
-    const expected = toldBy(recordOf(...all));
+  it('is the same regardless of the order and repetition of statements', () => {
+    const expected = snapshotOf(recordOf(...all));
     const order = fc.shuffledSubarray([...all], { minLength: all.length });
     fc.assert(
       fc.property(order, fc.subarray([...all]), (shuffled, again) => {
-        expect(toldBy(recordOf(...shuffled, ...again))).toEqual(expected);
+        expect(snapshotOf(recordOf(...shuffled, ...again))).toEqual(expected);
       }),
       { numRuns: 50 },
     );
   });
 });
 
-describe('when somebody signs what is not for it to say', () => {
+describe('when a reshare statement has an unauthorised signer or another subject', () => {
   const batch = batchOf(1);
   const dealings = dealingsOf(batch);
   const freeze = signed(other, 'reshare-freeze', { callId: nameOf('call'), backups: 0, pages: [] });
@@ -165,11 +165,11 @@ describe('when somebody signs what is not for it to say', () => {
     ['a selection', (by) => [selectionOf(batch, dealings, by)]],
     ['a call to freeze', (by) => [signed(by, 'reshare-freeze-call')]],
     ['a course', (by) => [selection, courseOf([freeze], [selection], by)]],
-  ])('takes %s from the conductor alone', (_, statements) => {
-    const told = (by: number) => toldBy(recordOf(...begun, ...statements(by)));
-    const ofNobody = toldBy(recordOf(...begun, ...statements(other).slice(0, -1)));
-    expect(told(other)).toEqual(ofNobody);
-    expect(told(conductor)).not.toEqual(ofNobody);
+  ])('accepts %s only from the coordinator', (_, statements) => {
+    const snapshotWith = (by: number) => snapshotOf(recordOf(...begun, ...statements(by)));
+    const ofNobody = snapshotOf(recordOf(...begun, ...statements(other).slice(0, -1)));
+    expect(snapshotWith(other)).toEqual(ofNobody);
+    expect(snapshotWith(conductor)).not.toEqual(ofNobody);
   });
 
   it('counts an old guardian only by the key that the proposal names', () => {
@@ -178,37 +178,37 @@ describe('when somebody signs what is not for it to say', () => {
     expect([...record.held]).toEqual([conductor]);
   });
 
-  it('keeps guardians of the two epochs apart', () => {
+  it('ignores a statement signed in the wrong one of the two epochs', () => {
     const record = recordOf(signed(conductor, 'reshare-active'), signedNext(conductor, 'reshare-held'));
     expect([record.active.size, record.held.size]).toEqual([0, 0]);
   });
 
-  it('leaves out what is of another reshare', () => {
+  it('ignores a statement about another reshare', () => {
     expect(recordOf(signed(other, 'reshare-held', { reshareId: nameOf('another') })).held.size).toBe(0);
   });
 });
 
-describe('when the conductor selects dealings', () => {
+describe('when the coordinator selects dealings', () => {
   const batch = batchOf(1);
   const dealings = dealingsOf(batch, indexes);
   const selectedFrom = (...selections: ReshareStatement[]) =>
     recordOf(batch, ...dealings, ...selections).batches.get(batch.id)?.selected ?? null;
 
-  it('takes those of exactly t guardians', () => {
+  it('accepts only a selection of exactly t dealers', () => {
     const selection = selectionOf(batch, dealings.slice(0, t));
     expect(selectedFrom(selection)?.dealings.map(({ dealer }) => dealer)).toEqual(indexes.slice(0, t));
     expect(selectedFrom(selectionOf(batch, dealings.slice(0, t - 1)))).toBeNull();
     expect(selectedFrom(selectionOf(batch, dealings.slice(0, t + 1)))).toBeNull();
   });
 
-  it('takes none with one dealing twice, or two of one guardian', () => {
+  it('ignores a selection with a duplicate dealing, or two dealings by one guardian', () => {
     const some = dealings.slice(0, t - 1);
     expect(selectedFrom(selectionOf(batch, [...some, some[0]!]))).toBeNull();
     const second = signed(conductor, 'reshare-dealing', { batchId: batch.id, root: nameOf('second'), lacking: [] });
     expect(selectedFrom(second, selectionOf(batch, [...some, second]))).toBeNull();
   });
 
-  it('follows a course with either of two selections, whichever came first', () => {
+  it('uses the selection that the course names, whichever of two arrived first', () => {
     const selections = [dealings.slice(0, t), dealings.slice(-t)].map((some) => selectionOf(batch, some));
     const freeze = signed(other, 'reshare-freeze', { callId: nameOf('call'), backups: 1, pages: [nameOf('page')] });
     for (const chosen of selections) {
@@ -235,7 +235,7 @@ describe('when new guardians are prepared', () => {
     expect(record.preparedFor(course, root)).toEqual([one, three]);
   });
 
-  it('counts only what a guardian said first', () => {
+  it("counts only a guardian's first prepared statement", () => {
     const record = recordOf(prepared(one, course, root), prepared(one, course, nameOf('another')));
     expect(record.preparedFor(course, root)).toEqual([one]);
     expect(record.preparedFor(course, nameOf('another'))).toEqual([]);
@@ -245,18 +245,18 @@ describe('when new guardians are prepared', () => {
 describe('when old guardians vote', () => {
   const votes = indexes.slice(0, q).map((index) => vote(index));
 
-  it('is decided by equal votes of q of them', () => {
+  it('forms a commit certificate from q matching votes', () => {
     expect(recordOf(...votes.slice(1), votes[1]!).certificate).toBeNull();
     expect(recordOf(...votes).certificate).toEqual({ decision: 'commit', votes, isSettled: false });
   });
 
-  it('leaves out a vote for another config, which no certificate can hold', () => {
+  it('ignores a vote for another successor config', () => {
     const wrong = vote(conductor, { successorId: config.id });
     expect(recordOf(wrong, ...votes.slice(1)).certificate).toBeNull();
     expect(recordOf(wrong, ...votes).certificate?.votes).toEqual(votes);
   });
 
-  it('is over with an abort certificate too', () => {
+  it('forms an abort certificate from q abort votes, once their promises are known', () => {
     const voters = indexes.slice(0, q);
     const promises = voters.map((index) => signed(index, 'reshare-promise', { ballot: 1, lastVoteId: null }));
     const aborts = voters.map((index) => signed(index, 'reshare-abort', { ballot: 1, promiseIds: idsOf(promises) }));
@@ -274,7 +274,7 @@ describe('when a new guardian complains of a dealing', () => {
   const dealer = dealing.by.index;
   const stranger = indexes.find((index) => index !== dealer)!;
 
-  it('cannot use the dealing until its dealer has answered, and somebody has judged that', () => {
+  it("blocks the dealing until the dealer's answer is judged valid", () => {
     const record = recordOf(batch, dealing, answerBy(stranger), answerBy(dealer), complaint);
     const known = record.batches.get(batch.id)!;
     expect(known.dealt.isUsable(dealer)).toBe(false);
@@ -283,13 +283,13 @@ describe('when a new guardian complains of a dealing', () => {
     expect([known.dealt.isUsable(dealer), known.answered]).toEqual([true, []]);
   });
 
-  it('takes an answer from nobody but the dealer', () => {
+  it('accepts an answer only from the dealer', () => {
     const known = recordOf(batch, dealing, complaint, answerBy(stranger)).batches.get(batch.id)!;
     expect(known.answered).toEqual([]);
   });
 });
 
-describe('when guardians have voted for two things', () => {
+describe('when two conflicting outcomes both have a quorum', () => {
   const value = { courseId: nameOf('course'), root: nameOf('root') };
   const other = { courseId: nameOf('course'), root: nameOf('another root') };
   // More than 2q − n lie: some have signed both.
@@ -302,13 +302,13 @@ describe('when guardians have voted for two things', () => {
     return signed(index, 'reshare-settlement', { successorId: outcome === null ? null : agreed.id, courseId, root });
   };
 
-  it('has no certificate, and people have to settle it', () => {
+  it('has no certificate, and needs manual settlement', () => {
     const record = recordOf(...split);
     expect([record.certificate, record.needsSettlement]).toEqual([null, true]);
     expect(recordOf(...indexes.slice(0, q).map((index) => vote(index, value))).needsSettlement).toBe(false);
   });
 
-  it('needs nobody to settle it once every new guardian acts', () => {
+  it('needs no settlement once every new guardian is active', () => {
     const promises = indexes
       .slice(-q)
       .map((index) => signed(index, 'reshare-promise', { ballot: 1, lastVoteId: null }));
@@ -328,10 +328,10 @@ describe('when guardians have voted for two things', () => {
   it.each([
     ['commit', other],
     ['abort', null],
-  ])('is settled by equal words of q guardians: %s', (decision, outcome) => {
-    const words = indexes.slice(0, q).map((index) => settle(index, outcome));
-    expect(recordOf(...split, ...words.slice(1), settle(indexes[0]!, value)).certificate).toBeNull();
-    const record = recordOf(...split, ...words);
+  ])('is settled by matching settlement statements from q guardians: %s', (decision, outcome) => {
+    const settlements = indexes.slice(0, q).map((index) => settle(index, outcome));
+    expect(recordOf(...split, ...settlements.slice(1), settle(indexes[0]!, value)).certificate).toBeNull();
+    const record = recordOf(...split, ...settlements);
     expect(record.certificate).toMatchObject({ decision, isSettled: true });
     expect(record.needsSettlement).toBe(false);
     const texts = record.certificate!.votes.map(({ text }) => text);
@@ -343,7 +343,7 @@ describe('when guardians have voted for two things', () => {
     expect(decision === 'commit' ? abort : commit).toThrow(expect.objectContaining({ code: 'CERTIFICATE_INVALID' }));
   });
 
-  it('counts what a guardian says on a machine that was restored, whatever it said before', () => {
+  it("lets a restored guardian's settlement replace that of its earlier generation", () => {
     const later = restored(FIRST, indexes[0]!).membership;
     const again = signed(
       indexes[0]!,
@@ -352,16 +352,16 @@ describe('when guardians have voted for two things', () => {
       config,
       later,
     );
-    const words = [settle(indexes[0]!, value), ...indexes.slice(1, q).map((index) => settle(index, null))];
-    expect(recordOf(...split, ...words).certificate).toBeNull();
+    const settlements = [settle(indexes[0]!, value), ...indexes.slice(1, q).map((index) => settle(index, null))];
+    expect(recordOf(...split, ...settlements).certificate).toBeNull();
     for (const all of [
-      [...words, again],
-      [again, ...words],
+      [...settlements, again],
+      [again, ...settlements],
     ])
       expect(recordOf(...split, ...all).certificate?.decision).toBe('abort');
   });
 
-  it('serves who has prepared what people settled on, and nobody else', () => {
+  it('counts as served only the guardians that prepared the settled outcome', () => {
     const [one, two] = recipients.map(parseGuardianIndex) as [GuardianIndex, GuardianIndex];
     const ready = [prepared(one, other.courseId, other.root), prepared(two, value.courseId, value.root)];
     const record = recordOf(...split, ...ready);

@@ -36,13 +36,13 @@ const CASES: readonly (readonly [string, number, readonly number[], ReshareChoic
   ['8-of-15 to 8-of-15, the same guardians', 15, [1, 2, 4, 7, 8, 11, 14, 15], { threshold: 8 }],
 ];
 
-/** Whether parts of some guardians give a public key. */
-const give = (parts: ReadonlyMap<number, ScalarBytes>, key: string): boolean =>
+/** Whether the shares combine to the secret of a public key. */
+const yieldKey = (parts: ReadonlyMap<number, ScalarBytes>, key: string): boolean =>
   encodeBase64url(multiplyBase(combineParts([...parts].map(([index, part]) => ({ index, part }))))) === key;
 
 beforeAll(cryptoReady);
 
-describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
+describe.each(CASES)('a reshare from %s', (_, n, dealers, choices) => {
   const before = federationOf(n);
   let held: readonly HeldBackup[];
   let made: ReturnType<typeof reshareOf>;
@@ -56,7 +56,7 @@ describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
     after = await made.prepare(dealers);
   });
 
-  it('gives any t′ of them the same k, s and E, and any fewer nothing', async () => {
+  it('lets any t′ new guardians reconstruct the same k, s and E, but not t′ − 1', async () => {
     const { threshold } = choices;
     const indexes = [...after.keys()];
     const chosen = [indexes.slice(0, threshold), indexes.slice(-threshold), indexes.toReversed().slice(0, threshold)];
@@ -65,10 +65,10 @@ describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
       for (const path of PATHS) {
         const { oprfKey, releaseKey } = header.paths[path]!;
         for (const some of chosen) {
-          expect(give(partsOf(at, path, 'oprfPart', some), oprfKey)).toBe(true);
-          expect(give(partsOf(at, path, 'releasePart', some), releaseKey)).toBe(true);
-          expect(give(partsOf(at, path, 'oprfPart', some.slice(1)), oprfKey)).toBe(false);
-          expect(give(partsOf(at, path, 'releasePart', some.slice(1)), releaseKey)).toBe(false);
+          expect(yieldKey(partsOf(at, path, 'oprfPart', some), oprfKey)).toBe(true);
+          expect(yieldKey(partsOf(at, path, 'releasePart', some), releaseKey)).toBe(true);
+          expect(yieldKey(partsOf(at, path, 'oprfPart', some.slice(1)), oprfKey)).toBe(false);
+          expect(yieldKey(partsOf(at, path, 'releasePart', some.slice(1)), releaseKey)).toBe(false);
           const shards = some.map((index) => after.get(index)![at]!.parcel.paths.get(path)!.shard.reveal());
           const encryptedKey = await combineEncryptedKey(shards, encryptedKeyDigests[path]!);
           expect(encodeBase64url(sha256(encryptedKey))).toBe(encryptedKeyDigests[path]);
@@ -79,7 +79,7 @@ describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
     }
   });
 
-  it('gives nothing to fewer than t old and fewer than t′ new ones together', async () => {
+  it('reconstructs nothing from t − 1 old and t′ − 1 new shares together', async () => {
     const { recoverThreshold } = before.config.size;
     const fresh = [...after.keys()].slice(0, choices.threshold - 1);
     const old = before.indexes.filter((index) => !fresh.includes(index)).slice(0, recoverThreshold - 1);
@@ -89,8 +89,8 @@ describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
       const oldParts = old.map((index) => [index, parcels.get(index)!.paths.get(path)!] as const);
       const mixed = (kind: 'oprfPart' | 'releasePart') =>
         new Map([...partsOf(0, path, kind, fresh), ...oldParts.map(([index, parts]) => [index, parts[kind]] as const)]);
-      expect(give(mixed('oprfPart'), header.paths[path]!.oprfKey)).toBe(false);
-      expect(give(mixed('releasePart'), header.paths[path]!.releaseKey)).toBe(false);
+      expect(yieldKey(mixed('oprfPart'), header.paths[path]!.oprfKey)).toBe(false);
+      expect(yieldKey(mixed('releasePart'), header.paths[path]!.releaseKey)).toBe(false);
       const shards = [
         ...fresh.map((index) => after.get(index)![0]!.parcel.paths.get(path)!.shard.reveal()),
         ...oldParts.map(([, { shard }]) => shard.reveal()),
@@ -101,12 +101,12 @@ describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
     }
   });
 
-  it('leads all of them to one epoch part, which the root of the commit certificate proves and their parts fit', () => {
+  it('gives all new guardians one epoch part, which is certified and matches their shares', () => {
     const { seats } = made;
     const parts = [...after.values()].map((each) => each.map(({ part }) => part));
     for (const each of parts) expect(each).toEqual(parts[0]);
     const [part] = parts[0]!;
-    // One leaf is the root itself, and the way to it is empty.
+    // A single leaf is the root itself, and its inclusion proof is empty.
     const root = encodeBase64url(leafHash(epochPartBytes(part!)));
     const size = { recoverThreshold: choices.threshold, approvalThreshold: choices.threshold };
     const { membership } = reshared(before, 2, seats, root, size);
@@ -118,8 +118,8 @@ describe.each(CASES)('when %s are dealt to', (_, n, dealers, choices) => {
   });
 });
 
-describe('when a batch takes long', () => {
-  it('lets others have their turn after each backup', async () => {
+describe('when a batch is verified and opened', () => {
+  it('yields after each backup', async () => {
     const before = federationOf(3);
     const made = reshareOf(before, [await heldBackup(before, 'a'), await heldBackup(before, 'b')], { threshold: 2 });
     let pauses = 0;
@@ -132,8 +132,8 @@ describe('when a batch takes long', () => {
   });
 });
 
-describe('when a dealer begins again', () => {
-  it('deals the same bytes, and others in another reshare', async () => {
+describe('when a dealer repeats its dealing', () => {
+  it('deals identical bytes for the same reshare, and different ones for another', async () => {
     const before = federationOf(3);
     const held = [await heldBackup(before, 'a')];
     const of = (name: string) => reshareOf(before, held, { threshold: 2, name }).deal(1);
@@ -146,8 +146,8 @@ describe('when a dealer begins again', () => {
   });
 });
 
-describe('when the shards of a backup give no E', () => {
-  it('is put in quarantine by all new guardians alike', async () => {
+describe("when a backup's shards do not reconstruct the encrypted key E", () => {
+  it('every new guardian quarantines the backup', async () => {
     const before = federationOf(3);
     const backup = await heldBackup(before, 'a');
     const { manifest } = backup.known;

@@ -23,22 +23,22 @@ function dealtTo(number: number, recipients: readonly number[]): BatchRecord {
 const shortfall = (...batches: readonly BatchRecord[]) =>
   shortfallOf({ batches: new Map(batches.map((batch) => [batch.id, batch])), membership: { size: SIZE } as never });
 
-describe('when backups are dealt before everybody stops', () => {
-  it('lacks nothing while all new guardians can make their parts', () => {
+describe('the shortfall of a reshare before the freeze', () => {
+  it('is empty while all new guardians can compute their shares', () => {
     expect(shortfall(dealtTo(1, NEXT), dealtTo(2, NEXT))).toEqual({ missing: [], leftBehind: 0 });
   });
 
-  it('names whoever lacks some of what is selected', () => {
+  it('lists new guardians that lack a selected dealing', () => {
     expect(shortfall(dealtTo(1, [1, 2, 6]), dealtTo(2, [1, 6, 7])).missing).toEqual([2, 7]);
   });
 
-  it('waits for a batch that is still being dealt', () => {
+  it('ignores a batch that is still being dealt', () => {
     const batch = dealtTo(1, []);
     batch.selected = null;
     expect(shortfall(batch).missing).toEqual([]);
   });
 
-  it('counts a backup that fewer than t guardians can deal, in whichever batches they have said so', () => {
+  it('counts a backup that fewer than t guardians can deal, adding up reports across batches', () => {
     const [one, other] = [dealtTo(1, NEXT), dealtTo(2, NEXT)];
     const [lost] = one.manifestIds as [StatementId];
     one.lacking.set(1 as GuardianIndex, new Set(one.manifestIds));

@@ -17,20 +17,20 @@ function signed(index: number, type: SignedBallot['body']['type'], fields: objec
   return verifyGuardianStatement(text, type, membership);
 }
 
-describe('when guardians sign what they decide about a reshare', () => {
+describe('signed reshare ballots', () => {
   const vote = (index: number, fields: object = {}) =>
     signed(index, 'reshare-vote', { ballot: 0, ...VALUE, ...fields });
   const promise = (index: number, ballot: number, lastVoteId: string | null) =>
     signed(index, 'reshare-promise', { ballot, lastVoteId });
 
-  it('commits with q votes of ballot 0', () => {
+  it('commit with q votes in ballot 0', () => {
     const ballots = new Ballots(size);
     for (const index of voters) addSignedBallot(ballots, vote(index));
     expect(ballots.certificate()).toHaveLength(q);
     expect(ballots.certificate()?.[0]?.outcome).toEqual({ decision: 'commit', courseId: CLAIM_ID, root: CLAIM_ID });
   });
 
-  it('repeats in ballot 2 what one had voted for before the others gave up', () => {
+  it('commit in ballot 2 the outcome that one guardian voted for in ballot 0', () => {
     const ballots = new Ballots(size);
     const early = vote(voters[0]!);
     addSignedBallot(ballots, early);
@@ -41,7 +41,7 @@ describe('when guardians sign what they decide about a reshare', () => {
     expect(ballots.certificate()?.every(({ ballot }) => ballot === 2)).toBe(true);
   });
 
-  it('aborts with q votes of an odd ballot, and throws VOTE_INVALID without the promises for it', async () => {
+  it('abort with q votes in an odd ballot, and throw VOTE_INVALID without its promises', async () => {
     const ballots = new Ballots(size);
     const promises = voters.map((index) => promise(index, 1, null));
     const promiseIds = promises.map(({ id }) => id);

@@ -92,7 +92,13 @@ const TABLE: Record<ResharePhase, Row[]> = {
   ],
   dealing: [
     ['a guardian that has just seen the agreement', DEALING, unaware(stayer), 'store-successor (decide)', DEAL],
-    ['the same before it has caught up', DEALING, starting(unaware(stayer)), 'store-successor', JUDGE],
+    [
+      'a guardian that sees the agreement before it has caught up',
+      DEALING,
+      starting(unaware(stayer)),
+      'store-successor',
+      JUDGE,
+    ],
     ['the conductor', DEALING, conductor, '(decide) invite lead', `${DEAL} ${RECEIVE}`],
     ['a guardian that stays', DEALING, stayer, '(decide)', `${DEAL} ${RECEIVE}`],
     ['a guardian that leaves', DEALING, leaver, '(decide)', DEAL],
@@ -184,9 +190,9 @@ describe('the arguments of planned actions', () => {
 
   it.each([
     ['keep aborted data until a week after the deadline', stayer, deadline + WEEK - 1, false],
-    ['discard it then', stayer, deadline + WEEK, true],
-    ['keep it on a guardian that had moved', moved(stayer), issuedAt, false],
-    ['discard it at once after another reshare', elsewhere(stayer), issuedAt, true],
+    ['discard aborted data a week after the deadline', stayer, deadline + WEEK, true],
+    ['keep aborted data on a guardian that had moved', moved(stayer), issuedAt, false],
+    ['discard aborted data at once after another reshare', elsewhere(stayer), issuedAt, true],
   ])('%s', (_, local, now, mayDiscard) => {
     expect(planReshare(ABORTED, local, now).control).toEqual([{ type: 'abort', mayDiscard }]);
   });

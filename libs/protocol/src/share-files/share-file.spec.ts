@@ -69,7 +69,7 @@ const codeFor = (bytes: Uint8Array, passphrase?: string | null): Promise<string>
   );
 
 describe('a share file', () => {
-  it.each([1, 7, 100_000])('gives back header, root key and rows, read in pieces of %d bytes', async (size) => {
+  it.each([1, 7, 100_000])('round-trips its header, root key and rows, read in chunks of %d bytes', async (size) => {
     for (const file of [await sealedFile(), await plainFile()]) {
       const read = await readAll(file, PASSPHRASE, size);
       expect(read.header).toEqual(HEADER);
@@ -81,18 +81,18 @@ describe('a share file', () => {
     }
   });
 
-  it('is called after federation, guardian, epoch and share', () => {
+  it('is named after the federation, guardian, epoch and share', () => {
     expect(shareFileName(HEADER)).toBe('harbour-mint-anna-co-epoch1-share2of5.wkshare');
     expect(shareFileName({ guardian: '../../etc', place: null })).toBe('etc.wkshare');
     expect(shareFileName({ guardian: '💥', place: null })).toBe('guardian.wkshare');
   });
 
-  it('throws PASSPHRASE_MISSING, PASSPHRASE_WRONG', async () => {
+  it('throws PASSPHRASE_MISSING without a passphrase, and PASSPHRASE_WRONG for a wrong one', async () => {
     expect(await codeFor(await sealedFile(), null)).toBe('PASSPHRASE_MISSING');
     expect(await codeFor(await sealedFile(), 'wrong')).toBe('PASSPHRASE_WRONG');
   });
 
-  it('throws SHARE_FILE_UNKNOWN for other files, whatever encrypts them', async () => {
+  it('throws SHARE_FILE_UNKNOWN for other file types and for a malformed age header', async () => {
     for (const text of ['{"wardkeep":"device"}', '%PDF-1.7'.repeat(9)]) {
       expect(await codeFor(utf8(text))).toBe('SHARE_FILE_UNKNOWN');
     }
@@ -109,12 +109,12 @@ describe('a share file', () => {
     expect((await readAll(saved, null, 7)).rows).toEqual((await readAll(file)).rows);
   });
 
-  it('throws SHARE_FILE_NEWER for a later format, whatever else is in it', async () => {
+  it('throws SHARE_FILE_NEWER for a later format, even if its header does not parse', async () => {
     const later = { ...HEADER, format: 2, place: 'elsewhere' } as unknown as ShareFileHeader;
     expect(await codeFor(await plainFile(later))).toBe('SHARE_FILE_NEWER');
   });
 
-  it('throws SHARE_FILE_TRUNCATED wherever it ends', async () => {
+  it('throws SHARE_FILE_TRUNCATED when cut off at any point', async () => {
     const [plain, sealed] = [await plainFile(), await sealedFile()];
     await fc.assert(
       fc.asyncProperty(fc.double({ min: 0.15, max: 1, maxExcluded: true, noNaN: true }), async (share) => {
@@ -130,7 +130,7 @@ describe('a share file', () => {
     }
   });
 
-  it('refuses every altered byte, encrypted or not, and shows none of what it holds', async () => {
+  it('throws a coded error for any altered byte, encrypted or not', async () => {
     const files = [await plainFile(), await sealedFile()];
     await fc.assert(
       fc.asyncProperty(
@@ -163,7 +163,7 @@ describe('a share file', () => {
     expect(await codeFor(await gather(writeShareFile(HEADER, rootKey, [wide])))).toBe('SHARE_FILE_ALTERED');
   });
 
-  it('throws SHARE_FILE_ALTERED for a line that never ends, before it fills the memory', async () => {
+  it('throws SHARE_FILE_ALTERED for an unterminated line, before memory runs out', async () => {
     async function* endless(): AsyncGenerator<Uint8Array> {
       yield utf8('{"wardkeep":"share-file","x":"');
       for (;;) yield Promise.resolve(new Uint8Array(8 * 1024 * 1024).fill(120));
@@ -172,12 +172,12 @@ describe('a share file', () => {
   });
 });
 
-describe('when the passphrase of a share file has characters that nobody sees', () => {
+describe('when the passphrase of a share file has invisible characters', () => {
   const ODD = ['zwölf Möwen\r\n', ' zwo\u0308lf\u00a0Möwen\u200b', 'zwölf\nMöwen', '{\\rtf1 zw\ufffdlf}'];
   /** Earlier releases passed the text to age unchanged. */
   const earlier = async (text: string) => gather(encryptAge(pieces(await plainFile()), text, 1));
 
-  it.each(ODD.slice(0, 2))('opens a new file with %j and as typed, also in age itself', async (text) => {
+  it.each(ODD.slice(0, 2))('opens a new file with %j and with its normalised form, also in plain age', async (text) => {
     const file = await gather(encryptShareFile(pieces(await plainFile()), text, 1));
     expect([await codeFor(file, text), await codeFor(file, 'zwölf Möwen')]).toEqual(['none', 'none']);
     expect(await gather(decryptAge(pieces(file), 'zwölf Möwen'))).toEqual(await plainFile());
@@ -217,7 +217,7 @@ describe('when a share file is armored or was saved by a shell', () => {
     expect(await codeFor(file, null)).toBe('PASSPHRASE_MISSING');
   });
 
-  it('tells truncated armor from altered armor', async () => {
+  it('distinguishes truncated armor from altered armor', async () => {
     const text = await armored();
     expect(await codeFor(utf8(text.slice(0, -101)))).toBe('SHARE_FILE_TRUNCATED');
     expect(await codeFor(utf8(`${text.slice(0, 400)}!${text.slice(401)}`))).toBe('SHARE_FILE_ALTERED');

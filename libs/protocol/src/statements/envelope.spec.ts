@@ -53,11 +53,11 @@ describe('signStatement and verifyStatement', () => {
     expect(verified.id).toBe(statementId(voteBody()));
   });
 
-  it('give a statement one id whoever signs it', () => {
+  it('give a statement the same id regardless of its signatures', () => {
     expect(signStatement(voteBody(), guardianKey, keyOf(5)).id).toBe(signed.id);
   });
 
-  it('refuse a body that does not fit its type with STATEMENT_MALFORMED', () => {
+  it('reject a body that does not fit its type with STATEMENT_MALFORMED', () => {
     expect(codeOf(() => signStatement(voteBody({ epoch: 0 }), guardianKey))).toBe('STATEMENT_MALFORMED');
     expect(codeOf(() => signStatement({ ...voteBody(), extra: 1 } as never, guardianKey))).toBe('STATEMENT_MALFORMED');
   });
@@ -67,21 +67,21 @@ describe('signStatement and verifyStatement', () => {
     ['another epoch', { epoch: 2 }, 'WRONG_EPOCH'],
     ['another signer', { signerKey: textOf(keyOf(2)) }, 'WRONG_SIGNER'],
     ['a missing cosigner', { cosignerKeys: [textOf(keyOf(2))] }, 'SIGNATURE_MISSING'],
-  ])('refuse %s', (_, change, code) => {
+  ])('reject %s', (_, change, code) => {
     expect(codeOf(() => verifyStatement(signed.text, 'vote', { ...expected, ...change }))).toBe(code);
   });
 
-  it('refuse a statement of another type with WRONG_TYPE', () => {
+  it('reject a statement of another type with WRONG_TYPE', () => {
     expect(codeOf(() => verifyStatement(signed.text, 'ticket', expected))).toBe('WRONG_TYPE');
   });
 
-  it('refuse a signature that was moved to another statement with SIGNATURE_INVALID', () => {
+  it('reject a signature that was moved to another statement with SIGNATURE_INVALID', () => {
     const other = signStatement(voteBody({ decision: 'reject' }), guardianKey);
     const moved = canonicalize({ body: other.body, signatures: signed.signatures });
     expect(codeOf(() => verifyStatement(moved, 'vote', expected))).toBe('SIGNATURE_INVALID');
   });
 
-  it('refuse every text with one flipped bit', () => {
+  it('reject every text with one flipped bit', () => {
     fc.assert(
       fc.property(fc.nat(signed.text.length - 1), fc.integer({ min: 0, max: 6 }), (at, bit) => {
         const altered =
@@ -100,10 +100,10 @@ describe('verifyStatement', () => {
   const [stranger] = signStatement(voteBody(), keyOf(5)).signatures;
 
   it.each([
-    ['of a stranger beside it', [own, stranger]],
-    ['of a stranger before it', [stranger, own]],
-    ['twice', [own, own]],
-  ])('refuses an envelope with a signature %s with SIGNATURE_INVALID', (_, signatures) => {
+    ["a stranger's signature last", [own, stranger]],
+    ["a stranger's signature first", [stranger, own]],
+    ['a duplicate signature', [own, own]],
+  ])('throws SIGNATURE_INVALID for an envelope with %s', (_, signatures) => {
     const text = canonicalize({ body: signed.body, signatures });
     expect(codeOf(() => verifyStatement(text, 'vote', expected))).toBe('SIGNATURE_INVALID');
   });
@@ -112,7 +112,7 @@ describe('verifyStatement', () => {
 describe('parseEnvelope', () => {
   const body = voteBody();
 
-  it('refuses a member called __proto__, which would be signed and then lost', () => {
+  it('rejects a member called __proto__, which would be signed and then lost', () => {
     const hidden = canonicalize(JSON.parse(`{"__proto__":{"decision":"reject"},${JSON.stringify(body).slice(1)}`));
     const bytes = new TextEncoder().encode(`wardkeep/1/vote\n${hidden}`);
     const signatures = canonicalize([
@@ -124,7 +124,7 @@ describe('parseEnvelope', () => {
   it.each<[string, string, ProtocolErrorCode]>([
     ['white space between tokens', signed.text.replace('{"body":', '{ "body":'), 'STATEMENT_NOT_CANONICAL'],
     ['a repeated key', signed.text.replace('"epoch":1', '"epoch":1,"epoch":1'), 'STATEMENT_NOT_CANONICAL'],
-    ['what is not JSON', '{"body":', 'STATEMENT_NOT_CANONICAL'],
+    ['invalid JSON', '{"body":', 'STATEMENT_NOT_CANONICAL'],
     ['no signature', canonicalize({ body, signatures: [] }), 'STATEMENT_MALFORMED'],
     [
       'an unknown field',
@@ -147,16 +147,16 @@ describe('parseEnvelope', () => {
       'WRONG_TYPE',
     ],
     ['more than 64 KiB', `"${'a'.repeat(64 * 1024)}"`, 'STATEMENT_TOO_LARGE'],
-  ])('refuses %s', (_, text, code) => {
+  ])('rejects %s', (_, text, code) => {
     expect(codeOf(() => parseEnvelope(text))).toBe(code);
   });
 
-  it('names the field that is wrong, not its value', () => {
+  it('names the invalid field in the error message', () => {
     const text = canonicalize({ body: { ...body, claimId: 'hunter2' }, signatures: signed.signatures });
     expect(() => parseEnvelope(text)).toThrow(/^claimId must be 32 bytes/);
   });
 
-  it('refuses base64url whose spare bits are not zero', () => {
+  it('rejects base64url whose spare bits are not zero', () => {
     const loose = `${filled(0).slice(0, -1)}B`;
     const text = canonicalize({ body: { ...body, claimId: loose }, signatures: signed.signatures });
     expect(codeOf(() => parseEnvelopeOf(text, 'vote'))).toBe('STATEMENT_MALFORMED');
@@ -164,7 +164,7 @@ describe('parseEnvelope', () => {
 });
 
 describe('conflictKey', () => {
-  it('is one for two tickets on one attempt number, whatever their α', () => {
+  it('is equal for two tickets with one attempt number and different α', () => {
     const ticket = (alpha: number): Body<'ticket'> =>
       ({
         ...voteBody(),
@@ -177,11 +177,11 @@ describe('conflictKey', () => {
     expect(conflictKey(ticket(1))).toBe(conflictKey(ticket(2)));
   });
 
-  it('differs between an approve and a later reject by one guardian', () => {
+  it('differs between an approval and a later rejection by one guardian', () => {
     expect(conflictKey(voteBody())).not.toBe(conflictKey(voteBody({ decision: 'reject' })));
   });
 
-  it('is one for two approves of one claim by one guardian', () => {
+  it('is equal for two approvals of one claim by one guardian', () => {
     expect(conflictKey(voteBody())).toBe(conflictKey(voteBody({ method: 'video' })));
   });
 });

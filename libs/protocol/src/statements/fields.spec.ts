@@ -7,11 +7,11 @@ import { base64urlOf, base64urlUpTo, lineField } from './fields.js';
 const accepts = (text: string, maximum = 64): boolean => base64urlUpTo(maximum).safeParse(text).success;
 
 describe('base64urlUpTo', () => {
-  it('takes the largest payload', () => {
+  it('accepts the largest payload', () => {
     expect(accepts(encodeBase64url(new Uint8Array(LIMITS.payloadBytes)), LIMITS.payloadBytes)).toBe(true);
   });
 
-  it('takes every byte string up to its bound and none above', () => {
+  it('accepts every byte string up to its bound and none above', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
         expect(accepts(encodeBase64url(bytes), 64)).toBe(bytes.length <= 64);
@@ -19,7 +19,7 @@ describe('base64urlUpTo', () => {
     );
   });
 
-  it.each(['A', 'AAAAA', 'AB', 'AAB', 'AA==', 'AA+A', 'AA/A', 'AAAA\n', ' AAAA'])('refuses %j', (text) => {
+  it.each(['A', 'AAAAA', 'AB', 'AAB', 'AA==', 'AA+A', 'AA/A', 'AAAA\n', ' AAAA'])('rejects %j', (text) => {
     expect(accepts(text)).toBe(false);
   });
 
@@ -51,7 +51,7 @@ describe('lineField', () => {
     'क्\u200dष',
     '👩\u200d👧 family',
     '❤\ufe0f\u200d🔥',
-  ])('takes %j', (text) => {
+  ])('accepts %j', (text) => {
     expect(takes(text)).toBe(true);
   });
 
@@ -71,7 +71,7 @@ describe('lineField', () => {
     ['a line feed', 'Ada\nLöwe'],
     ['white space at the end', 'Ada '],
     ['a decomposed letter', 'Lo\u0308we'],
-  ])('refuses %s', (_, text) => {
+  ])('rejects %s', (_, text) => {
     expect(takes(text)).toBe(false);
   });
 });

@@ -20,7 +20,7 @@ describe('parseDateOfBirth', () => {
     expect(parseDateOfBirth(text, NOW)).toBe(text);
   });
 
-  it('writes what is not known as papers print it', () => {
+  it('normalises an unknown day or month to upper-case XX', () => {
     expect(parseDateOfBirth('1974-xx-Xx', NOW)).toBe('1974-XX-XX');
   });
 
@@ -28,7 +28,7 @@ describe('parseDateOfBirth', () => {
     expect(() => parseDateOfBirth(text, NOW)).toThrow(expect.objectContaining({ code: 'IDENTITY_DATE_FUTURE' }));
   });
 
-  it('accepts the day that has begun somewhere on Earth', () => {
+  it("accepts tomorrow's date only once it has begun in some time zone", () => {
     expect(parseDateOfBirth('2026-01-16', NOW)).toBe('2026-01-16');
     expect(() => parseDateOfBirth('2026-01-16', Date.UTC(2026, 0, 15, 9, 59))).toThrow(
       expect.objectContaining({ code: 'IDENTITY_DATE_FUTURE' }),
@@ -36,8 +36,8 @@ describe('parseDateOfBirth', () => {
   });
 
   it.each([
-    ['before 1850', '1849-12-31'],
-    ['29 February of no leap year', '1900-02-29'],
+    ['a date before 1850', '1849-12-31'],
+    ['29 February in a non-leap year', '1900-02-29'],
     ['30 February', '2000-02-30'],
     ['31 April', '1999-04-31'],
     ['month 13', '1999-13-01'],
@@ -45,21 +45,21 @@ describe('parseDateOfBirth', () => {
     ['day 0', '1999-01-00'],
     ['day 32', '1999-01-32'],
     ['an unknown year', 'XXXX-08-12'],
-    ['half of a day', '1974-08-1X'],
+    ['a partly unknown day', '1974-08-1X'],
     ['day 32 of an unknown month', '1974-XX-32'],
     ['an unknown day before 1850', '1849-XX-XX'],
     ['six digits', '740812'],
-    ['another order', '12-08-1974'],
+    ['day-month-year order', '12-08-1974'],
     ['slashes', '1974/08/12'],
-    ['a time behind it', '1974-08-12T00:00:00Z'],
-    ['a line end behind it', '1974-08-12\n'],
-    ['other digits', '١٩٧٤-٠٨-١٢'],
-    ['nothing', ''],
-  ])('throws IDENTITY_DATE_INVALID for a date %s', (_, text) => {
+    ['a trailing time', '1974-08-12T00:00:00Z'],
+    ['a trailing newline', '1974-08-12\n'],
+    ['Arabic-Indic digits', '١٩٧٤-٠٨-١٢'],
+    ['an empty string', ''],
+  ])('throws IDENTITY_DATE_INVALID for %s', (_, text) => {
     expect(() => parseDateOfBirth(text, NOW)).toThrow(invalid);
   });
 
-  it('leaves the future open for what was checked before', () => {
+  it('accepts a future date when no current time is given', () => {
     expect(parseDateOfBirth('2090-01-01', null)).toBe('2090-01-01');
   });
 });

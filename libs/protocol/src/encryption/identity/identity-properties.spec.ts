@@ -4,7 +4,7 @@ import { BORN, canonical, normalize } from './names.fixture.js';
 import fc from 'fast-check';
 
 const letter = fc.constantFrom(...Array.from('abcdefghijklmnopqrstuvwxyzäöüßñçåøæþðłéêıİşğőřůœĳŋħ'));
-// What is a title, a placeholder or a mark such as née counts otherwise, also once its accents are gone, and stands in the vectors.
+// Excludes titles, placeholders and markers such as née, with or without accents: the vectors cover those.
 const isOnlyName = (word: string): boolean =>
   normalize(`x ${word} x`, 'x').warnings.every((warning) => !warning.endsWith('_LEFT_OUT'));
 const latinWord = fc
@@ -13,13 +13,13 @@ const latinWord = fc
 const latinName = fc.array(latinWord, { minLength: 1, maxLength: 5 });
 
 describe('properties of normalizeIdentity', () => {
-  it('is idempotent: the canonical words and the form shown give the same again', () => {
+  it('is idempotent for both the canonical and the display form', () => {
     fc.assert(
       fc.property(latinName, latinName, (surname, given) => {
         const { canonical: once, display } = normalize(surname.join(' '), given.join('-'));
         const [, words = ''] = once.split('|');
         expect(canonical(words, '')).toBe(once);
-        // Whichever of the two spellings that are shown is copied.
+        // Either displayed spelling must give the same canonical form.
         for (const pick of [0, -1]) {
           const names = display.slice(0, -`, ${BORN}`.length).split(', ');
           expect(canonical(names.map((name) => name.split(' / ').at(pick)).join(' '), '')).toBe(once);
@@ -29,7 +29,7 @@ describe('properties of normalizeIdentity', () => {
     );
   });
 
-  it('does not depend on the order of words, nor on which name they stand in', () => {
+  it('does not depend on word order, or on the split between surname and given names', () => {
     const shuffled = latinName.chain((words) =>
       fc.tuple(
         fc.constant(words),
@@ -76,7 +76,7 @@ describe('properties of normalizeIdentity', () => {
     );
   });
 
-  it('gives canonical form or a coded refusal for any text at all', () => {
+  it('returns a canonical identity or throws a coded error for any text', () => {
     // Arbitrary code points alone are nearly always rejected, so half of the texts are printable ASCII.
     const text = fc.oneof(fc.string({ unit: 'binary', maxLength: 30 }), fc.string({ maxLength: 6 }));
     let accepted = 0;

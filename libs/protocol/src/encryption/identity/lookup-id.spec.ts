@@ -20,7 +20,7 @@ const frozen = JSON.parse(
 beforeAll(() => cryptoReady());
 
 describe('lookupId and identityDigest', () => {
-  it.each(frozen.vectors)('keep the frozen value for $identity', async (vector) => {
+  it.each(frozen.vectors)('match the frozen vector for $identity', async (vector) => {
     expect(vector.lookupVersion).toBe(LOOKUP_VERSION);
     const id = await lookupId(parseCanonicalIdentity(vector.identity), decodeHex(vector.federationId));
     expect(encodeHex(id)).toBe(vector.lookupId);
@@ -31,7 +31,7 @@ describe('lookupId and identityDigest', () => {
     expect(new Set(frozen.vectors.map((vector) => vector.lookupId)).size).toBe(frozen.vectors.length);
   });
 
-  it('cost what the protocol says', () => {
+  it('use the Argon2id parameters that the protocol specifies', () => {
     expect(LOOKUP_KDF).toEqual({ memoryKib: 65536, passes: 3, parallelism: 4, outputBytes: 32 });
   });
 

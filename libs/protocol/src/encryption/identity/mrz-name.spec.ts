@@ -23,11 +23,11 @@ describe('parseMrzName', () => {
     expect(parseMrzName('P<D<<MUSTERMANN<<ERIKA<<<<<<<<<<<<<<<<<<<<<<').surname).toBe('MUSTERMANN');
   });
 
-  it('reads a name without given names, in small letters and with spaces', () => {
+  it('reads a name without given names, in lower case and with spaces', () => {
     expect(parseMrzName(' arkfreith <<< ')).toEqual({ surname: 'ARKFREITH', givenNames: '', mayBeTruncated: false });
   });
 
-  it('says that a name which reaches the last place may be truncated', () => {
+  it('flags a name that fills the last position as possibly truncated', () => {
     expect(parseMrzName('PPUTOPAPANDROPOULOUS<<JONATHON<WARREN<TREVOR').mayBeTruncated).toBe(true);
     expect(parseMrzName('PAPANDROPOULOUS<<JONATHON<ALEC').mayBeTruncated).toBe(true);
     expect(parseMrzName('PAPANDROPOULOUS<<JONATHON<WARREN<TREVOR').mayBeTruncated).toBe(true);
@@ -41,7 +41,7 @@ describe('parseMrzName', () => {
     expect(parseMrzName(line)).toEqual({ surname: '', givenNames: 'AHMADI', mayBeTruncated: false });
   });
 
-  it('reads all lines of a zone, on lines of their own or run together', () => {
+  it('reads a whole MRZ, with or without line breaks', () => {
     const passport = ['P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'];
     const td2 = ['I<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<', 'D231458907UTO7408122F1204159<<<<<<<6'];
     const td1 = ['I<UTOD231458907<<<<<<<<<<<<<<<', '7408122F1204159UTO<<<<<<<<<<<6', 'ERIKSSON<<ANNA<MARIA<<<<<<<<<<'];
@@ -52,26 +52,26 @@ describe('parseMrzName', () => {
     }
   });
 
-  it('tells a line that lost its fillers from a name by the code of its state', () => {
+  it('uses the state code to distinguish a line without trailing fillers from a bare name', () => {
     expect(parseMrzName('P<UTOERIKSSON<<ANNA').surname).toBe('ERIKSSON');
     expect(parseMrzName('PDUTOERIKSSON<<ANNA').surname).toBe('ERIKSSON');
     expect(parseMrzName('PACHECO<<ANNA').surname).toBe('PACHECO');
     expect(parseMrzName('I<MADE<SUDARSA<<AYU').surname).toBe('I MADE SUDARSA');
   });
 
-  it('reads double fillers between given names as one, and a state that it does not know on a whole line', () => {
+  it('collapses double fillers in given names, and accepts an unknown state on a full line', () => {
     expect(parseMrzName('ERIKSSON<<ANNA<<MARIA').givenNames).toBe('ANNA MARIA');
     expect(parseMrzName('P<QQQERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<').surname).toBe('ERIKSSON');
   });
 
   it.each([
-    ['nothing', ''],
+    ['an empty string', ''],
     ['fillers only', '<<<<<'],
     ['a space in the place of a filler', 'ERIKSSON<<ANNA MARIA'],
     ['a space in a whole line', 'P<UTOERIKSSON<<ANNA MARIA<<<<<<<<<<<<<<<<<<<<'],
     ['a digit', 'ERIKSS0N<<ANNA'],
     ['an accent', 'MÜLLER<<ERIKA'],
-    ['a passport of no state, cut off', 'P<QQQERIKSSON<<ANNA'],
+    ['a truncated passport line with an unknown state', 'P<QQQERIKSSON<<ANNA'],
     ['the second line of a passport', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'],
   ])('throws MRZ_MALFORMED for %s', (_, line) => {
     expect(() => parseMrzName(line)).toThrow(malformed);

@@ -27,13 +27,13 @@ const vectors = JSON.parse(
 
 const withCode = (code: ProtocolErrorCode) => expect.objectContaining({ name: 'ProtocolError', code });
 
-describe('when the same papers are read from either zone', () => {
+describe("when a passport's visual zone and MRZ are compared", () => {
   it.each(vectors.pairs)('$note: $surname / $givenNames equals $mrz', ({ surname, givenNames, mrz, ...language }) => {
     const more = language.cyrillicLanguage === undefined ? {} : { cyrillicLanguage: language.cyrillicLanguage };
     const visual = canonical(surname, givenNames, more);
     const machine = parseMrzName(mrz);
     expect(canonical(machine.surname, machine.givenNames)).toBe(visual);
-    // As it stands in either field, in small letters, and in the other order.
+    // The raw MRZ line in either field, in lower case, and with the fields swapped.
     expect(canonical(mrz, '')).toBe(visual);
     expect(canonical('', mrz.toLowerCase())).toBe(visual);
     expect(canonical(givenNames, surname, more)).toBe(visual);
@@ -41,21 +41,21 @@ describe('when the same papers are read from either zone', () => {
     expect(canonical(surname.normalize('NFD'), givenNames.normalize('NFD'), more)).toBe(visual);
   });
 
-  it.each(vectors.same)('takes as one: $note', ({ one, other }) => {
+  it.each(vectors.same)('treats as the same identity: $note', ({ one, other }) => {
     expect(canonical(other.surname, other.givenNames)).toBe(canonical(one.surname, one.givenNames));
   });
 
-  it.each(vectors.different)('keeps apart: $note', ({ one, other }) => {
+  it.each(vectors.different)('treats as different identities: $note', ({ one, other }) => {
     expect(canonical(one.surname, one.givenNames)).not.toBe(canonical(other.surname, other.givenNames));
   });
 
-  it('keeps apart two people born on different days', () => {
+  it('distinguishes two people born on different days', () => {
     expect(canonical('ERIKSSON', 'ANNA')).not.toBe(canonical('ERIKSSON', 'ANNA', { dateOfBirth: '1974-08-13' }));
   });
 });
 
-describe('when a machine-readable zone had no room for the whole name', () => {
-  it.each(vectors.truncated)('$mrz does not match, but is recognised', ({ surname, givenNames, mrz }) => {
+describe('when the MRZ truncates a name', () => {
+  it.each(vectors.truncated)('$mrz is recognised as a truncation, not a match', ({ surname, givenNames, mrz }) => {
     const machine = parseMrzName(mrz);
     const short = canonical(machine.surname, machine.givenNames);
     const full = normalize(surname, givenNames);
@@ -72,30 +72,30 @@ describe('when a machine-readable zone had no room for the whole name', () => {
   it.each([
     ['another person', canonical('BENNET', 'DINGO')],
     ['another date', canonical('BENNEL WOOLOO', 'DIN', { dateOfBirth: '1974-08-13' })],
-    ['one word for two', canonical('WARR WARR', 'DINGO')],
-  ])('does not take %s for a truncation', (_, other) => {
+    ['two words that abbreviate the same word', canonical('WARR WARR', 'DINGO')],
+  ])('does not treat %s as a truncation', (_, other) => {
     const full = canonical('BENNELONG WOOLOOMOOLOO WARRANDYTE WARNAMBOOL', 'DINGO POTOROO');
     expect(isTruncationOf(other, full)).toBe(false);
   });
 
-  it('does not take a name for a truncation of itself', () => {
+  it('does not treat a name as a truncation of itself', () => {
     expect(isTruncationOf(canonical('A', 'B'), canonical('A', 'B'))).toBe(false);
   });
 });
 
-describe('when a name is put into its forms', () => {
+describe('the canonical and display forms of a name', () => {
   it('sorts the words of both names by bytes and keeps the date', () => {
     expect(canonical('van der Muellen', 'Martin')).toBe('v2|DER MARTIN MULLEN VAN|1974-08-12');
   });
 
-  it('takes an unknown day or month for the first, as other papers of the same person print it, and shows it as typed', () => {
+  it('canonicalises an unknown day or month to 01, and displays it as typed', () => {
     const born = (dateOfBirth: string) => normalize('Ahmadi', 'A', { dateOfBirth });
     expect(born('1974-XX-XX')).toMatchObject({ display: 'AHMADI, A, 1974-XX-XX', dateOfBirth: '1974-XX-XX' });
     expect(born('1974-XX-XX').canonical).toBe(born('1974-01-01').canonical);
     expect(born('1974-08-XX').canonical).toBe(born('1974-08-01').canonical);
   });
 
-  it('shows the words in the order typed, and both spellings of which states print either', () => {
+  it('displays words in the typed order, with both spellings where states differ', () => {
     expect(normalize('Müller-Lüdenscheidt', 'Jan').display).toBe(
       'MUELLER LUEDENSCHEIDT / MULLER LUDENSCHEIDT, JAN, 1974-08-12',
     );
@@ -115,18 +115,18 @@ describe('when a name is put into its forms', () => {
     ['soft hyphen and zero-width space', 'Eriks\u00ADson\u200B', 'ERIKSSON'],
     ['a non-breaking hyphen', 'Smith\u2011Jones', 'JONES SMITH'],
     ['a minus sign', 'Smith\u2212Jones', 'JONES SMITH'],
-    ['a ligature of typography', 'Griﬃth', 'GRIFFITH'],
+    ['a typographic ligature', 'Griﬃth', 'GRIFFITH'],
     ['every apostrophe', "O'N`e´i’l‘lʼsʻ", 'ONEILLS'],
     ['UXX for Ü', 'MUXXLLER', 'MULLER'],
     ['Ü under another mark', 'Mǖller', 'MULLER'],
-    ['a title of who has no other name', 'Sir', 'SIR'],
-    ['a title that is an abbreviation, of a name too', 'Nat. Rev. King', 'KING'],
-    ['the same word as a name', 'Nat King', 'KING NAT'],
+    ['a title that is the only name', 'Sir', 'SIR'],
+    ['an abbreviated title that could also be a name', 'Nat. Rev. King', 'KING'],
+    ['a name that resembles a title', 'Nat King', 'KING NAT'],
     ['a lone comma and tabs', ',\tAnna ,\n Maria', 'ANNA MARIA'],
     ['Arabic presentation forms', '\uFEFB', 'LA'],
     ['Persian zero-width non-joiner', 'علی\u200Cرضا', 'ELXYARXDZA'],
     ['stress marks on Cyrillic', 'Ива\u0301нов', 'IVANOV'],
-  ])('reads %s', (_, typed, words) => {
+  ])('normalises %s', (_, typed, words) => {
     expect(canonical(typed, '')).toBe(`v2|${words}|${BORN}`);
   });
 
@@ -136,7 +136,7 @@ describe('when a name is put into its forms', () => {
   });
 });
 
-describe('when a script has no table', () => {
+describe('when a script has no transliteration table', () => {
   it.each([
     ['Han', '山田'],
     ['Hangul', '김'],
@@ -160,8 +160,8 @@ describe('when a script has no table', () => {
   it.each([
     ['Latin and Cyrillic in one word', 'Иvan'],
     ['a name in both scripts of a passport', 'ИВАНОВ / IVANOV'],
-    ['the same without spaces', 'ИВАНОВ/IVANOV'],
-    ['the same in Arabic, on two lines', 'أحمد\nAHMED'],
+    ['a name in both scripts without spaces', 'ИВАНОВ/IVANOV'],
+    ['a name in Arabic and Latin on two lines', 'أحمد\nAHMED'],
   ])('throws SCRIPT_NOT_SUPPORTED for %s, with advice', (_, name) => {
     expect(() => canonical(name, 'Anna')).toThrow(withCode('SCRIPT_NOT_SUPPORTED'));
     expect(() => canonical(name, 'Anna')).toThrow(/type the Latin line of the passport/);
@@ -175,7 +175,7 @@ describe('when a script has no table', () => {
 describe('when a field holds a whole machine-readable line', () => {
   const LINE = 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<';
 
-  it('takes both names from it, from either field or the same in both', () => {
+  it('reads both names from the line, in either field or in both', () => {
     const { canonical: visual, display } = normalize('Eriksson', 'Anna Maria');
     for (const [surname, given] of [
       [LINE, ''],
@@ -199,10 +199,10 @@ describe('when a field holds a whole machine-readable line', () => {
 
 describe('when the input is not a name', () => {
   it.each([
-    ['nothing', ''],
+    ['an empty string', ''],
     ['white space', ' \t'],
     ['punctuation only', "-.'"],
-    ['what stands for a missing name only', 'FNU LNU'],
+    ['placeholders only', 'FNU LNU'],
     ['a name at birth only', '(née Jones)'],
     ['a soft sign only', 'ь'],
     ['digits', 'HENRY 8'],
@@ -227,7 +227,7 @@ describe('when the input is not a name', () => {
     expect(() => canonical('А', '', { cyrillicLanguage })).toThrow(withCode('IDENTITY_MALFORMED'));
   });
 
-  it('does not repeat the name in its message', () => {
+  it('does not include the name in the error message', () => {
     expect(() => canonical('Secretname 7', '')).toThrow(
       expect.objectContaining({ message: expect.not.stringMatching(/secret/i) }),
     );
@@ -238,7 +238,7 @@ describe('when the input is not a name', () => {
   });
 });
 
-describe('when the machine-readable line may read otherwise', () => {
+describe('when a name may differ from its MRZ spelling', () => {
   it.each([
     ['Ö', 'Gökhan', 'TWO_SPELLINGS'],
     ['ñ in NFD', 'Nun\u0303ez', 'TWO_SPELLINGS'],
@@ -248,15 +248,15 @@ describe('when the machine-readable line may read otherwise', () => {
     ['a title', 'Dr. Mustermann', 'TITLE_LEFT_OUT'],
     ['a suffix', 'King IV', 'TITLE_LEFT_OUT'],
     ['a name at birth', 'Smith née Jones', 'OTHER_NAME_LEFT_OUT'],
-    ['what stands in brackets', 'Smith (Jones)', 'OTHER_NAME_LEFT_OUT'],
+    ['a name in brackets', 'Smith (Jones)', 'OTHER_NAME_LEFT_OUT'],
     ['a placeholder', 'AHMADI XXX', 'PLACEHOLDER_LEFT_OUT'],
-    ['a line that reaches its last place', 'PPUTOPAPANDROPOULOUS<<JONATHON<WARREN<TREVOR', 'MRZ_TRUNCATED'],
-    ['a name of thirty places', 'ABCDEFGHIJ KLMNOPQRST UVWXYZABC', 'MRZ_TRUNCATES'],
+    ['an MRZ line filled to its last position', 'PPUTOPAPANDROPOULOUS<<JONATHON<WARREN<TREVOR', 'MRZ_TRUNCATED'],
+    ['a name too long for a 30-character MRZ line', 'ABCDEFGHIJ KLMNOPQRST UVWXYZABC', 'MRZ_TRUNCATES'],
   ])('warns of %s', (_, surname, warning) => {
     expect(normalize(surname, '').warnings).toEqual([warning]);
   });
 
-  it('says nothing about a plain name', () => {
+  it('gives no warning for a plain name', () => {
     expect(normalize('Ștefănescu-Dvořák', 'Łucja').warnings).toEqual([]);
   });
 });

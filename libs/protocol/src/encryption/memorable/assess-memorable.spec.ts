@@ -6,7 +6,7 @@ import fc from 'fast-check';
 
 const owner = { surname: 'Müller-Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1974-08-12' };
 
-describe('when it is nothing but the owner’s own data', () => {
+describe("when the memorable information is only the owner's name or date of birth", () => {
   it.each([
     'Anna Müller',
     'anna maria MÜLLER-ERIKSSON',
@@ -18,14 +18,14 @@ describe('when it is nothing but the owner’s own data', () => {
     '19740812',
     '120874',
     '12/8/74',
-  ])('gives the level name to %s', (typed) => {
+  ])('rates %s as level "name"', (typed) => {
     const { level, bits, warnings } = assessMemorable(typed, owner);
     expect(level).toBe('name');
     expect(bits).toBeLessThan(10);
     expect(warnings).toContain('ONLY_OWNERS_DATA');
   });
 
-  it('cannot know without the identity', () => {
+  it('rates a name only as weak when the identity is not given', () => {
     expect(assessMemorable('Anna Müller').level).toBe('weak');
   });
 });
@@ -39,7 +39,7 @@ describe('when something is added to the owner’s data', () => {
   });
 });
 
-describe('when it is what people choose', () => {
+describe('when the memorable information is a common pattern', () => {
   it.each([
     ['1234', 'COMMON_CHOICE'],
     ['8351', 'PIN'],
@@ -63,7 +63,7 @@ describe('when it is what people choose', () => {
   });
 });
 
-describe('when it was made up', () => {
+describe('when the memorable information follows no common pattern', () => {
   it.each([
     ['two words', 'purple kettle', 'weak'],
     ['three words', 'purple kettle thunder', 'fair'],
@@ -77,7 +77,7 @@ describe('when it was made up', () => {
     expect(assessMemorable(typed, owner).level).toBe(level);
   });
 
-  it('gives more for more words', () => {
+  it('never estimates fewer bits when words are added', () => {
     const word = fc.constantFrom('kettle', 'orbit', 'velvet', 'thunder', 'purple', 'candle');
     fc.assert(
       fc.property(fc.uniqueArray(word, { minLength: 1 }), fc.uniqueArray(word, { minLength: 1 }), (some, others) => {
@@ -89,7 +89,7 @@ describe('when it was made up', () => {
 });
 
 describe('the assessment of any text', () => {
-  it('is finite, not negative, and of the level that its bits say', () => {
+  it('has a finite, non-negative bit count that is consistent with its level', () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 60 }).filter((typed) => /[\p{L}\p{N}]/u.test(typed));
     const levels = new Set<string>();
     fc.assert(
@@ -108,12 +108,12 @@ describe('the assessment of any text', () => {
     expect([...levels]).toEqual(expect.arrayContaining(['fair', 'strong']));
   });
 
-  it('does not take long for what is as long as allowed', () => {
+  it('finishes for repetitive input of the maximum length', () => {
     const identity = { ...owner, givenNames: 'a aa aaa aaaa' };
     expect(assessMemorable(`${'a'.repeat(1023)}b`, identity).level).not.toBe('name');
   });
 
-  it('refuses what would not be accepted at all', () => {
+  it('throws MEMORABLE_EMPTY for blank input', () => {
     expect(() => assessMemorable(' ')).toThrow(expect.objectContaining({ code: 'MEMORABLE_EMPTY' }));
   });
 });

@@ -10,13 +10,13 @@ const decode = (codes: string) => String.fromCodePoint(...codes.split(' ').map((
 const table = Object.entries(folds).map(([from, to]) => [decode(from), decode(to)] as const);
 
 describe('Unicode §3.13 case folding', () => {
-  it('folds every letter of CaseFolding.txt as its folding, through NFKC', () => {
+  it('folds every letter of CaseFolding.txt to the same result as its listed folding', () => {
     expect(table.length).toBeGreaterThan(1500);
     const wrong = table.filter(([from, to]) => foldCompatibilityCase(from) !== foldCompatibilityCase(to));
     expect(wrong).toEqual([]);
   });
 
-  it('leaves every letter that is folded and composed already', () => {
+  it('leaves already folded, NFKC-normalised letters unchanged', () => {
     const wrong = table.filter(([, to]) => to.normalize('NFKC') === to && foldCompatibilityCase(to) !== to);
     expect(wrong).toEqual([]);
   });
@@ -46,7 +46,7 @@ describe('Unicode §3.13 case folding', () => {
     ['emoji with and without its selector', '❤\uFE0F', '❤'],
     ['soft hyphen and zero-width space', 'hyphen\u00AD\u200Bated', 'hyphenated'],
     ['Hangul composed and decomposed', '각', '\u1100\u1161\u11A8'],
-  ])('makes equal: %s', (_, one, other) => {
+  ])('treats as equal: %s', (_, one, other) => {
     expect(foldCompatibilityCase(one)).toBe(foldCompatibilityCase(other));
   });
 
@@ -54,7 +54,7 @@ describe('Unicode §3.13 case folding', () => {
     ['accents', 'cafe', 'café'],
     ['dotless i, since the language is not known', 'ı', 'I'],
     ['punctuation', 'its', "it's"],
-  ])('keeps apart: %s', (_, one, other) => {
+  ])('treats as different: %s', (_, one, other) => {
     expect(foldCompatibilityCase(one)).not.toBe(foldCompatibilityCase(other));
   });
 });

@@ -16,7 +16,7 @@ const frozen = JSON.parse(
 const withCode = (code: string) => expect.objectContaining({ name: 'ProtocolError', code });
 
 describe('normalizeMemorable', () => {
-  it.each(frozen.vectors)('keeps the frozen bytes of $typed', ({ typed, utf8 }) => {
+  it.each(frozen.vectors)('matches the frozen bytes for $typed', ({ typed, utf8 }) => {
     expect(frozen.version).toBe(2);
     expect(encodeHex(normalizeMemorable(typed).reveal())).toBe(utf8);
   });
@@ -29,7 +29,7 @@ describe('normalizeMemorable', () => {
     ['a byte order mark', '\uFEFFmy first car', 'my first car'],
     ['composition', 'cafe\u0301', 'café'],
     ['a spacing accent that folds to a space', 'a \u00A8', 'a \u0308'],
-  ])('does not mind %s', (_, typed, expected) => {
+  ])('normalises %s', (_, typed, expected) => {
     expect(normalizeMemorableText(typed)).toBe(expected);
   });
 
@@ -84,7 +84,7 @@ describe('normalizeMemorable', () => {
       'first\u205Fcar',
     ],
     [
-      'the full stop of two spaces',
+      'a final full stop, as auto-inserted for two spaces',
       'first car',
       'first car.',
       'first car. ',
@@ -93,12 +93,17 @@ describe('normalizeMemorable', () => {
       'first car...',
       'first car…',
     ],
-    ['that full stop within', 'first car it was blue', 'first car. it was blue', 'First car. It was blue.'],
+    [
+      'an auto-inserted full stop inside the text',
+      'first car it was blue',
+      'first car. it was blue',
+      'First car. It was blue.',
+    ],
     ['the full stops of other scripts', 'मेरी गाड़ी', 'मेरी गाड़ी।', 'मेरी गाड़ी.'],
     ['the full stop of Japanese and Chinese keyboards', '天気', '天気。', '天気｡'],
     ['the full stop of Urdu and Armenian keyboards', 'گھر', 'گھر۔', 'گھر։'],
-    ['the space before a mark, which French has and suggestions leave', 'qui?', 'qui ?', 'qui\u202F?', 'qui\u00A0?'],
-    ['the space after a mark, which telephones add', 'tulip,rose!yes', 'tulip, rose! yes', 'tulip ,  rose ! yes'],
+    ['a space before punctuation, from French or autocomplete', 'qui?', 'qui ?', 'qui\u202F?', 'qui\u00A0?'],
+    ['a space after punctuation, which phones add', 'tulip,rose!yes', 'tulip, rose! yes', 'tulip ,  rose ! yes'],
     [
       'the spaces that a French keyboard puts into quotes',
       'le "bateau" bleu',
@@ -106,7 +111,7 @@ describe('normalizeMemorable', () => {
       'le «\u202Fbateau\u202F» bleu',
       'le »bateau« bleu',
     ],
-    ['the marks of an Arabic keyboard', 'بیت, شارع; أين?', 'بیت، شارع؛ أين؟'],
+    ['Arabic punctuation', 'بیت, شارع; أين?', 'بیت، شارع؛ أين؟'],
     ['Greek capitals, which have no accents', 'οδός Αθηνών', 'ΟΔΟΣ ΑΘΗΝΩΝ', 'ΟΔΌΣ ΑΘΗΝΏΝ'],
     ['a fraction that was typed as three characters', '1/2 mile', '½ mile', '1⁄2 mile'],
     ['old and new Romanian keyboards', 'ţară şi ŢARĂ', 'țară și Țară'],
@@ -125,8 +130,8 @@ describe('normalizeMemorable', () => {
     ['final sigma', 'οδος', 'οδοσ', 'ΟΔΟΣ'],
     ['sharp s', 'straße', 'STRASSE', 'STRAẞE'],
     ['Persian and Arabic yeh and kaf', 'کتابی', 'كتابي', 'كتابى'],
-    ['the wave dash of two systems', '海〜山', '海～山'],
-  ])('takes as one: %s', (_, first, ...others) => {
+    ['the wave dash and the full-width tilde', '海〜山', '海～山'],
+  ])('treats as equal: %s', (_, first, ...others) => {
     const expected = normalizeMemorableText(first);
     for (const other of others) expect([other, normalizeMemorableText(other)]).toEqual([other, expected]);
   });
@@ -139,7 +144,7 @@ describe('normalizeMemorable', () => {
     ['a full stop within a word or number', '1.5', '15'],
     ['a question and a statement', 'who?', 'who'],
     ['an exclamation mark', 'go!', 'go'],
-  ])('keeps apart: %s', (_, one, other) => {
+  ])('treats as different: %s', (_, one, other) => {
     expect(normalizeMemorableText(one)).not.toBe(normalizeMemorableText(other));
   });
 
@@ -149,13 +154,13 @@ describe('normalizeMemorable', () => {
     expect(normalizeMemorableText('i'.toLocaleUpperCase('tr'))).toBe(normalizeMemorableText('i'));
   });
 
-  it('does not print', () => {
+  it('does not reveal the secret in toString or JSON', () => {
     expect(`${normalizeMemorable('tulip').toString()}${JSON.stringify(normalizeMemorable('tulip'))}`).not.toContain(
       'tulip',
     );
   });
 
-  it('accepts 1024 bytes, counted after normalisation, and refuses one more', () => {
+  it('accepts 1024 bytes, counted after normalisation, and rejects one more', () => {
     expect(normalizeMemorable(` ${'a'.repeat(MEMORABLE_MAXIMUM_BYTES)} `).length).toBe(1024);
     expect(() => normalizeMemorable('a'.repeat(MEMORABLE_MAXIMUM_BYTES + 1))).toThrow(withCode('MEMORABLE_TOO_LONG'));
     expect(() => normalizeMemorable('é'.repeat(513))).toThrow(withCode('MEMORABLE_TOO_LONG'));
@@ -163,7 +168,7 @@ describe('normalizeMemorable', () => {
   });
 
   it.each([
-    ['nothing', ''],
+    ['an empty string', ''],
     ['white space', ' \t\n\u2003'],
     ['invisible characters', '\u200B\u2060\uFE0F'],
     ['Hangul fillers', '\u3164\uFFA0'],
@@ -187,7 +192,7 @@ describe('normalizeMemorable', () => {
     expect(() => normalizeMemorable(`a${typed}`)).toThrow(withCode('MEMORABLE_MALFORMED'));
   });
 
-  it('does not repeat the secret in its message', () => {
+  it('does not include the secret in the error message', () => {
     expect(() => normalizeMemorable('tulip\u0000')).toThrow(
       expect.objectContaining({ message: expect.not.stringContaining('tulip') }),
     );
@@ -230,7 +235,7 @@ describe('properties of normalizeMemorableText', () => {
   });
 });
 
-describe('when a keyboard chooses the marks', () => {
+describe('when a keyboard substitutes characters', () => {
   const everyCharacter = Array.from({ length: 0x20000 }, (_, at) => at)
     .filter((codePoint) => codePoint < 0xd800 || codePoint > 0xdfff)
     .map((codePoint) => String.fromCodePoint(codePoint));
@@ -242,7 +247,7 @@ describe('when a keyboard chooses the marks', () => {
   });
 
   it('folds every dash that this runtime knows', () => {
-    // The wavy dash is drawn on purpose: no keyboard puts it for another.
+    // Wave dashes are typed deliberately: no keyboard substitutes one for a hyphen.
     const dashes = everyCharacter.filter(
       (character) => /^\p{Pd}$/u.test(character) && !/[\u301C\u3030]/.test(character),
     );
@@ -256,37 +261,40 @@ describe('when a keyboard chooses the marks', () => {
     expect(quotes.filter((quote) => !/^a['"]b$/.test(normalizeMemorableText(`a${quote}b`)))).toEqual([]);
   });
 
-  it('lowers every space that this runtime knows to one', () => {
+  it('folds every space that this runtime knows to U+0020', () => {
     const spaces = everyCharacter.filter((character) => /^\p{Zs}$/u.test(character));
     expect(spaces.filter((space) => normalizeMemorableText(`a${space}b`) !== 'a b')).toEqual([]);
   });
 
-  /** What keyboards, editors and messengers do to a text of their own accord. */
-  const habits: readonly (readonly [name: string, change: (text: string) => string])[] = [
+  /** Automatic substitutions by keyboards, editors and messengers. */
+  const substitutions: readonly (readonly [name: string, change: (text: string) => string])[] = [
     ['curls apostrophes', (text) => text.replaceAll("'", '’')],
     ['curls quotes', (text) => text.replace(/"([^"]*)"/g, '“$1”').replaceAll('"', '”')],
     ['lengthens dashes', (text) => text.replaceAll('--', '—').replaceAll(' - ', ' – ')],
-    ['joins three stops', (text) => text.replaceAll('...', '…')],
-    // Who types one there too sees two of them, as does everybody.
+    ['turns three full stops into an ellipsis', (text) => text.replaceAll('...', '…')],
+    // Not before a typed full stop, where the user would see both.
     ['puts a full stop for two spaces', (text) => text.replaceAll(/(?<=\w) {2}(?! *[.．…])/g, '. ')],
     ['ends with a space', (text) => `${text} `],
     ['ends with a full stop', (text) => `${text}.`],
     ['ends with a full stop and a space', (text) => `${text}. `],
-    ['puts hard spaces before marks', (text) => text.replaceAll(/ ?([;:!?])/g, '\u202F$1')],
-    ['puts a space after marks', (text) => text.replaceAll(/([,;:!?])(?=[^\s,;:!?.])/g, '$1 ')],
+    ['puts no-break spaces before punctuation', (text) => text.replaceAll(/ ?([;:!?])/g, '\u202F$1')],
+    ['puts a space after punctuation', (text) => text.replaceAll(/([,;:!?])(?=[^\s,;:!?.])/g, '$1 ')],
     ['begins with a capital', (text) => text.slice(0, 1).toUpperCase() + text.slice(1)],
-    ['marks the direction', (text) => `\u2068${text}\u2069\u200F`],
-    ['widens', (text) => text.replace(/[!-~]/g, (mark) => String.fromCharCode(mark.charCodeAt(0) + 0xfee0))],
+    ['adds bidi marks', (text) => `\u2068${text}\u2069\u200F`],
+    [
+      'writes full-width forms',
+      (text) => text.replace(/[!-~]/g, (mark) => String.fromCharCode(mark.charCodeAt(0) + 0xfee0)),
+    ],
     ['writes Arabic digits', (text) => text.replace(/[0-9]/g, (digit) => String.fromCharCode(0x660 + Number(digit)))],
-    ['decomposes', (text) => text.normalize('NFD')],
+    ['decomposes to NFD', (text) => text.normalize('NFD')],
   ];
   const typed = fc
     .string({ unit: fc.constantFrom(...Array.from('abciısz019 \'"-.,!?;:éüñßσςاकي私')), minLength: 1, maxLength: 40 })
     .filter((text) => /[\p{L}\p{N}]/u.test(text));
 
-  it.each(habits)('%s: the text stays the same, alone and after any other habit', (_, change) => {
+  it.each(substitutions)('is unaffected by a keyboard that %s, alone or after another substitution', (_, change) => {
     fc.assert(
-      fc.property(typed, fc.constantFrom(...habits), (text, [, other]) => {
+      fc.property(typed, fc.constantFrom(...substitutions), (text, [, other]) => {
         const once = normalizeMemorableText(text);
         expect(normalizeMemorableText(change(text))).toBe(once);
         expect(normalizeMemorableText(change(other(text)))).toBe(once);
@@ -298,7 +306,7 @@ describe('when a keyboard chooses the marks', () => {
 });
 
 describe('requireDistinctMemorables', () => {
-  it('accepts different memorable information and refuses the same in other letters', () => {
+  it('accepts distinct values, and throws MEMORABLE_REUSED if two normalise to the same', () => {
     const [tulip, rose] = [normalizeMemorable('tulip'), normalizeMemorable('rose')];
     expect(() => requireDistinctMemorables([tulip, rose])).not.toThrow();
     expect(() => requireDistinctMemorables([tulip, rose, normalizeMemorable(' TULIP')])).toThrow(

@@ -6,7 +6,7 @@ import { bytes, invite, required, withCode } from './invites.fixture.js';
 
 const without = (tag: number) => required.filter((part) => part.tag !== tag);
 
-describe('when a code was made wrongly', () => {
+describe('when an invite code is malformed', () => {
   it.each([
     ['no federation id', without(1)],
     ['no epoch', without(2)],
@@ -40,15 +40,15 @@ describe('when a code was made wrongly', () => {
   it.each([
     ['no parts', ''],
     ['no length', '0201'.padEnd(8, '0')],
-    ['a length of another code', '00020fff'],
+    ['a wrong total length', '00020fff'],
     ['a part cut short', '00020005ff'],
-    ['a part that promises more', '0002000701ff00'],
+    ['a part whose length exceeds the data', '0002000701ff00'],
     ['a length after other parts', 'c80000020006'],
   ])('throws INVITE_MALFORMED for %s', (_, hex) => {
     expect(() => parseInvite(encodeBech32m('wk', decodeHex(hex)))).toThrow(withCode('INVITE_MALFORMED'));
   });
 
-  it('throws INVITE_MALFORMED for more text than any code has', () => {
+  it('throws INVITE_MALFORMED for input above the length limit', () => {
     expect(() => parseInvite(`wk1${'q'.repeat(INVITE_LIMITS.codeCharacters)}`)).toThrow(withCode('INVITE_MALFORMED'));
     expect(() => parseInvite(' '.repeat(1_000_000))).toThrow(withCode('INVITE_MALFORMED'));
   });
@@ -74,8 +74,8 @@ const BAD_URLS = [
   `https://a.example/${'x'.repeat(190)}`,
 ];
 
-describe('when a guardian url is not one that a node may have', () => {
-  it.each(BAD_URLS)('throws INVITE_URL_INVALID for %j in either direction', (url) => {
+describe('validation of guardian URLs', () => {
+  it.each(BAD_URLS)('throws INVITE_URL_INVALID for %j when encoding and parsing', (url) => {
     expect(() => encodeInvite({ ...invite, guardianUrls: [url] })).toThrow(withCode('INVITE_URL_INVALID'));
     const parts = [...required, { tag: 4, value: utf8(url) }];
     expect(() => parseInvite(encodeInviteParts(parts))).toThrow(withCode('INVITE_URL_INVALID'));
@@ -91,14 +91,14 @@ describe('when a guardian url is not one that a node may have', () => {
 
 describe('when an invite to encode is out of bounds', () => {
   it.each<[string, Partial<Invite>]>([
-    ['federation id', { federationId: bytes(31, 0) }],
-    ['config hash', { configHash: bytes(33, 0) }],
+    ['a short federation id', { federationId: bytes(31, 0) }],
+    ['a long config hash', { configHash: bytes(33, 0) }],
     ['epoch 0', { epoch: 0 }],
     ['epoch 2^32', { epoch: 2 ** 32 }],
-    ['a broken epoch', { epoch: 1.5 }],
+    ['a fractional epoch', { epoch: 1.5 }],
     ['no urls', { guardianUrls: [] }],
     ['a url twice', { guardianUrls: ['https://a.example', 'https://a.example'] }],
-    ['a token', { enrolmentToken: bytes(17, 0) }],
+    ['a token of 17 bytes', { enrolmentToken: bytes(17, 0) }],
     ['a negative expiry', { expiresAt: -1 }],
     ['an untrimmed name', { federationName: ' a' }],
     ['more urls than a code can hold', { guardianUrls: longUrls() }],

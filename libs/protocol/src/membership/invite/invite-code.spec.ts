@@ -24,7 +24,7 @@ const frozen = JSON.parse(
 
 const code = encodeInvite(invite);
 
-function thaw(vector: FrozenInvite): Invite {
+function inviteOf(vector: FrozenInvite): Invite {
   const { enrolmentToken, expiresAt, federationName } = vector;
   return {
     federationId: decodeHex(vector.federationId),
@@ -37,18 +37,18 @@ function thaw(vector: FrozenInvite): Invite {
   };
 }
 
-describe('when a code is whole', () => {
-  it.each(frozen.vectors)('keeps the frozen code: $note', (vector) => {
-    expect(encodeInvite(thaw(vector))).toBe(vector.code);
-    expect(parseInvite(vector.code)).toEqual(thaw(vector));
+describe('when an invite code is intact', () => {
+  it.each(frozen.vectors)('matches the frozen vector: $note', (vector) => {
+    expect(encodeInvite(inviteOf(vector))).toBe(vector.code);
+    expect(parseInvite(vector.code)).toEqual(inviteOf(vector));
   });
 
-  it('begins with wk1 and gives the invite back', () => {
+  it('begins with wk1 and round-trips', () => {
     expect(code.startsWith('wk1')).toBe(true);
     expect(parseInvite(code)).toEqual(invite);
   });
 
-  it('leaves out what the invite leaves out', () => {
+  it('omits optional fields that the invite does not have', () => {
     const { federationId, epoch, configHash, guardianUrls } = invite;
     const least = { federationId, epoch, configHash, guardianUrls };
     expect(Object.keys(parseInvite(encodeInvite(least)))).toEqual(Object.keys(least));
@@ -58,7 +58,7 @@ describe('when a code is whole', () => {
     ['in upper case, as in a QR code', code.toUpperCase()],
     ['with white space around it', ` \n${code}\t`],
     ['broken over lines by a mail program', `${code.slice(0, 70)}\r\n  ${code.slice(70)}`],
-    ['with the first letter put in upper case by a telephone', `W${code.slice(1)}`],
+    ['with the first letter auto-capitalised', `W${code.slice(1)}`],
     ['with zero-width marks', `\u200B${code.slice(0, 9)}\u200C\u2060${code.slice(9)}\uFEFF`],
     ['with direction marks', `\u200E\u2068${code}\u2069\u200F`],
     ['with soft hyphens where it was broken', `${code.slice(0, 40)}\u00AD${code.slice(40)}`],
@@ -69,25 +69,25 @@ describe('when a code is whole', () => {
     ['in guillemets', `« ${code} »`],
     ['in angle brackets', `<${code}>`],
     ['in backticks of a chat', `\`\`\`\n${code}\n\`\`\``],
-    ['in stars of a chat', `*${code}*`],
+    ['in Markdown asterisks', `*${code}*`],
     ['at the end of a sentence', `${code}.`],
     ['before a comma', `${code},`],
-    ['after the full stop of two spaces', `${code}. `],
-    ['quoted in an answer', `> ${code.slice(0, 70)}\n> ${code.slice(70)}`],
+    ['with an auto-inserted full stop and space', `${code}. `],
+    ['quoted in an email reply', `> ${code.slice(0, 70)}\n> ${code.slice(70)}`],
     ['quoted twice', `>> ${code.slice(0, 70)}\r\n>> ${code.slice(70)}\r\n`],
     ['broken by hyphens', `${code.slice(0, 60)}-\n${code.slice(60)}`],
-    ['broken as mail is sent', `${code.slice(0, 75)}=\r\n${code.slice(75)}`],
+    ['with a quoted-printable soft line break', `${code.slice(0, 75)}=\r\n${code.slice(75)}`],
     ['in full width', code.replace(/./g, (character) => String.fromCharCode(character.charCodeAt(0) + 0xfee0))],
     ['in a link', `https://g1.example/#${code}`],
     ['in a sentence', `Hi Ada! This is your invite: ${code.slice(0, 50)}\n${code.slice(50)}. See you, Ben`],
     ["with the rest of an owner's kit", `Bruno +1 555 0100 https://b.example\nYour code\n${code}\nDigest\nabab1212`],
     ['in a page that was saved', `<p class="mono">${code.toUpperCase()}</p><p>Nothing here is secret</p>`],
-    ['with hard spaces', `\u00A0${code.slice(0, 20)}\u202F${code.slice(20)}\u3000`],
+    ['with no-break spaces', `\u00A0${code.slice(0, 20)}\u202F${code.slice(20)}\u3000`],
   ])('is read %s', (_, text) => {
     expect(parseInvite(text)).toEqual(invite);
   });
 
-  it('may have parts that this version does not know, anywhere and repeated', () => {
+  it('may contain unknown fields, in any position and repeated', () => {
     const unknown = { tag: 200, value: bytes(255, 9) };
     const empty = { tag: 8, value: bytes(0, 0) };
     const parts = [unknown, ...required.toReversed(), empty, unknown];
@@ -104,7 +104,7 @@ describe('when a code is whole', () => {
 });
 
 describe('when a code is damaged', () => {
-  it('throws INVITE_TRUNCATED for every beginning of it', () => {
+  it('throws INVITE_TRUNCATED for every proper prefix', () => {
     for (let length = 3; length < code.length; length += 1) {
       expect(() => parseInvite(code.slice(0, length))).toThrow(withCode('INVITE_TRUNCATED'));
     }
@@ -161,13 +161,13 @@ describe('when something else is pasted', () => {
     expect(() => parseInvite(text)).toThrow(withCode(expected));
   });
 
-  it('repeats nothing of it, which may be secret', () => {
+  it('does not quote the input, which may be secret, in the error message', () => {
     expect(() => parseInvite(phrase)).toThrow(
       expect.objectContaining({ message: expect.not.stringContaining('legal') }),
     );
   });
 
-  it('says of a damaged code within a message what is wrong with it', () => {
+  it('reports truncation or alteration of a code embedded in a message', () => {
     expect(() => parseInvite(`See: ${code.slice(0, 60)}`)).toThrow(withCode('INVITE_TRUNCATED'));
     expect(() => parseInvite(`See: ${code.slice(0, 60)}b${code.slice(61)} bye`)).toThrow(withCode('INVITE_ALTERED'));
   });
@@ -193,7 +193,7 @@ const anyInvite: fc.Arbitrary<Invite> = fc
   .filter((drawn) => drawn.guardianUrls.every((url) => url.length <= INVITE_LIMITS.urlBytes));
 
 describe('properties of invite codes', () => {
-  it('give back every invite, in either case', () => {
+  it('round-trip every invite, in lower and upper case', () => {
     fc.assert(
       fc.property(anyInvite, (drawn) => {
         const text = encodeInvite(drawn);
@@ -204,7 +204,7 @@ describe('properties of invite codes', () => {
     );
   });
 
-  it('never come apart: up to four wrong characters and any cut are found', () => {
+  it('detect up to four altered characters', () => {
     const wrong = fc.array(fc.tuple(fc.nat(), fc.nat({ max: 30 })), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(anyInvite, wrong, (drawn, changes) => {
@@ -223,7 +223,7 @@ describe('properties of invite codes', () => {
     );
   });
 
-  it('answer every text with an invite or a coded refusal', () => {
+  it('parse any text to an invite or an INVITE_ error', () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.uint8Array({ maxLength: 200 }).map((raw) => encodeBech32m('wk', raw)),
@@ -240,7 +240,7 @@ describe('properties of invite codes', () => {
     );
   });
 
-  it('carry numbers most significant byte first', () => {
+  it('encode integers as big-endian', () => {
     expect(encodeHex(encodeUint(0x0102_0304_0506, 8))).toBe('0000010203040506');
   });
 });

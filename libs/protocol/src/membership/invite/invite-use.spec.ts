@@ -11,13 +11,13 @@ const OWNER = filled(2);
 describe('when an enrolment token is used', () => {
   beforeAll(cryptoReady);
 
-  it('proves the token for one owner key in one federation', () => {
+  it('proves possession of the token, without revealing it, for one owner key and federation', () => {
     const use = inviteUse.parse(signInviteUse(TOKEN, FEDERATION, OWNER));
     expect(verifyInviteUse(use, FEDERATION, OWNER)).toBe(encodeBase64url(inviteKeyOf(TOKEN).publicKey));
     expect(JSON.stringify(use)).not.toContain(encodeBase64url(TOKEN));
   });
 
-  it('is frozen', () => {
+  it('matches the frozen vector', () => {
     expect(signInviteUse(TOKEN, FEDERATION, OWNER)).toMatchInlineSnapshot(`
      {
        "tokenKey": "q82QxeWkxaHvg-7gc25c9D8ZMD4nOt809JtimnnrvlA",

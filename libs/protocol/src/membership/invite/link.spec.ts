@@ -11,7 +11,7 @@ const PORTAL = 'https://guardian.example/wardkeep';
 const code = encodeInvite(invite);
 const CLAIM = `${'A'.repeat(42)}E`;
 
-/** What a telephone reads of a QR code whose squares are four of its pixels wide. */
+/** Encodes text as a QR code at four pixels per module, and decodes it again. */
 function scan(text: string): string {
   const rows = encodeQR(text, 'raw', { ecc: 'low', border: 4, scale: 4 });
   const data = Uint8Array.from(
@@ -27,13 +27,13 @@ describe('when a link is made', () => {
     expect(`${link.origin}${link.pathname}${link.search}`).toBe(`${PORTAL}/`);
   });
 
-  it.each([undefined, 'http://127.0.0.1:4001'])('is none for %s', (portalUrl) => {
+  it.each([undefined, 'http://127.0.0.1:4001'])('is null for the portal URL %s', (portalUrl) => {
     expect([codeLink(portalUrl, code), inviteLink(portalUrl, code)]).toEqual([null, null]);
   });
 
-  it('is read by a camera', () => expect(scan(inviteLink(PORTAL, code) ?? '')).toBe(`${PORTAL}/#${code}`));
+  it('round-trips through a QR code', () => expect(scan(inviteLink(PORTAL, code) ?? '')).toBe(`${PORTAL}/#${code}`));
 
-  it('names fewer guardians than the code rather than be too fine for a camera', () => {
+  it('drops guardian URLs to keep the QR code scannable', () => {
     const guardianUrls = Array.from({ length: 50 }, (_, at) => `https://guardian-${at}.federation.example.org`);
     const link = inviteLink(PORTAL, encodeInvite({ ...invite, guardianUrls })) ?? '';
     expect(link.length).toBeLessThanOrEqual(800);
@@ -51,9 +51,9 @@ describe('when a link is read', () => {
     ['path', `https://evil.example/${other}#${code}`],
     ['query', `https://evil.example/?invite=${other}#${code}`],
     ['user', `https://${other}@evil.example/#${code}`],
-  ])('takes nothing from its %s', (_, link) => expect(parseInvite(link)).toEqual(invite));
+  ])('ignores a code in its %s', (_, link) => expect(parseInvite(link)).toEqual(invite));
 
-  it('finds the code whatever the rest is', () => {
+  it('finds the code in the fragment for any host, path and query', () => {
     const host = fc.domain();
     const rest = fc.webPath();
     const query = fc.webQueryParameters();
@@ -70,7 +70,7 @@ describe('when a link is read', () => {
 describe('when the code of a claim is read', () => {
   const claim = encodeClaimCode(CLAIM);
 
-  it('gives back every id, with garbage around it', () => {
+  it('round-trips every claim id, even with garbage around the code', () => {
     const around = fc
       .string({ unit: 'binary', maxLength: 50 })
       .filter((text) => !/wc1|#/i.test(text.normalize('NFKC')));
@@ -83,11 +83,11 @@ describe('when the code of a claim is read', () => {
   });
 
   it.each([
-    ['nothing', ''],
+    ['an empty string', ''],
     ['an invite', code],
     ['half a code', claim.slice(0, 40)],
-    ['a mistyped one', `${claim.slice(0, 20)}${claim[20] === 'q' ? 'p' : 'q'}${claim.slice(21)}`],
-    ['a book', `${'lorem ipsum '.repeat(400)}${claim}`],
+    ['a mistyped code', `${claim.slice(0, 20)}${claim[20] === 'q' ? 'p' : 'q'}${claim.slice(21)}`],
+    ['overlong input', `${'lorem ipsum '.repeat(400)}${claim}`],
     ['a shorter id', encodeClaimCode(CLAIM.slice(0, 40))],
   ])('is null for %s', (_, text) => expect(findClaimCode(text)).toBeNull());
 

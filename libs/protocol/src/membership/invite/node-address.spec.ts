@@ -50,13 +50,16 @@ describe('when the address of a guardian is typed', () => {
 
   const link = `https://g3.example/#wk1${'q'.repeat(30)}`;
 
-  it('takes a seed phrase with full stops for none, which a look-up would tell to name servers', () => {
+  it('does not treat a dotted seed phrase as an address, which a DNS lookup would leak', () => {
     const words = 'legal winner thank year wave sausage worth useful legal winner thank yellow'.split(' ');
     for (const separator of ['. ', '.', ' . ', '-']) expect(looksLikeAddress(words.join(separator))).toBe(false);
     expect(looksLikeAddress('https://node-of-anna.at.home.guardians.example')).toBe(true);
   });
 
-  it.each(['hello', 'legal winner thank year', 'ada@g3.example', 'wk1qqqq', link, ''])('takes %j for none', (text) => {
-    expect(looksLikeAddress(text)).toBe(false);
-  });
+  it.each(['hello', 'legal winner thank year', 'ada@g3.example', 'wk1qqqq', link, ''])(
+    'does not treat %j as an address',
+    (text) => {
+      expect(looksLikeAddress(text)).toBe(false);
+    },
+  );
 });

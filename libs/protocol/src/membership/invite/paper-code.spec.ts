@@ -31,7 +31,7 @@ describe('when a paper code is parsed', () => {
     ['upper case', code.toUpperCase()],
     ['lines copied from a PDF', `Type this code:\n${code.replace(/.{70}/g, '$&\n')}\nPage 1 of 1`],
     ['a link to a host that resembles a code', `https://wk1qqqqqqqqqqqqqqqqqqqqqqqq.example/#/letter/${code}`],
-  ])('reads it from %s, as does every reader of invites', (_, text) => {
+  ])('reads it from %s, as parseInvite also does', (_, text) => {
     expect(parsePaperCode(text)).toEqual(letter);
     expect(parseInvite(text)).toEqual(invite);
     expect(looksLikeAddress(text)).toBe(false);
@@ -65,7 +65,7 @@ describe('when a paper code is parsed', () => {
     expect(() => parsePaperCode(scanned.slice(0, -30))).toThrow(withCode('INVITE_TRUNCATED'));
   });
 
-  it('returns every name that was encoded', () => {
+  it('round-trips any valid names', () => {
     const name = fc
       .string({ unit: 'grapheme', maxLength: 100, size: 'max' })
       .filter((text) => text.length <= 200 && !/[\p{Cc}\u2028-\u202E\u2066-\u2069]/u.test(text));
@@ -96,7 +96,7 @@ describe('when a paper code is parsed', () => {
     expect(outcomes).toEqual(new Set(['null', 'letter', 'INVITE_MALFORMED']));
   });
 
-  it('never returns other names for a code with a changed character', () => {
+  it('throws for any single altered character', () => {
     const at = fc.integer({ min: 3, max: code.length - 1 });
     fc.assert(
       fc.property(at, fc.constantFrom(...'qpzry9x8b1ñ'), (place, character) => {

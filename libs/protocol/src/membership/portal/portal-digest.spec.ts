@@ -7,10 +7,10 @@ const file = (path: string, content = path): PortalFile => ({
   sha256: createHash('sha256').update(content).digest('hex'),
 });
 
-describe('when copies of the portal are compared', () => {
+describe('portalDigest', () => {
   const files = [file('index.html'), file('assets/b.js'), file('assets/B.js'), file('assets-more.css')];
 
-  it('gives what sha256sum gives over the sorted list, whatever the order', () => {
+  it('matches sha256sum over the sorted file list, regardless of input order', () => {
     const lines = [...files]
       .sort((a, b) => Buffer.compare(Buffer.from(a.path), Buffer.from(b.path)))
       .map(({ path, sha256 }) => `${sha256}  ${path}\n`);
@@ -19,13 +19,13 @@ describe('when copies of the portal are compared', () => {
     expect(portalDigest([...files].reverse())).toBe(expected);
   });
 
-  it('is frozen', () => {
+  it('matches the frozen vector', () => {
     expect(portalDigest([file('index.html', 'a'), file('assets/app.js', 'b')])).toBe(
       'c2cc2c3fa21b7a466c1ec9e75f9da84fa9568d3758321c3aabeb3030ee11870b',
     );
   });
 
-  it('differs when one byte, one name or one file does', () => {
+  it('changes when a file is altered, renamed or removed', () => {
     const [first, ...rest] = files as [PortalFile, ...PortalFile[]];
     const digests = [files, rest, [file('index.html', 'other'), ...rest], [{ ...first, path: 'indey.html' }, ...rest]];
     expect(new Set(digests.map(portalDigest)).size).toBe(digests.length);
@@ -34,7 +34,7 @@ describe('when copies of the portal are compared', () => {
   it.each([
     ['no file', []],
     ['a file named twice', [file('a.js'), file('a.js', 'other')]],
-    ['a way out of the folder', [file('../a.js')]],
+    ['path traversal', [file('../a.js')]],
     ['an absolute path', [file('/a.js')]],
     ['a hidden file', [file('assets/.a.js')]],
     ['a line break', [file('a\nb.js')]],

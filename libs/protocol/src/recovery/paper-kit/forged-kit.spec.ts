@@ -8,7 +8,7 @@ import { encodeSetParameters, ID_BYTES, MAX_UNPACKED_BYTES, pipeBytes } from './
 
 const NOT_A_SHEET = { name: 'KitError', code: 'KIT_NOT_A_SHEET' };
 
-/** Two consistent sheets around any bytes in the place of a compressed kit. */
+/** Two valid sheets that hold arbitrary bytes instead of a compressed kit. */
 async function sheetsAround(packed: Uint8Array): Promise<KitRead> {
   const key = systemRng.bytes(32);
   const { length } = sealAead(key, packed, new Uint8Array(), systemRng);
@@ -26,16 +26,16 @@ async function sheetsAround(packed: Uint8Array): Promise<KitRead> {
 }
 
 describe('when sheets are forged with correct checksums', () => {
-  it('refuses content that is not compressed', async () => {
+  it('rejects content that is not compressed', async () => {
     await expect(openKit(await sheetsAround(Uint8Array.of(0xff, 0xff)))).rejects.toMatchObject(NOT_A_SHEET);
   });
 
-  it('stops expanding content at a bound', async () => {
+  it('rejects a decompression bomb', async () => {
     const bomb = await pipeBytes(new Uint8Array(MAX_UNPACKED_BYTES + 1), new CompressionStream('deflate-raw'), 8192);
     await expect(openKit(await sheetsAround(bomb!))).rejects.toMatchObject(NOT_A_SHEET);
   });
 
-  it('accepts only a threshold and a number that a set can have', () => {
+  it('accepts only a valid threshold, sheet count and sheet number', () => {
     const outcomes = fc
       .sample(fc.tuple(fc.nat(18), fc.nat(18), fc.nat(18)), { seed: 1, numRuns: 200 })
       .map((numbers) => {

@@ -8,10 +8,10 @@ import { MAX_SHEETS, OWN_LINES, splitKit, type KitSheet } from './split-kit.js';
 const LETTERS = 'Q P Z R Y 9 X 8 G F 2 T V D W 0 S 3 J N 5 4 K H C E 6 M U A 7 L'.split(' ');
 const RUNS = { numRuns: 40 };
 const typed = ({ lines }: KitSheet, from = 0, to = lines.length): string => lines.slice(from, to).join('\n');
-const filmed = (sheets: readonly KitSheet[]): KitRead =>
+const scanned = (sheets: readonly KitSheet[]): KitRead =>
   sheets.flatMap(({ codes }) => codes).reduce<KitRead | null>(readKitCode, null) as KitRead;
 
-/** Alters a sheet's part of the key as somebody does who also puts its checksums right. */
+/** Alters a sheet's key share, like a forger who also fixes the checksums. */
 const forge = (read: KitRead, sheet: number): KitRead => {
   const part = read.parts.get(sheet)!.slice();
   part.set(systemRng.bytes(part.length - 1));
@@ -39,25 +39,25 @@ const splits = fc
   });
 
 describe('when a kit is split', () => {
-  it('comes back byte for byte from any sheets that are enough, and from no fewer', async () => {
+  it('is recovered byte for byte from any threshold of sheets, and not from fewer', async () => {
     const holds = fc.asyncProperty(splits, async ({ kit, count, needed, enough, tooFew }) => {
       const sheets = await splitKit(kit, needed, count, systemRng);
       const pick = (places: readonly number[]) => places.map((at) => sheets[at]!);
-      expect(await openKit(filmed(pick(enough)))).toEqual({ kit: new Uint8Array(kit), altered: [] });
+      expect(await openKit(scanned(pick(enough)))).toEqual({ kit: new Uint8Array(kit), altered: [] });
       const names = tooFew.map((at) => at + 1).toSorted((a, b) => a - b);
-      await expect(openKit(filmed(pick(tooFew)))).rejects.toThrow(`got ${names.join(', ')}`);
+      await expect(openKit(scanned(pick(tooFew)))).rejects.toThrow(`got ${names.join(', ')}`);
     });
     await fc.assert(holds, RUNS);
   });
 
-  it('takes no sheet of another split of the same kit, and names it', async () => {
+  it('rejects a sheet from another split of the same kit, and names that sheet', async () => {
     const holds = fc.asyncProperty(splits, async ({ kit, count, needed, enough }) => {
       const [sheets, others] = [
         await splitKit(kit, needed, count, systemRng),
         await splitKit(kit, needed, count, systemRng),
       ];
       const [odd = 0, ...rest] = enough;
-      const read = filmed(rest.map((at) => sheets[at]!));
+      const read = scanned(rest.map((at) => sheets[at]!));
       const other = others[odd]!;
       for (const take of [() => readKitCode(read, other.codes[0]!), () => readKitLines(read, typed(other))]) {
         expect(take).toThrow(`sheet ${String(odd + 1)} belongs to another set, “${other.words.join(' ')}”`);
@@ -71,11 +71,11 @@ describe('when a kit is split', () => {
     [4, 3],
     [2, MAX_SHEETS + 1],
     [2.5, 3],
-  ])('throws KIT_SHEETS_INVALID for %s of %s', async (needed, count) => {
+  ])('throws KIT_SHEETS_INVALID for a threshold of %s with %s sheets', async (needed, count) => {
     await expect(splitKit(utf8('kit'), needed, count, systemRng)).rejects.toMatchObject({ code: 'KIT_SHEETS_INVALID' });
   });
 
-  it('throws KIT_TOO_LARGE for what nobody prints', async () => {
+  it('throws KIT_TOO_LARGE for a kit above the size limit', async () => {
     await expect(splitKit(systemRng.bytes(9000), 2, 3, systemRng)).rejects.toMatchObject({ code: 'KIT_TOO_LARGE' });
   });
 });
@@ -90,14 +90,14 @@ describe('when sheets are typed', () => {
     [first, second] = sheets as [KitSheet, KitSheet];
   });
 
-  it('needs only three lines of the second', async () => {
+  it('needs only the first three lines of the second sheet', async () => {
     const { read, wrongLine, sheet } = readKitLines(null, typed(first));
     expect([wrongLine, sheet, missingLine(read!), linesOnSheet(read!)]).toEqual([null, 1, null, first.lines.length]);
     const both = readKitLines(read, typed(second, 0, OWN_LINES));
     expect((await openKit(both.read!)).kit).toEqual(kit);
   });
 
-  it('forgives case, gaps, the number of a line, and letters that are not in the alphabet', () => {
+  it('tolerates case, separators, line numbers and look-alike characters', () => {
     const lines = first.lines.map((line, at) => {
       const groups = line.replaceAll('0', 'O').match(/.{1,4}/g)!;
       return ` ${String(at + 1)}. ${groups
@@ -108,7 +108,7 @@ describe('when sheets are typed', () => {
     expect(readKitLines(null, lines.join('\n\n'))).toMatchObject({ wrongLine: null, sheet: 1 });
   });
 
-  it('names the line in which any character is wrong, and keeps what stands before it', () => {
+  it('reports the line with a wrong character, and keeps the lines before it', () => {
     const place = fc.record({
       line: fc.nat(),
       at: fc.nat(),
@@ -128,20 +128,20 @@ describe('when sheets are typed', () => {
   });
 
   it.each([
-    ['two lines changed places', (lines: readonly string[]) => [...lines.slice(0, 4), lines[5]!, lines[4]!], 5],
+    ['two lines are swapped', (lines: readonly string[]) => [...lines.slice(0, 4), lines[5]!, lines[4]!], 5],
     ['a line was left out', (lines: readonly string[]) => lines.toSpliced(6, 1), 7],
-    ['the second line is off another sheet', (lines: readonly string[]) => lines.with(1, second.lines[1]!), 2],
-    ['more was typed than there is', (lines: readonly string[]) => [...lines, lines[5]!], undefined],
-  ])('says where when %s', (_, change, line) => {
+    ['the second line is from another sheet', (lines: readonly string[]) => lines.with(1, second.lines[1]!), 2],
+    ['an extra line is typed', (lines: readonly string[]) => [...lines, lines[5]!], undefined],
+  ])('reports the wrong line when %s', (_, change, line) => {
     const { wrongLine } = readKitLines(null, change(first.lines).join('\n'));
     expect(wrongLine).toBe(line ?? first.lines.length + 1);
   });
 
-  it('knows nothing yet of an empty field', () => {
+  it('returns no result and no error for blank input', () => {
     expect(readKitLines(null, ' \n ')).toEqual({ read: null, wrongLine: null, sheet: null });
   });
 
-  it('throws KIT_LINES_MISSING while no sheet was typed to its end, and goes on from a code', async () => {
+  it('throws KIT_LINES_MISSING for incomplete sheets, and completes them from a scanned code', async () => {
     const { read } = readKitLines(null, typed(first, 0, 5));
     const both = readKitLines(read, typed(second, 0, OWN_LINES)).read!;
     await expect(openKit(both)).rejects.toMatchObject({ code: 'KIT_LINES_MISSING', at: { line: 6 } });
@@ -149,30 +149,30 @@ describe('when sheets are typed', () => {
   });
 
   it('throws KIT_ALTERED for sheets that somebody has forged', async () => {
-    const read = filmed([first, second]);
+    const read = scanned([first, second]);
     await expect(openKit(forge(read, 2))).rejects.toMatchObject({ code: 'KIT_ALTERED' });
     await expect(openKit({ ...read, needed: 1 })).rejects.toMatchObject({ code: 'KIT_ALTERED' });
   });
 
-  it('throws KIT_LINES_ALTERED for forged lines that all sheets have, until a whole sheet was read again', async () => {
-    const read = filmed([first, second]);
+  it('throws KIT_LINES_ALTERED for forged common lines, until a whole sheet is read again', async () => {
+    const read = scanned([first, second]);
     const forged = { ...read, common: new Map(read.common).set(4, new Uint8Array(16)) };
     await expect(openKit(forged)).rejects.toMatchObject({ code: 'KIT_LINES_ALTERED' });
     expect((await openKit(readKitLines(forged, typed(first)).read!)).kit).toEqual(kit);
   });
 
-  it('forgets lines that only a forged length has made room for', async () => {
-    const read = filmed([first, second]);
+  it('ignores extra lines left by a forged length', async () => {
+    const read = scanned([first, second]);
     const common = new Map(read.common).set(linesOnSheet(read) + 1, new Uint8Array(16));
     expect((await openKit({ ...read, common })).kit).toEqual(kit);
   });
 
-  it.each([1, 2, 3])('opens without sheet %i where that one is forged, and names it', async (sheet) => {
-    expect(await openKit(forge(filmed(sheets), sheet))).toEqual({ kit, altered: [sheet] });
+  it.each([1, 2, 3])('opens the kit when sheet %i is forged, and reports that sheet', async (sheet) => {
+    expect(await openKit(forge(scanned(sheets), sheet))).toEqual({ kit, altered: [sheet] });
   });
 
-  it('finds three forged ones among six, and gives up where no combination can fit', async () => {
-    const read = filmed(await splitKit(kit, 3, 6, systemRng));
+  it('identifies three forged sheets of six, and throws KIT_ALTERED for four', async () => {
+    const read = scanned(await splitKit(kit, 3, 6, systemRng));
     expect(await openKit([1, 2, 3].reduce(forge, read))).toEqual({ kit, altered: [1, 2, 3] });
     await expect(openKit([1, 2, 3, 4].reduce(forge, read))).rejects.toMatchObject({ code: 'KIT_ALTERED' });
   });
@@ -182,7 +182,7 @@ describe('when sheets are typed', () => {
   });
 });
 
-describe('when a kit has come back', () => {
+describe('paper kit encoding', () => {
   const kit = {
     federation: 'Valley',
     invite: 'wk1abc',
@@ -190,7 +190,7 @@ describe('when a kit has come back', () => {
     note: 'Märgit',
   };
 
-  it('says what it said', () => {
+  it('round-trips a kit', () => {
     expect(parsePaperKit(encodePaperKit(kit))).toEqual(kit);
   });
 

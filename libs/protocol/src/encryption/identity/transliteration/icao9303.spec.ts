@@ -28,11 +28,11 @@ describe('ICAO Doc 9303-3 section 6.A (Latin)', () => {
     expect(lettersOf(character(unicode))).toBe(first);
   });
 
-  it('has a second spelling that the document allows for every letter for which it leaves a choice', () => {
+  it('has a permitted second spelling for every letter with alternative transliterations', () => {
     const choices = rows.filter(([, printed]) => printed.length > 1);
     expect(choices).toHaveLength(5);
     for (const [unicode, [, ...others]] of choices) expect(others).toContain(SECOND_SPELLINGS.get(character(unicode)));
-    // Printed in two ways though the document has one.
+    // Passports print these in two ways, although ICAO 9303 lists only one.
     const added = [...SECOND_SPELLINGS.keys()].filter(
       (letter) => !choices.some(([unicode]) => character(unicode) === letter),
     );
@@ -53,11 +53,11 @@ describe('ICAO Doc 9303-3 section 6.A (Latin)', () => {
     ['Ṏ', 'O'],
     ['Ǖ', 'UE'],
     ['Ș', 'S'],
-  ])('reads %s, which has no row, by the letter it is built on', (letter, expected) => {
+  ])('transliterates %s, which is not in the table, by its base letter', (letter, expected) => {
     expect(lettersOf(letter)).toBe(expected);
   });
 
-  it.each(['Ə', 'Ɓ', 'Ƿ'])('refuses %s, which has no row and no base letter', (letter) => {
+  it.each(['Ə', 'Ɓ', 'Ƿ'])('rejects %s, which is not in the table and has no base letter', (letter) => {
     expect(() => lettersOf(letter)).toThrow(expect.objectContaining({ code: 'SCRIPT_NOT_SUPPORTED' }));
   });
 });
@@ -92,7 +92,7 @@ describe('ICAO Doc 9303-3 section 6.B (Cyrillic)', () => {
     expect(lettersOf('ЃА')).toBe('GA');
   });
 
-  it.each(['Қ', 'Ө', 'Ә', 'Ң', 'Ӏ'])('refuses %s, which has no row', (letter) => {
+  it.each(['Қ', 'Ө', 'Ә', 'Ң', 'Ӏ'])('rejects %s, which is not in the table', (letter) => {
     expect(() => lettersOf(letter)).toThrow(expect.objectContaining({ code: 'SCRIPT_NOT_SUPPORTED' }));
   });
 });
@@ -101,7 +101,7 @@ describe('ICAO Doc 9303-3 section 6.C (Arabic)', () => {
   const { rows, appendixB } = readVector('arabic') as { rows: [string, string][]; appendixB: [string, string][] };
   const ordinary = rows.filter(([unicode]) => unicode !== '0629' && unicode !== '0651');
 
-  it.each([...ordinary, ...appendixB])('gives U+%s as %s', (unicode, printed) => {
+  it.each([...ordinary, ...appendixB])('transliterates U+%s as %s', (unicode, printed) => {
     expect(lettersOf(`\u0628${character(unicode)}\u0628`)).toBe(`B${printed === '-' ? '' : printed}B`);
   });
 
