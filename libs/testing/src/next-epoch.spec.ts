@@ -78,8 +78,8 @@ async function requireHeld({ membership }: TestFederation, { manifest, epochPart
   expect(encodeBase64url(sha256(combined))).toBe(manifest.body.encryptedKeyDigests.recovery);
 }
 
-describe('when a test leads a federation into its next epoch', () => {
-  it('is a chain that anybody can verify, with other members and thresholds, the same for the same seed', () => {
+describe('when a test advances a federation to its next epoch', () => {
+  it('builds a verifiable chain with new members and thresholds, deterministic for a seed', () => {
     const moved = movedFederation(federation);
     expect([indexesOf(moved), moved.config.epoch, moved.config.size.recoverThreshold]).toEqual([
       [1, 3, 4, 5, 6, 7],
@@ -93,14 +93,14 @@ describe('when a test leads a federation into its next epoch', () => {
     expect(nextEpoch(federation, { seed: 'other' }).config.id).not.toBe(nextEpoch(federation).config.id);
   });
 
-  it('goes on to later epochs, and leaves numbers out', () => {
+  it('advances to later epochs, and can skip epoch numbers', () => {
     const third = nextEpoch(movedFederation(federation), { epoch: 5, joining: 1, leaving: [7] });
     const read = verifyMembership(toMembershipRecord(third.membership));
     expect(read.chain.map(({ config }) => config.epoch)).toEqual([1, 2, 5]);
     expect(indexesOf(third)).toEqual([1, 3, 4, 5, 6, 8]);
   });
 
-  it('signs as its guardians of either epoch, each with keys of its own', () => {
+  it("signs as a guardian of either epoch, with that epoch's key", () => {
     const moved = movedFederation(federation);
     const { membership } = moved;
     const sign = (by: TestFederation) =>
@@ -111,7 +111,7 @@ describe('when a test leads a federation into its next epoch', () => {
     expect(() => verifyGuardianStatement(sign(mixed), 'currency', membership)).toThrowCode('WRONG_SIGNER');
   });
 
-  it('takes no fewer signatures than it made: q old ones and all new ones', () => {
+  it('signs the config with the minimum: q old guardians and all new ones', () => {
     const { config } = agreeConfig(federation, { leaving: [2], joining: 2 });
     const without = (key: string): string => {
       const { body, signatures } = JSON.parse(config.statement.text) as { body: object; signatures: { key: string }[] };
@@ -124,7 +124,7 @@ describe('when a test leads a federation into its next epoch', () => {
     expect(() => verifySuccessorConfig(without(joiner), membership)).toThrowCode('SIGNATURE_MISSING');
   });
 
-  it('is current by q votes and no fewer', () => {
+  it('builds a commit certificate with exactly q votes', () => {
     const { certificate, config } = movedFederation(federation).membership.chain[1]!;
     const { membership } = federation;
     expect(certificate!.proof).toHaveLength(3);
@@ -133,8 +133,8 @@ describe('when a test leads a federation into its next epoch', () => {
   });
 });
 
-describe('when backups go along into the next epoch', () => {
-  it('gives every new guardian parts that fit the certified epoch part, and old and new shards give the same key', async () => {
+describe('when a test reshares backups into the next epoch', () => {
+  it('gives every new guardian shares that match the certified epoch part and the same key', async () => {
     const before = [
       await enrolWith(federation, 'one'),
       await enrolWith(federation, 'two'),
@@ -148,7 +148,7 @@ describe('when backups go along into the next epoch', () => {
     for (const backup of third.backups) await requireHeld(third.federation, backup);
   });
 
-  it('proves a part by the root of that certificate only', async () => {
+  it("makes epoch parts that verify only against that reshare's certificate", async () => {
     const held = await enrolWith(federation, 'one');
     const { federation: moved, backups } = await reshare(federation, [held]);
     const [{ manifest, epochPart }] = backups as [HeldBackup];
@@ -159,7 +159,7 @@ describe('when backups go along into the next epoch', () => {
   });
 });
 
-describe('when a guardian goes on as a later generation', () => {
+describe('when a test restores a guardian as a later generation', () => {
   const restored = nextGeneration(federation, 4);
 
   it('signs with the new key, and the old one no longer counts', () => {
@@ -176,13 +176,13 @@ describe('when a guardian goes on as a later generation', () => {
     expect(verifyMembership(toMembershipRecord(membership)).generationOf(1, 4)).toBe(2);
   });
 
-  it('is acknowledged by the others that a test names, whether or not they are enough', () => {
+  it('collects acknowledgements from exactly the given guardians, even if they are too few', () => {
     const { acknowledgements } = claimGeneration(federation, 4, { acknowledgedBy: [1, 2] });
     expect(acknowledgements.map(({ body }) => body.signer.index)).toEqual([1, 2]);
     expect(() => nextGeneration(federation, 4, { acknowledgedBy: [1, 2] })).toThrowCode('QUORUM_NOT_REACHED');
   });
 
-  it('takes part in the next epoch by its new key', () => {
+  it('takes part in the next epoch with its new key', () => {
     const moved = nextEpoch(nextGeneration(federation, 1));
     const read = verifyMembership(toMembershipRecord(moved.membership));
     expect([read.current.epoch, read.instances.length, read.generationOf(2, 1)]).toEqual([2, 1, 1]);
@@ -190,7 +190,7 @@ describe('when a guardian goes on as a later generation', () => {
 });
 
 describe('when guardians change the terms', () => {
-  it('has name and policies of the highest number, read back by anybody', () => {
+  it('gives a verifiable membership with the name and policies of the highest number', () => {
     const first = withTerms(federation, { name: 'Harbour mint' });
     const second = withTerms(first, { number: 2, policies: { payloadBytes: 4096 } });
     const { name, policies } = verifyMembership(toMembershipRecord(second.membership));

@@ -41,7 +41,7 @@ describe('when a test builds a federation', () => {
     expect(verifyGuardianStatement(text, 'currency', federation.membership, { index: 2 }).body.generation).toBe(1);
   });
 
-  it.each(EPOCHS)('has a sample of every type of statement that parses back to itself, in %s', (_name, build) => {
+  it.each(EPOCHS)('has a round-tripping sample of every statement type, in %s', (_name, build) => {
     const samples = sampleStatements(build());
     expect(Object.keys(samples).sort()).toEqual(Object.keys(STATEMENT_SCHEMAS).sort());
     for (const sample of Object.values(samples)) expect(parseEnvelope(sample.text).id).toBe(sample.id);
@@ -49,7 +49,7 @@ describe('when a test builds a federation', () => {
 });
 
 describe('when randomness is seeded', () => {
-  it('repeats, whatever the sizes of the draws', () => {
+  it('gives the same byte stream regardless of the sizes of the draws', () => {
     const [a, b] = [seededRng('x'), seededRng('x')];
     expect([...a.bytes(100)]).toEqual([...b.bytes(30), ...b.bytes(70)]);
   });
@@ -67,17 +67,17 @@ describe('when a fake clock is driven', () => {
   });
 });
 
-describe('when faults are put in front of a transport', () => {
+describe('when faults are injected into a transport', () => {
   const nodes = () =>
     scriptedTransport([['https://a.example', { federation: () => ({ n: Math.random(), text: 'AAAA' }) }]]);
 
-  it('drops the first, then lets through', async () => {
+  it('drops the first request and passes the next', async () => {
     const faulty = withFaults(nodes(), drop('a.example', 1));
     await expect(faulty.send(request())).rejects.toThrow('dropped');
     await expect(faulty.send(request())).resolves.toMatchObject({ status: 200 });
   });
 
-  it('flips one character, replays the first answer, delays', async () => {
+  it('flips one character of a delayed response, and replays the first response', async () => {
     const clock = new FakeClock();
     const faulty = withFaults(
       nodes(),
@@ -90,7 +90,7 @@ describe('when faults are put in front of a transport', () => {
     expect(await faulty.send(request())).toBe(first);
   });
 
-  it('answers problems as nodes do', async () => {
+  it('returns problem details with the status and code, as a node does', async () => {
     const transport = scriptedTransport([
       ['https://a.example', { federation: () => problem(409, 'ATTEMPT_TAKEN', { ticket: 'x' }) }],
     ]);
