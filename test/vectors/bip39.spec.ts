@@ -47,7 +47,7 @@ describe('BIP-39, its English vectors of 128 bits', () => {
       24,
       'hamster diagram private dutch cause delay private meat slide toddler razor book happy fancy gospel tennis maple dilemma loan word shrug inflict delay length',
     ],
-  ])('knows a mnemonic of %d words', (count, mnemonic) => {
+  ])('recognises a mnemonic of %d words', (count, mnemonic) => {
     expect(mnemonic.split(' ')).toHaveLength(count);
     expect(ENGLISH_MNEMONICS.isMnemonic(mnemonic.split(' '))).toBe(true);
   });

@@ -25,7 +25,7 @@ import {
 const counting: Rng = { bytes: (length) => Uint8Array.from({ length }, (_, i) => i + 1) };
 
 /** Formats of our own. Frozen: what is stored or signed must be read for ever. */
-describe('formats of this package', () => {
+describe('frozen formats of the crypto package', () => {
   beforeAll(cryptoReady);
 
   it('Schnorr proof', () => {
@@ -39,7 +39,7 @@ describe('formats of this package', () => {
     expect(verifyScalarProof(multiplyBase(scalarFromNumber(1)), utf8('context'), proof)).toBe(false);
   });
 
-  it('0102030405060708090a0b0c0d0e0f101112131415161718a4101c341db9b3ba905e665d26772dac09075d1471a5ed9fb3', () => {
+  it('AEAD ciphertext', () => {
     const key = sha256(utf8('key'));
     const sealed = sealAead(key, utf8('plaintext'), utf8('aad'), counting);
     expect(encodeHex(sealed)).toBe(

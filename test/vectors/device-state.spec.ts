@@ -32,12 +32,12 @@ const imported = async (text: string, passphrase?: string): Promise<DeviceStore>
 
 /** A device state that an earlier version has stored or exported must be readable for ever. */
 describe('when a device state of version 1 is read', () => {
-  it('opens what was stored', async () => {
+  it('reads the stored state', async () => {
     const state = await readState({ store: memoryStore(vector.stored) });
     expect([state.federations.length, state.owners.length]).toEqual([1, 1]);
   });
 
-  it('knows the guardians of epoch 2, by their chain, generations and terms', async () => {
+  it('restores the guardians of epoch 2, with their chain, generations and terms', async () => {
     const { membership, urls } = await openFederation(clientContext({ store: memoryStore(vector.stored) }));
     expect(membership.chain.map(({ config }) => config.epoch)).toEqual([1, 2]);
     expect(membership.current.guardians.map(({ index }) => index)).toEqual([1, 3, 4, 5]);

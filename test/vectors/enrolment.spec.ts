@@ -51,7 +51,7 @@ describe('when the frozen enrolment is read', () => {
   const partsOf = (name: 'oprfPart' | 'releasePart', indexes: number[]) =>
     combineParts(indexes.map((index) => ({ index, part: held(index)[name] })));
 
-  it('passes every check on every seat', () => {
+  it('verifies on every guardian', () => {
     expect(enrolments).toHaveLength(3);
   });
   it('derives the same keys', async () => {
@@ -91,7 +91,7 @@ describe('when the frozen enrolment is read', () => {
     expect(await openOwnPlan(enrolments[0]!.policy.body, bundle.planKey)).toEqual(vector.plan);
     expect(bundle.createdAt).toBe(vector.createdAt);
   });
-  it('finds the frozen proofs of holding good', () => {
+  it('verifies the frozen check-up proofs', () => {
     const { body } = parseEnvelopeOf(vector.health, 'health');
     const { federationId, nonce, backups } = body;
     const { manifestId, paths } = backups[0]!;

@@ -51,11 +51,11 @@ describe('when the frozen membership of two epochs is read', () => {
     ]);
   });
 
-  it('is written to the same record', () => {
+  it('encodes to the same record', () => {
     expect(toMembershipRecord(membership)).toEqual(vector.record);
   });
 
-  it('proves the epoch part of either epoch', () => {
+  it('verifies the epoch parts of both epochs', () => {
     const manifest = verifyManifest(vector.manifest, { federationId: vector.federationId });
     const [signed, certified] = [vector.epochPart, vector.certifiedPart].map((text) =>
       verifyEpochPart(text, manifest, membership),

@@ -22,9 +22,9 @@ const invite = {
 };
 
 describe.each(frozen.vectors)('when a paper code of version 1 is $note', ({ paper, code }) => {
-  it('is encoded as frozen', () => expect(encodePaperCode({ ...paper, invite })).toBe(code));
+  it('encodes to the frozen code', () => expect(encodePaperCode({ ...paper, invite })).toBe(code));
 
   it('is parsed', () => expect(parsePaperCode(code)).toEqual({ ...paper, invite }));
 
-  it('is an invite too', () => expect(parseInvite(code)).toEqual(invite));
+  it('also parses as an invite', () => expect(parseInvite(code)).toEqual(invite));
 });

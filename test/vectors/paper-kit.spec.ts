@@ -13,12 +13,12 @@ interface Vector {
 const { kit, sheets } = JSON.parse(readFileSync(join(ROOT, 'test/vectors/wardkeep/paper-kit.json'), 'utf8')) as Vector;
 
 /** What somebody has printed must be readable for ever. */
-describe('when sheets of version 1 are put together', () => {
+describe('when paper kit sheets of version 1 are combined', () => {
   it.each([
     [0, 1],
     [1, 2],
     [2, 0],
-  ])('gives the kit from sheets %i and %i, filmed and typed', async (filmed, typed) => {
+  ])('recovers the kit from scanned sheet %i and typed sheet %i', async (filmed, typed) => {
     const first = sheets[filmed]!.codes.reduce(readKitCode, null as never);
     const { read } = readKitLines(first, sheets[typed]!.lines.slice(0, 3).join('\n'));
     expect(read?.words).toEqual(sheets[0]!.words);

@@ -73,7 +73,7 @@ describe('RFC 6962 §2.1, reference tree', () => {
         'bc1a0643b12e4d2d7c77918f44e0f4f79a838b6cf9ec5b5c283e1f4d88599e6b',
       ],
     ],
-  ])('proves leaf %d in size %d', (index, size, path) => {
+  ])('matches the inclusion proof of leaf %d in a tree of size %d', (index, size, path) => {
     const proof = inclusionProof(leaves.slice(0, size), index);
     expect(proof.map((hash) => encodeHex(hash))).toEqual(path);
     expect(verifyInclusion(leaves[index] ?? new Uint8Array(0), index, size, proof, decodeHex(roots[size] ?? ''))).toBe(

@@ -72,7 +72,7 @@ describe('RFC 8785', () => {
     ['44b52d02c7e14af5', 'near 1e23'],
     ['41b3de4355555553', '333333333.3333332'],
     ['becbf647612f3696', '-0.0000033333333333333333'],
-  ])('refuses the number %s, %s: our deviation', (bits) => {
+  ])('rejects the number %s, %s: a declared deviation', (bits) => {
     expect(() => canonicalize(numberOf(bits))).toThrow(expect.objectContaining({ code: 'JSON_UNSUPPORTED' }));
   });
 });

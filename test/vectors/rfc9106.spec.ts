@@ -5,7 +5,7 @@ import { argon2idRaw as inBrowser } from '../../libs/crypto/src/argon2id/browser
 import { argon2idRaw as onNode } from '../../libs/crypto/src/argon2id/node.js';
 
 describe('RFC 9106 §5.3', () => {
-  it('is what the native library gives with a secret and associated data', async () => {
+  it('matches the native library with a secret and associated data', async () => {
     // Our own interface has neither, so this vector checks the library below it.
     const tag = await argon2.hash(Buffer.alloc(32, 1), {
       type: argon2.argon2id,

@@ -101,7 +101,7 @@ describe("RFC 9497 against noble's VOPRF with ristretto255-SHA512", () => {
   });
   const point = (hex: string) => parsePoint(decodeHex(hex));
 
-  it.each(runs)("is a client of noble's server for an input of $length bytes", (run) => {
+  it.each(runs)("interoperates with noble's server for an input of $length bytes", (run) => {
     const { alpha } = blind(run.input, run.blind);
     expect(encodeHex(alpha)).toBe(run.alpha);
     expect(verifyEvaluation(parsePoint(publicKey), alpha, point(run.beta), run.proof)).toBe(true);
@@ -109,7 +109,7 @@ describe("RFC 9497 against noble's VOPRF with ristretto255-SHA512", () => {
     expect(encodeHex(finalize(run.input, run.blind, point(run.beta)))).toBe(run.output);
   });
 
-  it.each(runs)("is a server of noble's client for an input of $length bytes", (run) => {
+  it.each(runs)("interoperates with noble's client for an input of $length bytes", (run) => {
     const [key, alpha] = [parseScalar(secretKey), point(run.alpha)];
     const { beta, proof } = evaluate(key, multiplyBase(key), alpha, systemRng);
     expect(encodeHex(voprf.finalize(run.input, run.blind.reveal(), beta, alpha, publicKey, proof))).toBe(run.output);
@@ -149,7 +149,7 @@ describeWithFixtures('RFC 9497 A.1.2, VOPRF with ristretto255-SHA512', () => {
     ({ suite, single } = readSuite());
   });
 
-  it('is that suite and mode', () => {
+  it('uses vectors of the expected suite, mode and key pair', () => {
     expect([suite.identifier, suite.mode, single.length]).toEqual(['ristretto255-SHA512', 1, 4]);
     expect(encodeHex(multiplyBase(parseScalar(decodeHex(suite.skSm))))).toBe(suite.pkSm);
   });
@@ -191,7 +191,7 @@ describeWithFixtures('RFC 9497 A.1.2, VOPRF with ristretto255-SHA512', () => {
     }
   }
 
-  it('draws the blind of the vector from its randomness', () => {
+  it("draws the vector's blind from the injected RNG", () => {
     const [vector] = single;
     if (vector === undefined) throw new Error('no vector');
     const drawn = blind(vector.input, scalarRng(encodeHex(vector.blind.reveal())));
@@ -202,7 +202,7 @@ describeWithFixtures('RFC 9497 A.1.2, VOPRF with ristretto255-SHA512', () => {
 
 for (const [threshold, indexes] of SHARINGS) {
   describeWithFixtures(`RFC 9497 through ${threshold} shares of skSm at ${JSON.stringify(indexes)}`, () => {
-    it('gives the same evaluation and output for every run of holders', () => {
+    it("matches the vectors' evaluation and output for every t consecutive shareholders", () => {
       const { suite, single } = readSuite();
       expectSameThroughShares(suite, single, threshold, indexes);
     });

@@ -31,8 +31,8 @@ async function* chunksOf(bytes: Uint8Array) {
 
 const FORMATS = Array.from({ length: SHARE_FILE_FORMAT }, (_, at) => at + 1);
 
-describe('share files that were made before', () => {
-  it.each(['share-file'])('open for ever: %s', async (name) => {
+describe('frozen share files of earlier releases', () => {
+  it.each(['share-file'])('still open: %s', async (name) => {
     const { passphrase, rootKeyByte, header, rows, file } = read(name) as Frozen;
     const opened = await openShareFile(chunksOf(Buffer.from(file, 'base64')), passphrase);
     expect(opened.header).toEqual(header);
@@ -43,7 +43,7 @@ describe('share files that were made before', () => {
     expect(found).toEqual(rows);
   });
 
-  it.each(FORMATS)('give back what was protected: format %d', async (format) => {
+  it.each(FORMATS)('still recover the backed-up secret: format %d', async (format) => {
     const { identity, memorable, seed, shares } = read(`share-files-of-format-${String(format)}`) as FrozenShares;
     const files = shares.map((file, at) => {
       return { name: String(at), file: chunksOf(gunzipSync(Buffer.from(file, 'base64'))), passphrase: null };

@@ -26,7 +26,7 @@ const files = readdirSync(FOLDER).filter((name) => name.endsWith('.json'));
 const vectors = files.flatMap((file) => JSON.parse(readFileSync(join(FOLDER, file), 'utf8')) as StatementVector[]);
 
 describe('the frozen statements', () => {
-  it('are of every type', () => {
+  it('cover every statement type', () => {
     const types = new Set(vectors.map(({ body }) => body.type));
     expect(Object.keys(STATEMENT_SCHEMAS).filter((type) => !types.has(type as StatementType))).toEqual([]);
   });
@@ -35,19 +35,19 @@ describe('the frozen statements', () => {
 describe.each(vectors)('frozen statement: $name', ({ seeds, body, id, envelope }) => {
   const keys = seeds.map((seed) => signingKeyPairFromSeed(decodeBase64url(seed)));
 
-  it('is signed to the same bytes', () => {
+  it('signs to the same bytes', () => {
     const signed = signStatement(body, ...keys);
     expect(signed.text).toBe(envelope);
     expect(signed.id).toBe(id);
   });
 
-  it('is read with the same id and good signatures', () => {
+  it('parses with the same id and valid signatures', () => {
     const parsed = parseEnvelope(envelope);
     expect(parsed.id).toBe(id);
     expect(parsed.signatures.map(({ key }) => isSignedBy(parsed, key))).toEqual(keys.map(() => true));
   });
 
-  it('has another id, and no good signature, when its time is one millisecond later', () => {
+  it('has a different id and no valid signature when issuedAt changes by one millisecond', () => {
     const parsed = parseEnvelope(envelope.replace(/"issuedAt":(\d+)/, (_, time) => `"issuedAt":${Number(time) + 1}`));
     expect(parsed.id).not.toBe(id);
     expect(parsed.signatures.some(({ key }) => isSignedBy(parsed, key))).toBe(false);

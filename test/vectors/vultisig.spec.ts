@@ -21,25 +21,28 @@ describe('when a generated .vult file is read', () => {
     ['GG20', 'Phone-1A2', 'Family savings-c0de-part1of3.vult'],
     ['GG20', 'Server-56789', 'Family savings-c0de-part3of3.vult'],
     ['DKLS', 'Zoë’s laptop-3B4', 'Family savings-c0de-share2of3.vult'],
-  ] as const)('knows vault, signers and file name of a %s share of %s', async (protocol, device, fileName) => {
+  ] as const)('reads the vault, signers and file name of a %s share of %s', async (protocol, device, fileName) => {
     expect(await read({ protocol, device })).toEqual({
       isEncrypted: false,
       vault: { ...GENERATED_VAULT, device, fileName, round: expect.any(String) },
     });
   });
 
-  it('tells the shares of one device apart after a reshare', async () => {
+  it("distinguishes one device's shares before and after a reshare", async () => {
     const [first, again, second] = await Promise.all([1, 1, 2].map((round) => read({ ...PHONE, round })));
     expect(again).toEqual(first);
     expect(second!.vault!.round).not.toBe(first!.vault!.round);
   });
 
-  it.each(['today', 'formerly'] as const)('opens the encryption of %s with its password only', async (since) => {
-    const file = lockedVaultFile(generatedVault(PHONE), 'correct horse', since);
-    expect(await readVaultShare(file, 'correct horse')).toEqual({ ...(await read(PHONE)), isEncrypted: true });
-    expect(await readVaultShare(file)).toEqual({ isEncrypted: true, vault: null });
-    await expect(readVaultShare(file, 'correct house')).rejects.toThrowCode('VAULT_PASSWORD_WRONG', 'InputError');
-  });
+  it.each(['today', 'formerly'] as const)(
+    'opens a file encrypted as Vultisig does (%s), only with its password',
+    async (since) => {
+      const file = lockedVaultFile(generatedVault(PHONE), 'correct horse', since);
+      expect(await readVaultShare(file, 'correct horse')).toEqual({ ...(await read(PHONE)), isEncrypted: true });
+      expect(await readVaultShare(file)).toEqual({ isEncrypted: true, vault: null });
+      await expect(readVaultShare(file, 'correct house')).rejects.toThrowCode('VAULT_PASSWORD_WRONG', 'InputError');
+    },
+  );
 
   it('throws VAULT_SHARE_DAMAGED for a truncated vault, and for a device that is not a signer', async () => {
     for (const vault of [generatedVault(PHONE).subarray(0, 5000), generatedVault({ ...PHONE, device: 'Tablet' })])
@@ -64,7 +67,7 @@ describeWithVultisigFiles('when a file of Vultisig is read', () => {
     ['GG20_2of2.vult', '0267db81', 'iPhone-EC4', 'Test private key vault-6f1d-part1of2.vult'],
     ['DKLS_1of2.vult', '0333e3d4', 'Server-06287', 'Test Fast Vault DKLS-8d9b-share1of2.vult'],
     ['DKLS_2of2.vult', '0333e3d4', 'Dorian’s Mac mini-ABC', 'Test Fast Vault DKLS-8d9b-share2of2.vult'],
-  ])('knows vault, device and signers of %s', async (name, id, device, fileName) => {
+  ])('reads the vault, device and signers of %s', async (name, id, device, fileName) => {
     const { isEncrypted, vault } = (await readVaultShare(vultisigFile(name)))!;
     expect([isEncrypted, vault?.id.slice(0, 8), vault?.device, vault?.fileName]).toEqual([false, id, device, fileName]);
     expect(vault?.signers).toHaveLength(2);
@@ -72,7 +75,7 @@ describeWithVultisigFiles('when a file of Vultisig is read', () => {
   });
 
   it.each(['today', 'formerly'] as const)(
-    'opens one with a password of %s, and says nothing of it without',
+    'opens a file encrypted as Vultisig does (%s), and reveals no vault without its password',
     async (since) => {
       const file = lockedVultisigFile('GG20_1of2.vult', 'correct horse', since);
       const open = await readVaultShare(vultisigFile('GG20_1of2.vult'));
@@ -82,7 +85,7 @@ describeWithVultisigFiles('when a file of Vultisig is read', () => {
     },
   );
 
-  it('passes over what is cut short and what is another file', async () => {
+  it('returns null for a truncated file and for other files', async () => {
     const file = vultisigFile('DKLS_1of2.vult');
     for (const other of [file.subarray(0, 9000), file.subarray(1), Buffer.from('CAESCg=='), new Uint8Array()]) {
       expect(await readVaultShare(other)).toBeNull();
