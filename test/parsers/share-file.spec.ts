@@ -79,7 +79,7 @@ describe('the share file parser gives the original content or a coded error', ()
     expect(outcomes).toEqual(expect.arrayContaining(['SHARE_FILE_TRUNCATED', 'read']));
   });
 
-  it('for a line without end, of which it reads a bounded part', async () => {
+  it('for an unterminated line, of which it reads a bounded amount', async () => {
     const mebibyte = new Uint8Array(1024 * 1024).fill(0x41);
     let sent = 0;
     async function* endless(): AsyncGenerator<Uint8Array> {

@@ -17,13 +17,13 @@ describe('when a median is taken', () => {
     expect(median(samples)).toBe(expected);
   });
 
-  it('leaves the samples in their order', () => {
+  it('does not reorder the samples', () => {
     const samples = [3, 1, 2];
     median(samples);
     expect(samples).toEqual([3, 1, 2]);
   });
 
-  it('refuses to make one up', () => {
+  it('throws RangeError for no samples', () => {
     expect(() => median([])).toThrow(RangeError);
   });
 });
@@ -36,7 +36,7 @@ describe('when a figure is judged', () => {
     [180.1, { atMost: 1.8 }, '≤ 1.8', false],
     [50, { atLeast: 0.5 }, '≥ 0.5', true],
     [49.9, { atLeast: 0.5 }, '≥ 0.5', false],
-  ])('%d through 100 against %j', (value, goal, text, met) => {
+  ])('compares %d, relative to a baseline of 100, with the goal %j', (value, goal, text, met) => {
     expect(rowOf(figure(value), argon, goal)).toEqual({
       name: 'enrolment',
       value,
@@ -48,15 +48,15 @@ describe('when a figure is judged', () => {
     });
   });
 
-  it('holds the goal against the value when there is nothing to compare with', () => {
+  it('applies the goal to the absolute value when there is no baseline', () => {
     expect(rowOf(figure(257, 'idle memory', 'MB'), null, { atMost: 256 })).toMatchObject({ ratio: null, met: false });
   });
 
-  it('judges nothing without a goal', () => {
+  it('gives no verdict without a goal', () => {
     expect(rowOf(figure(5), argon)).toMatchObject({ ratio: 0.05, goal: null, met: null });
   });
 
-  it('refuses to compare milliseconds with megabytes, or with nothing', () => {
+  it('throws for mismatched units, a zero baseline and a NaN value', () => {
     expect(() => rowOf(figure(5), figure(5, 'memory', 'MB'))).toThrow('memory in MB');
     expect(() => rowOf(figure(5), figure(0, 'none'))).toThrow('none must be above zero');
     expect(() => rowOf(figure(Number.NaN))).toThrow('enrolment must be a number');
@@ -69,7 +69,7 @@ describe('when variants are measured', () => {
     return { log, variants: names.map((name) => ({ name, run: () => log.push(name) })) };
   };
 
-  it('runs them in turns, there and back, after the warm-up', async () => {
+  it('interleaves them in alternating order, after the warm-up', async () => {
     const { log, variants } = logged(['A', 'B']);
     const samples = await sampleInTurns(variants, { rounds: 3, warmUp: 1 });
     expect(log.join('')).toBe('ABABBAAB');
@@ -79,7 +79,7 @@ describe('when variants are measured', () => {
     ]);
   });
 
-  it('repeats a quick one and gives the time of a single run', async () => {
+  it('repeats a fast variant and reports the time of a single run', async () => {
     const { log, variants } = logged(['A']);
     const medians = await measureInTurns(variants, { rounds: 3, sampleMs: 2 });
     expect(log.length).toBeGreaterThan(100);
@@ -94,7 +94,7 @@ describe('when variants are measured', () => {
 });
 
 describe('when rows are shown', () => {
-  it('sets them as a table', () => {
+  it('formats them as an aligned table', () => {
     const argon = rowOf(figure(221.7, 'two Argon2id calls'));
     const rows = [
       argon,
@@ -114,7 +114,7 @@ describe('when rows are shown', () => {
 describe('when sections run', () => {
   const quiet = { quick: true, say: () => undefined };
 
-  it('goes on after one that fails, and says so', async () => {
+  it('continues after a failed section, and reports the failure', async () => {
     const sections = [
       { name: 'broken', measure: () => Promise.reject(new Error('no such thing')) },
       { name: 'sound', measure: () => Promise.resolve([rowOf(figure(1))]) },
@@ -124,7 +124,7 @@ describe('when sections run', () => {
     expect(failures).toEqual([{ name: 'broken', reason: 'no such thing' }]);
   });
 
-  it('ends one that takes too long, and begins none after it', async () => {
+  it('abandons a section at the time limit, and starts no later one', async () => {
     const begun: string[] = [];
     const endless = (name: string) => ({
       name,

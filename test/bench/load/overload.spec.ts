@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { CycleWindow } from './overload.js';
 
-/** Ten operations complete at the end of every second, each a second after it arrived. The queue is full from `fullAt`. */
+/** Ten operations complete at the end of each second, a second after arriving. The queue is full from `fullAt`. */
 function countWaves(fullAt: number, leastMs: number): CycleWindow {
   const window = new CycleWindow(leastMs);
   for (let now = 0; now < 10_000; now += 10) {
@@ -12,7 +12,7 @@ function countWaves(fullAt: number, leastMs: number): CycleWindow {
 }
 
 describe('when operations complete in waves under overload', () => {
-  it.each([500, 1500, 2500, 3500])('counts their mean rate with a least time of %d ms', (leastMs) => {
+  it.each([500, 1500, 2500, 3500])('measures their mean rate with a minimum window of %d ms', (leastMs) => {
     const window = countWaves(800, leastMs);
     expect(window.state).toBe('closed');
     expect(window.figures().throughput).toBeCloseTo(10, 0);
