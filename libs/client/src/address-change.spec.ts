@@ -19,7 +19,7 @@ import { veto } from './owner/veto.js';
 const CLAIM = 'A'.repeat(43);
 const newUrl = (index: number): string => `https://new-${String(index)}.example`;
 
-describe.each(EPOCHS)('when guardians moved house while a device was away in %s', (_name, build) => {
+describe.each(EPOCHS)('when guardians changed their URLs while a device was offline in %s', (_name, build) => {
   let federation: TestFederation;
   let nodes: HoldingNodes;
   let enrolled: string;
@@ -35,7 +35,7 @@ describe.each(EPOCHS)('when guardians moved house while a device was away in %s'
     [staying, ...gone] = federation.guardians.map(({ index }) => index) as [number, ...number[]];
   });
   beforeEach(() => {
-    // What they hold stays; where they answer is as it was.
+    // Restore the original URLs, but keep the nodes' data.
     for (const index of gone) {
       const { url } = guardianAt(federation, index);
       const script = nodes.transport.nodes.get(newUrl(index));
@@ -45,30 +45,30 @@ describe.each(EPOCHS)('when guardians moved house while a device was away in %s'
     store = memoryStore(enrolled);
   });
   const device = (...faults: readonly Fault[]): ClientContext => deviceOf(store, nodes.transport, ...faults);
-  const placesKnown = async (): Promise<readonly (readonly string[])[]> => {
+  const knownUrls = async (): Promise<readonly (readonly string[])[]> => {
     const { urls } = await openFederation(device());
     return gone.map((index) => urls.get(index) ?? []);
   };
   const asked = (path: string): number => nodes.transport.requests.filter((request) => request.path === path).length;
 
-  it('finds them through the one that stayed, finishes, and remembers', async () => {
+  it('learns the new URLs from the unchanged guardian, completes the check-up, and stores them', async () => {
     for (const index of gone) moveHouse(nodes, index, newUrl(index));
     const { backups } = await checkUp(device());
     expect(backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
-    expect(await placesKnown()).toEqual(gone.map((index) => [newUrl(index)]));
+    expect(await knownUrls()).toEqual(gone.map((index) => [newUrl(index)]));
     const before = asked('/v1/federation');
     const { outcomes } = await checkUp(device());
     expect([outcomes.every(({ outcome }) => outcome === 'ok'), asked('/v1/federation')]).toEqual([true, before]);
   });
 
-  it('vetoes with q of them', async () => {
+  it('reaches q guardians with a veto', async () => {
     for (const index of gone) moveHouse(nodes, index, newUrl(index));
     const outcomes = await veto(device(), { claimId: CLAIM, backupId });
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(2);
-    expect(await placesKnown()).toEqual(gone.map((index) => [newUrl(index)]));
+    expect(await knownUrls()).toEqual(gone.map((index) => [newUrl(index)]));
   });
 
-  it('finds one whose old address somebody else has taken, who is then nobody of the federation', async () => {
+  it('finds a guardian whose old URL now serves an unrelated site', async () => {
     const [first] = gone as [number];
     const { url } = guardianAt(federation, first);
     moveHouse(nodes, first, newUrl(first));
@@ -78,16 +78,16 @@ describe.each(EPOCHS)('when guardians moved house while a device was away in %s'
     nodes.transport.nodes.delete(url);
   });
 
-  it('is not led astray by what others say in their name, nor by an older word of theirs', async () => {
+  it('ignores forged, outdated and malformed URL announcements', async () => {
     const [first] = gone as [number];
     const { announcement, signing } = guardianAt(federation, first);
     const { url } = guardianAt(federation, staying);
     const { epoch } = federation.config;
     const forged = announceUrls(guardianAt(federation, staying).signing, ['https://evil.example'], Date.now(), epoch);
     const older = announceUrls(signing, ['https://older.example'], announcement.body.issuedAt - 1000, epoch);
-    const inTheirName = forged.text.replace(forged.body.signer.key, announcement.body.signer.key);
+    const withSwappedSigner = forged.text.replace(forged.body.signer.key, announcement.body.signer.key);
     const honest = nodes.transport.nodes.get(url)!;
-    nodes.transport.nodes.set(url, [inTheirName, older.text, 'nonsense'].reduce(withAnnouncement, honest));
+    nodes.transport.nodes.set(url, [withSwappedSigner, older.text, 'nonsense'].reduce(withAnnouncement, honest));
     const isDown = drop(({ url: asked }) => asked.startsWith(guardianAt(federation, first).url));
     const { backups } = await checkUp(device(isDown));
     expect(backups).toMatchObject([{ healthy: 2 }]);
@@ -95,7 +95,7 @@ describe.each(EPOCHS)('when guardians moved house while a device was away in %s'
     nodes.transport.nodes.set(url, honest);
   });
 
-  it('asks each of the others once, however many are gone', async () => {
+  it('asks a reachable guardian for announcements once, however many are unreachable', async () => {
     const down = drop(({ url }) => gone.some((index) => url.startsWith(guardianAt(federation, index).url)));
     const { url } = guardianAt(federation, staying);
     const times = (): number =>

@@ -31,9 +31,9 @@ import {
 import { rotate } from './owner/rotate.js';
 
 const federation = buildFederation({ guardians: 5 });
-const NEW = [1, 3, 4, 5, 6, 7];
+const NEW_GUARDIANS = [1, 3, 4, 5, 6, 7];
 
-describe('when guardians move while an owner enrols', () => {
+describe('when a reshare happens during an enrolment', () => {
   let nodes: HoldingNodes;
   let store: DeviceStore;
   beforeEach(async () => {
@@ -48,23 +48,25 @@ describe('when guardians move while an owner enrols', () => {
     secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(SECRET)) }],
   });
 
-  it.each(['stage', 'commit'])('seals anew for those of now, when they do so before they %s', async (step) => {
+  it.each(['stage', 'commit'])('seals again for the new guardians if it precedes the %s', async (step) => {
     const moving = movingAt(`/v1/enrolments/${step}`, () => nodes.move());
     const result = await enrol(device(moving), request());
-    expect(result).toMatchObject({ backupVersion: 2, holders: NEW, missing: [] });
+    expect(result).toMatchObject({ backupVersion: 2, holders: NEW_GUARDIANS, missing: [] });
     const { backups, enrolments } = await readState({ store });
     expect([backups.length, enrolments.length]).toEqual([1, 0]);
     expect([...nodes.guardians.values()].every(({ committed }) => committed.size === 1)).toBe(true);
     expect(await checkUp(device())).toMatchObject({ moved: null, backups: [{ healthy: 6 }] });
   });
 
-  it('is content with as few guardians among those of now as they allow', async () => {
+  it("enrols with the new guardians when given the old config's minReceipts", async () => {
     const moving = movingAt('/v1/enrolments/stage', () => nodes.move());
     const fewest = federation.config.size.minReceipts;
-    await expect(enrol(device(moving), { ...request(), minReceipts: fewest })).resolves.toMatchObject({ holders: NEW });
+    await expect(enrol(device(moving), { ...request(), minReceipts: fewest })).resolves.toMatchObject({
+      holders: NEW_GUARDIANS,
+    });
   });
 
-  it('throws ENROLMENT_OUTDATED when one is resumed that they have not taken along, and lets it be dropped', async () => {
+  it('throws ENROLMENT_OUTDATED on resuming an uncommitted enrolment, which can then be dropped', async () => {
     await expect(enrol(device(drop('/v1/enrolments/commit')), request())).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     await nodes.move();
     await expect(resumeEnrolment(device())).rejects.toThrowCode('ENROLMENT_OUTDATED', 'InputError');
@@ -72,16 +74,20 @@ describe('when guardians move while an owner enrols', () => {
     expect((await readState({ store })).enrolments).toEqual([]);
   });
 
-  it('takes as done what they have taken along, when the answers to the commit were lost', async () => {
+  it('completes an enrolment that the reshare carried over, if the commit responses were lost', async () => {
     await expect(enrol(device(dropResponse('/v1/enrolments/commit')), request())).rejects.toThrowCode(
       'TOO_FEW_GUARDIANS',
     );
     await nodes.move();
-    expect(await resumeEnrolment(device())).toMatchObject({ backupVersion: 1, holders: NEW, isUnderHeld: false });
+    expect(await resumeEnrolment(device())).toMatchObject({
+      backupVersion: 1,
+      holders: NEW_GUARDIANS,
+      isUnderHeld: false,
+    });
     expect(await checkUp(device())).toMatchObject({ moved: { from: 1, to: 2 }, backups: [{ healthy: 6 }] });
   });
 
-  it('is told once by a check-up who left and who joined, with proofs of those of now', async () => {
+  it("reports once in a check-up who left and joined, and verifies the new guardians' proofs", async () => {
     await enrol(device(), request());
     await nodes.move();
     const first = await checkUp(device());
@@ -90,7 +96,7 @@ describe('when guardians move while an owner enrols', () => {
     expect((await checkUp(device())).moved).toBeNull();
   });
 
-  it('does not call a backup healthy for which no guardian shows a certified part', async () => {
+  it('does not report a backup as healthy if no guardian shows a certified epoch part', async () => {
     await enrol(device(), request());
     await nodes.move();
     const hide: Fault = async (sent, next) => {
@@ -103,14 +109,14 @@ describe('when guardians move while an owner enrols', () => {
     expect(await checkUp(device())).toMatchObject({ moved: { from: 1 }, backups: [{ healthy: 6 }] });
   });
 
-  it('rotates with those of now', async () => {
+  it('rotates with the new guardians', async () => {
     const { backupId } = await enrol(device(), request());
     await nodes.move();
-    expect(await rotate(device(), { ...request(), backupId })).toMatchObject({ holders: NEW });
+    expect(await rotate(device(), { ...request(), backupId })).toMatchObject({ holders: NEW_GUARDIANS });
   });
 });
 
-describe('when guardians move while a claim is open', () => {
+describe('when a reshare happens during a claim', () => {
   let backup: SealedBackup;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
@@ -124,31 +130,32 @@ describe('when guardians move while a claim is open', () => {
     await join(device(), inviteTo(federation));
   });
   const device = (...faults: readonly Fault[]): ClientContext => deviceOf(store, nodes.transport, ...faults);
-  const go = (context: ClientContext, memorable = MEMORABLE) => recover(context, { memorable, afterwards: 'nothing' });
+  const runRecover = (context: ClientContext, memorable = MEMORABLE) =>
+    recover(context, { memorable, afterwards: 'nothing' });
   const attempts = async () => (await readState({ store })).claims[0]?.attempts ?? [];
 
-  it('makes the claim anew for those of now, when they do so before they take it', async () => {
+  it('rebuilds the claim for the new guardians if the reshare precedes its submission', async () => {
     const { claimId } = await openClaim(device(movingAt('/v1/claims', () => nodes.move())), { identity: IDENTITY });
     const { claims } = await readState({ store });
     expect(claims.map((claim) => claim.claimId)).toEqual([claimId]);
     const body = parseEnvelopeOf(claims[0]!.claim, 'claim').body;
-    expect(body.parcelDigests.map(({ index }) => index)).toEqual(NEW);
+    expect(body.parcelDigests.map(({ index }) => index)).toEqual(NEW_GUARDIANS);
   });
 
-  it('goes on with it, and the approvals of then stay enough', async () => {
+  it('recovers with the approvals from the old epoch', async () => {
     await openClaim(device(), { identity: IDENTITY });
     await nodes.move();
     const status = await claimStatus(device());
     expect(status).toMatchObject({ status: 'approved', approvals: [1, 2, 3], approvalsNeeded: 3, culprits: [] });
-    const { secrets, culprits } = await go(device());
+    const { secrets, culprits } = await runRecover(device());
     expect([fromUtf8(secrets[0]!.bytes.reveal()), culprits]).toEqual([SECRET, []]);
   });
 
   it.each(['/v1/claims/query', '/v1/attempts/ticket', '/v1/attempts/evaluate', '/v1/releases'])(
-    'recovers with one guess, when they do so at %s',
+    'recovers with one guess if the reshare happens at %s',
     async (path) => {
       await openClaim(device(), { identity: IDENTITY });
-      const { secrets, culprits } = await go(device(movingAt(path, () => nodes.move())));
+      const { secrets, culprits } = await runRecover(device(movingAt(path, () => nodes.move())));
       expect([fromUtf8(secrets[0]!.bytes.reveal()), culprits]).toEqual([SECRET, []]);
       expect(await attempts()).toMatchObject([{ attempt: 1, status: 'right' }]);
       expect(Math.max(...[...nodes.guardians.values()].map(({ counter }) => counter.last))).toBe(1);
@@ -158,14 +165,20 @@ describe('when guardians move while a claim is open', () => {
   it('counts a wrong guess once, in whichever epoch it is found wrong', async () => {
     await openClaim(device(), { identity: IDENTITY });
     const moving = movingAt('/v1/attempts/evaluate', () => nodes.move());
-    await expect(go(device(moving), 'the red boat')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE', guessesLeft: 9 });
-    await expect(go(device(), 'the red boat')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE', guessesLeft: 9 });
+    await expect(runRecover(device(moving), 'the red boat')).rejects.toMatchObject({
+      code: 'WRONG_MEMORABLE',
+      guessesLeft: 9,
+    });
+    await expect(runRecover(device(), 'the red boat')).rejects.toMatchObject({
+      code: 'WRONG_MEMORABLE',
+      guessesLeft: 9,
+    });
     expect(await attempts()).toMatchObject([{ attempt: 1, status: 'wrong' }]);
   });
 
-  it('tickets the same number and α again in the new epoch', async () => {
+  it('requests tickets for the same attempt number and α in the new epoch', async () => {
     await openClaim(device(), { identity: IDENTITY });
-    await go(device(movingAt('/v1/attempts/evaluate', () => nodes.move())));
+    await runRecover(device(movingAt('/v1/attempts/evaluate', () => nodes.move())));
     const asked = nodes.transport.requests
       .filter(({ path }) => path === '/v1/attempts/ticket')
       .map(({ body }) => parseEnvelopeOf((body as { request: string }).request, 'attempt-request').body);
@@ -173,7 +186,7 @@ describe('when guardians move while a claim is open', () => {
     expect(new Set(asked.map(({ alphaDigest, attempt }) => `${alphaDigest}/${String(attempt)}`)).size).toBe(1);
   });
 
-  it('does not take commitments of the epoch before from a node that has stayed behind, and does not blame it', async () => {
+  it('ignores old-epoch commitments from a lagging node, and does not blame it', async () => {
     await openClaim(device(), { identity: IDENTITY });
     await nodes.move();
     nodes.corrupt(3, 'queryClaim', async (honest) => {
@@ -181,15 +194,15 @@ describe('when guardians move while a claim is open', () => {
       return { ...answer, backups: answer.backups.map((each) => ({ ...each, epochPart: backup.epochPart.text })) };
     });
     nodes.corrupt(4, 'ticket', () => problem(409, 'EPOCH_OVER'));
-    const { secrets, culprits } = await go(device());
+    const { secrets, culprits } = await runRecover(device());
     expect([secrets.length, culprits]).toEqual([1, []]);
   });
 
-  it('installs the owner key with those of now, and rotates', async () => {
+  it('installs the owner key with the new guardians', async () => {
     await openClaim(device(), { identity: IDENTITY });
     const moving = movingAt('/v1/statements', () => nodes.move());
     const { ownership } = await recover(device(moving), { memorable: MEMORABLE, afterwards: 'install' });
     expect(ownership).toMatchObject({ status: 'installed' });
-    expect(ownership.installed?.guardians.map(({ index }) => index)).toEqual(NEW);
+    expect(ownership.installed?.guardians.map(({ index }) => index)).toEqual(NEW_GUARDIANS);
   });
 });

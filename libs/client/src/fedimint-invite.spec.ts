@@ -4,7 +4,7 @@ import { findFedimintInvite, inviteCodeOf } from './fedimint-invite.js';
 
 const others = { federation_name: 'Harbour', welcome_message: '"hello"' };
 
-describe('when a Fedimint federation names its guardians of secrets', () => {
+describe('when an invite is read from Fedimint metadata', () => {
   it.each([
     ['as text', 'wk1qqqq'],
     ['as JSON', JSON.stringify('wk1qqqq')],
@@ -13,23 +13,23 @@ describe('when a Fedimint federation names its guardians of secrets', () => {
     expect(findFedimintInvite({ ...others, 'wardkeep:invite': value })).toBe('wk1qqqq');
   });
 
-  it('gives null where there is none', () => {
+  it('returns null if there is none', () => {
     expect(findFedimintInvite(others)).toBeNull();
     expect(findFedimintInvite({ ...others, 'wardkeep:invite': null })).toBeNull();
     expect(findFedimintInvite(Object.create({ 'wardkeep:invite': 'wk1qqqq' }) as Record<string, unknown>)).toBeNull();
   });
 
-  it('throws INPUT_INVALID for what is no text', () => {
+  it('throws INPUT_INVALID for a value that is not a string', () => {
     expect(() => findFedimintInvite({ 'wardkeep:invite': ['wk1qqqq'] })).toThrowCode('INPUT_INVALID', 'InputError');
   });
 });
 
-describe('when an invite is needed', () => {
-  it('takes a code as it is', () => {
+describe('inviteCodeOf', () => {
+  it('returns an invite code unchanged', () => {
     expect(inviteCodeOf('wk1 as typed')).toBe('wk1 as typed');
   });
 
-  it('throws INPUT_INVALID when the meta names none', () => {
+  it('throws INPUT_INVALID if the metadata has no invite', () => {
     expect(() => inviteCodeOf(others)).toThrowCode('INPUT_INVALID', 'InputError');
   });
 });

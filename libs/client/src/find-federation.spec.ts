@@ -15,8 +15,8 @@ function setUp() {
   return { clock, nodes, context };
 }
 
-describe('when somebody knows nothing but the URL of a node', () => {
-  it('finds the federation, its words, and an invite that joins it', async () => {
+describe("when a federation is found by a node's URL alone", () => {
+  it('returns the federation, its fingerprint and a working invite', async () => {
     const { clock, context } = setUp();
     const found = await findFederation(context, `${url}/`);
     expect(found.membership.current.id).toBe(federation.config.id);
@@ -29,7 +29,7 @@ describe('when somebody knows nothing but the URL of a node', () => {
     expect(joined.federationId).toBe(federation.config.federationId);
   });
 
-  it('throws ANSWER_INVALID for a config that not everybody signed', async () => {
+  it("throws ANSWER_INVALID for a config that lacks a guardian's signature", async () => {
     const { context } = setUp();
     const other = buildFederation({ guardians: 3, seed: 'another' });
     const text = other.config.statement.text.replace(/"signatures":\[\{[^}]*\},?/, '"signatures":[');
@@ -42,7 +42,7 @@ describe('when somebody knows nothing but the URL of a node', () => {
     });
   });
 
-  it('reads it as people type it', async () => {
+  it('accepts a URL with capitals, quotes, a fragment and no scheme', async () => {
     const { context } = setUp();
     const found = await findFederation(context, ` “${url.toUpperCase().replace('HTTPS://', '')}/#/recover”.`);
     expect(found.membership.current.id).toBe(federation.config.id);
@@ -52,11 +52,11 @@ describe('when somebody knows nothing but the URL of a node', () => {
     ['wk1qqq', 'ADDRESS_INVALID'],
     ['https://a:b@guardian.example', 'ADDRESS_INVALID'],
     ['http://guardian.example', 'ADDRESS_INSECURE'],
-  ])('refuses %s with %s', async (text, code) => {
+  ])('rejects %s with %s', async (text, code) => {
     await expect(findFederation(setUp().context, text)).rejects.toMatchObject({ code });
   });
 
-  it('throws GUARDIAN_UNREACHABLE when nobody answers', async () => {
+  it('throws GUARDIAN_UNREACHABLE if the node does not respond', async () => {
     const { context } = setUp();
     await expect(findFederation(context, 'https://nobody.example')).rejects.toMatchObject({
       code: 'GUARDIAN_UNREACHABLE',

@@ -9,13 +9,13 @@ const second = nextEpoch(first);
 const third = nextEpoch(second);
 const wordsOf = ({ config }: TestFederation) => fingerprintOf(config.id);
 
-describe('when words are compared with a federation after two reshares', () => {
-  it('accepts those of every config in the chain, and names the epoch', () => {
+describe('when a fingerprint is checked after two reshares', () => {
+  it('accepts the fingerprint of every config in the chain, and names its epoch', () => {
     const found = [first, second, third].map((each) => findFingerprint(third.membership, wordsOf(each).join(' ')));
     expect(found.map((each) => each?.epoch)).toEqual([1, 2, 3]);
   });
 
-  it('reads them as copied from a paper', () => {
+  it('accepts numbered, upper-case words on separate lines', () => {
     const typed = wordsOf(first).map((word, at) => `${String(at + 1)}. ${word.toUpperCase()},\r\n`);
     expect(findFingerprint(third.membership, typed.join(''))).toEqual({ epoch: 1, words: wordsOf(first) });
   });
@@ -28,7 +28,7 @@ describe('when words are compared with a federation after two reshares', () => {
     expect(findFingerprint(third.membership, words.join(' '))).toBeNull();
   });
 
-  it('gives pages the earlier words, newest first', () => {
+  it('lists earlier fingerprints in the view, newest first', () => {
     const view = membershipView(third.membership, { urls: new Map(), contacts: new Map() });
     expect(view.fingerprint).toEqual(wordsOf(third));
     expect(view.earlierFingerprints).toEqual([

@@ -43,14 +43,14 @@ function setUp(down: readonly number[] = [], faults: readonly Fault[] = [], stor
   return { clock, nodes, context, joins };
 }
 
-/** A newer announcement by a guardian that moved. */
-function moved(index: number, url: string, issuedAt = federation.now + 1000): string {
+/** A guardian's signed announcement of a new URL. */
+function announcementOf(index: number, url: string, issuedAt = federation.now + 1000): string {
   const { announcement, signing } = guardianAt(federation, index);
   return signStatement<'url-announcement'>({ ...announcement.body, issuedAt, urls: [url] }, signing).text;
 }
 
 describe('when a device joins by invite', () => {
-  it('verifies the config, has q guardians call it current, and remembers both', async () => {
+  it('verifies the config and q freshness proofs, and stores the federation', async () => {
     const { context, joins } = setUp();
     const token = new Uint8Array(16).fill(7);
     const joined = await joins(inviteTo(federation, { enrolmentToken: token }));
@@ -79,7 +79,7 @@ describe('when a device joins by invite', () => {
     await expect(joins(inviteTo(federation))).resolves.toMatchObject({ federationId: federation.config.id });
   });
 
-  it('throws TOO_FEW_GUARDIANS while one more is down', async () => {
+  it('throws TOO_FEW_GUARDIANS while n − q + 1 guardians are down', async () => {
     const { joins } = setUp([1, 4, 5]);
     const failed = joins(inviteTo(federation));
     await expect(failed).rejects.toThrowCode('TOO_FEW_GUARDIANS', 'TooFewGuardiansError');
@@ -93,8 +93,8 @@ describe('when a device joins by invite', () => {
   });
 });
 
-describe('when nodes lie', () => {
-  it('passes over a node that shows an altered config', async () => {
+describe('when nodes send false responses', () => {
+  it('skips a node that serves an altered config', async () => {
     const alter = lie('guardian-1', (body: { membership?: { founding: string } }) =>
       body.membership === undefined
         ? body
@@ -107,7 +107,7 @@ describe('when nodes lie', () => {
     await expect(joins(inviteTo(federation))).resolves.toMatchObject({ federationId: federation.config.id });
   });
 
-  it('passes over nodes of another federation', async () => {
+  it('skips a node of another federation', async () => {
     const { nodes, joins } = setUp();
     const [[, script] = ['', {}]] = honestNodes(other);
     nodes.nodes.set(urlOf(1), script);
@@ -124,12 +124,12 @@ describe('when nodes lie', () => {
     await expect(joins(inviteTo(federation, { configHash: new Uint8Array(32) }))).rejects.toThrowCode('WRONG_CONFIG');
   });
 
-  it('throws EPOCH_STALE when the invite knows a later epoch', async () => {
+  it('throws EPOCH_STALE when the invite names a later epoch', async () => {
     const { joins } = setUp();
     await expect(joins(inviteTo(federation, { epoch: 2 }))).rejects.toThrowCode('EPOCH_STALE');
   });
 
-  it('names a guardian whose currency does not verify, or is replayed', async () => {
+  it('blames a guardian whose freshness proof is invalid or replayed', async () => {
     const flip = lie(
       (request) => request.url.startsWith(urlOf(2)) && request.path.endsWith('currency'),
       (body: { currency: string }) => ({
@@ -157,7 +157,7 @@ describe('when nodes lie', () => {
     });
   });
 
-  it('does not let one guardian answer for another', async () => {
+  it("does not count one guardian's freshness proof for another", async () => {
     const { nodes, joins } = setUp([4, 5]);
     const two = nodes.nodes.get(urlOf(2));
     nodes.nodes
@@ -169,7 +169,7 @@ describe('when nodes lie', () => {
   });
 });
 
-describe('when guardians have moved', () => {
+describe('when guardians have changed their URLs', () => {
   const NEW = 'https://new-place.example';
 
   it('finds them through other guardians, when the first node shows old announcements only', async () => {
@@ -180,7 +180,7 @@ describe('when guardians have moved', () => {
       ...third,
       federation: (body, request) => ({
         ...(third.federation?.(body, request) as object),
-        announcements: [moved(4, NEW)],
+        announcements: [announcementOf(4, NEW)],
       }),
     });
     const joined = await joins(inviteTo(federation, { guardianUrls: [urlOf(1)] }));
@@ -190,19 +190,24 @@ describe('when guardians have moved', () => {
   it('does not follow an older announcement, nor one that the guardian has not signed', async () => {
     const { nodes, joins } = setUp();
     const third = nodes.nodes.get(urlOf(3)) ?? {};
-    const forged = moved(5, NEW).replace(NEW, 'https://old-place.example');
+    const forged = announcementOf(5, NEW).replace(NEW, 'https://old-place.example');
     nodes.nodes.set(urlOf(3), {
       ...third,
       federation: (body, request) => ({
         ...(third.federation?.(body, request) as object),
-        announcements: [moved(4, NEW, federation.now - 1), forged, 'nonsense', moved(1, NEW).slice(1)],
+        announcements: [
+          announcementOf(4, NEW, federation.now - 1),
+          forged,
+          'nonsense',
+          announcementOf(1, NEW).slice(1),
+        ],
       }),
     });
     const joined = await joins(inviteTo(federation, { guardianUrls: [urlOf(3), urlOf(1)] }));
     expect([joined.urls.get(4), joined.urls.get(5)]).toEqual([[urlOf(4)], [urlOf(5)]]);
   });
 
-  it('gives up on a guardian that moves for ever', async () => {
+  it('gives up on a guardian that announces new URLs endlessly', async () => {
     const { nodes, joins } = setUp([3, 4, 5]);
     let times = 0;
     const first = nodes.nodes.get(urlOf(1)) ?? {};
@@ -210,7 +215,7 @@ describe('when guardians have moved', () => {
       ...first,
       federation: (body, request) => ({
         ...(first.federation?.(body, request) as object),
-        announcements: [moved(3, `https://place-${String(++times)}.example`, federation.now + times)],
+        announcements: [announcementOf(3, `https://place-${String(++times)}.example`, federation.now + times)],
       }),
     });
     await expect(joins(inviteTo(federation))).rejects.toThrowCode('TOO_FEW_GUARDIANS');
@@ -218,7 +223,7 @@ describe('when guardians have moved', () => {
 });
 
 describe('when a joined federation is refreshed', () => {
-  it('asks again whether the config is current, and where the guardians are', async () => {
+  it("repeats the freshness check, and updates the guardians' URLs", async () => {
     const { clock, nodes, context, joins } = setUp();
     await joins(inviteTo(federation));
     await clock.advance(60_000);
@@ -227,7 +232,7 @@ describe('when a joined federation is refreshed', () => {
       ...first,
       federation: (body, request) => ({
         ...(first.federation?.(body, request) as object),
-        announcements: [moved(1, 'https://new-place.example')],
+        announcements: [announcementOf(1, 'https://new-place.example')],
       }),
     });
     await clock.drive(refreshFederation(context));
@@ -242,7 +247,7 @@ describe('when a joined federation is refreshed', () => {
     await expect(openFederation(context, federation.config.federationId)).rejects.toThrowCode('NOT_JOINED');
   });
 
-  it('throws TOO_FEW_GUARDIANS and keeps what it knew when fewer than q call it current', async () => {
+  it('throws TOO_FEW_GUARDIANS and keeps the stored config with fewer than q freshness proofs', async () => {
     const store = memoryStore();
     await setUp([], [], store).joins(inviteTo(federation));
     const { clock, context } = setUp([1, 2, 3], [], store);
@@ -265,25 +270,25 @@ describe('when guardians have declared that the federation winds down', () => {
     }
     return scene;
   };
-  const isKnown = async ({ context }: ReturnType<typeof setUp>): Promise<boolean> => {
+  const isStoredAsWindingDown = async ({ context }: ReturnType<typeof setUp>): Promise<boolean> => {
     const [stored] = (await readState(context)).federations;
     const declared = collectWindingDown(stored?.windingDown ?? [], federation.membership);
     return isWindingDown(declared.keys(), federation.membership);
   };
 
-  it('knows it from q of them on, and does not forget it', async () => {
+  it('accepts q declarations, and keeps them when nodes stop serving them', async () => {
     const scene = setUpWith([1, 2, 3].map(declarationOf));
     expect((await scene.joins(inviteTo(federation))).windingDown).toHaveLength(3);
     for (const [url, node] of honestNodes(federation)) scene.nodes.nodes.set(url, node);
     await scene.clock.drive(refreshFederation(scene.context));
-    expect(await isKnown(scene)).toBe(true);
+    expect(await isStoredAsWindingDown(scene)).toBe(true);
   });
 
-  it('believes neither fewer of them nor what they have not signed', async () => {
+  it('does not count duplicate, forged or malformed declarations towards q', async () => {
     const third = declarationOf(3);
     const spoilt = flipCharacter(third, third.indexOf('"signature":"') + '"signature":"'.length);
     const scene = setUpWith([declarationOf(1), declarationOf(1), declarationOf(2), spoilt, 'nonsense']);
     await scene.joins(inviteTo(federation));
-    expect(await isKnown(scene)).toBe(false);
+    expect(await isStoredAsWindingDown(scene)).toBe(false);
   });
 });

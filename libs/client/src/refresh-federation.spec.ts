@@ -35,7 +35,7 @@ import { acrossEpochs } from './internal/across-epochs.js';
 const founding = buildFederation({ guardians: 5 });
 const moved = movedFederation(founding);
 const nodesOf = (federation: TestFederation) => scriptedTransport(honestNodes(federation));
-const tells = (url: string, federation: TestFederation, index = 1) =>
+const servesChainOf = (url: string, federation: TestFederation, index = 1) =>
   lie(
     (request) => request.url === `${url}/v1/federation`,
     (body: FederationResponse) => ({ ...body, ...federationResponseOf(federation, index) }),
@@ -48,7 +48,7 @@ async function joined(federation: TestFederation): Promise<DeviceStore> {
 }
 
 describe('when a federation has moved to another epoch', () => {
-  it('goes along when it is refreshed, keeps the chain, and finds those who joined', async () => {
+  it('follows it on refresh, stores the chain, and finds the new guardians', async () => {
     const store = await joined(founding);
     const device = deviceOf(store, nodesOf(moved));
     const { config, urls, former } = await refreshFederation(device);
@@ -58,12 +58,12 @@ describe('when a federation has moved to another epoch', () => {
     expect((await readState(device)).federations[0]?.highestEpoch).toBe(2);
   });
 
-  it('learns of it from one that left, when nobody else of before can be reached', async () => {
+  it('learns the new config from a departed guardian if no staying one is reachable', async () => {
     const store = await joined(founding);
     const nodes = nodesOf(nextEpoch(founding, { leaving: [1, 2], joining: 2 }));
     for (const index of [3, 4, 5]) nodes.nodes.delete(`https://guardian-${String(index)}.example`);
     const refreshing = refreshFederation(deviceOf(store, nodes));
-    // Its guardians of now are too few then, but it is them that are asked.
+    // Too few of the new guardians are reachable, but the error shows that they were the ones asked.
     await expect(refreshing).rejects.toMatchObject({
       code: 'TOO_FEW_GUARDIANS',
       needed: 3,
@@ -72,36 +72,36 @@ describe('when a federation has moved to another epoch', () => {
     });
   });
 
-  it('is joined by an invite of the epoch before, whose nodes are those of then', async () => {
+  it('joins the new epoch with an invite from the previous one', async () => {
     const device = deviceOf(memoryStore(), nodesOf(moved));
     expect((await join(device, inviteTo(founding))).config.id).toBe(moved.config.id);
   });
 
-  it('does not believe a node that shows the chain of before only, and does not mind it', async () => {
+  it('ignores a node that serves only the old chain', async () => {
     const store = await joined(founding);
     const { url } = guardianAt(founding, 1);
-    const device = deviceOf(store, nodesOf(moved), tells(url, founding));
+    const device = deviceOf(store, nodesOf(moved), servesChainOf(url, founding));
     expect((await refreshFederation(device)).config.id).toBe(moved.config.id);
     expect(
-      (await join(deviceOf(memoryStore(), nodesOf(moved), tells(url, founding)), inviteTo(founding))).config.id,
+      (await join(deviceOf(memoryStore(), nodesOf(moved), servesChainOf(url, founding)), inviteTo(founding))).config.id,
     ).toBe(moved.config.id);
   });
 
-  it('does not go back to the epoch before', async () => {
+  it('does not roll back to the previous epoch', async () => {
     const store = await joined(moved);
     await expect(refreshFederation(deviceOf(store, nodesOf(founding)))).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     expect((await openFederation(deviceOf(store, nodesOf(founding)))).config.id).toBe(moved.config.id);
   });
 
-  it('follows over several epochs at once', async () => {
+  it('follows several epochs in one refresh', async () => {
     const store = await joined(founding);
     const third = nextEpoch(moved, { epoch: 4 });
     expect((await refreshFederation(deviceOf(store, nodesOf(third)))).config.epoch).toBe(4);
   });
 });
 
-describe('when nodes know different things of one epoch', () => {
-  it('joins the generations and takes the higher terms of all answers', () => {
+describe('when nodes hold different membership records for one epoch', () => {
+  it('merges the generations, and keeps the newest terms', () => {
     const two = nextGeneration(founding, 2).membership;
     const four = nextGeneration(withTerms(founding, { name: 'Harbour mint' }), 4).membership;
     for (const both of [mergeMemberships(two, four), mergeMemberships(four, two)]) {
@@ -110,7 +110,7 @@ describe('when nodes know different things of one epoch', () => {
     expect(mergeMemberships(two, founding.membership)).toBe(two);
   });
 
-  it('can read again what it joined, in whatever order nodes learned of generations', () => {
+  it('produces a merged record that verifies, in whatever order nodes learned of generations', () => {
     const both = nextGeneration(nextGeneration(founding, 2), 2);
     const skipped = nextGeneration(nextGeneration(founding, 2, { generation: 3 }), 4);
     const resting = nextGeneration(nextGeneration(founding, 3), 2, { acknowledgedBy: [1, 3, 4] });
@@ -129,7 +129,7 @@ describe('when nodes know different things of one epoch', () => {
     }
   });
 
-  it('takes the word of a guardian of a later generation, when it or another shows who acknowledged it', async () => {
+  it("accepts a guardian's new generation when the record shows its acknowledgements", async () => {
     const store = await joined(founding);
     const restored = nextGeneration(founding, 2);
     const { membership } = await refreshFederation(deviceOf(store, nodesOf(restored)));
@@ -137,16 +137,16 @@ describe('when nodes know different things of one epoch', () => {
   });
 });
 
-describe('when two configs are current', () => {
+describe('when two conflicting configs are both committed', () => {
   const [one, other] = ['one', 'other'].map((seed) => nextEpoch(founding, { seed })) as [
     TestFederation,
     TestFederation,
   ];
   const { url } = guardianAt(founding, 1);
 
-  it('throws FEDERATION_SPLIT, and does nothing more with that federation', async () => {
+  it('throws FEDERATION_SPLIT, stores both chains, and blocks further use of the federation', async () => {
     const store = await joined(founding);
-    const device = deviceOf(store, nodesOf(one), tells(url, other));
+    const device = deviceOf(store, nodesOf(one), servesChainOf(url, other));
     await expect(refreshFederation(device)).rejects.toThrowCode('FEDERATION_SPLIT', 'FederationSplitError');
     for (const again of [openFederation(device), refreshFederation(device), join(device, inviteTo(founding))])
       await expect(again).rejects.toThrowCode('FEDERATION_SPLIT');
@@ -159,7 +159,7 @@ describe('when two configs are current', () => {
     );
   });
 
-  it('holds both, whichever is known first', () => {
+  it('detects the split even if one chain is longer', () => {
     expect(() => mergeMemberships(one.membership, nextEpoch(other).membership)).toThrow(FederationSplitError);
   });
 
@@ -172,7 +172,7 @@ describe('when two configs are current', () => {
     expect(() => mergeMemberships(one.membership, membership)).toThrow(`both signed by guardian 3 (${name}):`);
   });
 
-  it('is the same when one config was made current twice, over different parts of backups', () => {
+  it('detects a split if one config was committed twice with different Merkle roots', () => {
     const agreed = agreeConfig(founding);
     const [a, b] = ['a', 'b'].map((leaf) => commitTo(founding, agreed, merkleRoot([sha256(utf8(leaf))])).membership);
     expect(a!.current.id).toBe(b!.current.id);
@@ -181,13 +181,13 @@ describe('when two configs are current', () => {
   });
 });
 
-describe('when a guardian answers of another epoch', () => {
-  it.each(['EPOCH_OVER', 'FEDERATION_MOVED', 'WRONG_EPOCH'])('is no culprit for %s', (code) => {
+describe('when a guardian reports another epoch', () => {
+  it.each(['EPOCH_OVER', 'FEDERATION_MOVED', 'WRONG_EPOCH'])('does not blame it for %s', (code) => {
     const outcome = outcomeOfError(3, new RefusedError(3, code, 409, 'elsewhere'))!;
     expect([outcome.kind, culpritsOf([outcome])]).toEqual(['moved', []]);
   });
 
-  it('is not followed for ever: work that goes on failing so is given up', async () => {
+  it('retries once in the new epoch, and then rethrows EPOCH_OVER', async () => {
     const store = await joined(founding);
     const device = deviceOf(store, nodesOf(moved));
     let times = 0;
@@ -199,7 +199,7 @@ describe('when a guardian answers of another epoch', () => {
     expect(times).toBe(2);
   });
 
-  it('believes nobody who only says that it has moved', async () => {
+  it('does not retry if no new config backs the report', async () => {
     const store = await joined(founding);
     const device = deviceOf(store, nodesOf(founding));
     let times = 0;

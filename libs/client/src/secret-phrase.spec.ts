@@ -27,21 +27,21 @@ describe('when a typed secret phrase is checked', () => {
     ['four letters of each word', WORDS.map((word) => word.slice(0, 4)).join('-')],
   ])('reads %s', (_, typed) => expect(checkSecretPhrase(typed)).toEqual({ status: 'valid', phrase: PHRASE }));
 
-  it('finds every single wrong word', () => {
+  it('detects every single wrong word', () => {
     const wrong = WORDS.flatMap((right, at) =>
       ENGLISH_MNEMONICS.words.filter((word) => word !== right).map((word) => statusOf(WORDS.with(at, word))),
     );
     expect(new Set(wrong)).toEqual(new Set(['wrong-checksum']));
   });
 
-  it('finds every swap of two words', () => {
+  it('detects every swap of two words', () => {
     const swapped = WORDS.flatMap((first, a) =>
       WORDS.slice(0, a).map((second, b) => statusOf(WORDS.with(a, second).with(b, first))),
     );
     expect(new Set(swapped)).toEqual(new Set(['wrong-checksum']));
   });
 
-  it('names the places of misspelt words, and counts missing ones', () => {
+  it('names the positions of misspelt words, and reports a wrong word count', () => {
     expect(checkSecretPhrase(WORDS.with(2, 'xqzt').join(' '))).toEqual({ status: 'unknown-words', places: [3] });
     expect(checkSecretPhrase(WORDS.slice(1).join(' '))).toEqual({ status: 'wrong-count', count: 7 });
   });

@@ -190,7 +190,7 @@ describe('when the client has an operation', () => {
 describe.each([
   ['still run', []],
   ['are switched off', [switchedOff]],
-] as const)('when two of three guardians were replaced since a device last looked, and %s', (_name, network) => {
+] as const)('when two of three guardians were replaced since a device last refreshed, and %s', (_name, network) => {
   let holding: HoldingNodes;
   let releasing: ReleasingNodes;
   let owner: string;
@@ -235,15 +235,15 @@ describe.each([
     return { epoch, hasAskedNewcomer: asked.includes(`${NEWCOMER}${PUBLIC_ROUTES[route].path}`) };
   }
 
-  it.each(OWNER)('follows them in the owner’s %s', async (...row) => {
+  it.each(OWNER)('reaches the new guardians in the owner’s %s', async (...row) => {
     expect(await runStale(owner, holding.transport, row)).toEqual({ epoch: 2, hasAskedNewcomer: true });
   });
 
-  it.each(CLAIMANT)('follows them in the claimant’s %s', async (...row) => {
+  it.each(CLAIMANT)('reaches the new guardians in the claimant’s %s', async (...row) => {
     expect(await runStale(claimant, releasing.transport, row)).toEqual({ epoch: 2, hasAskedNewcomer: true });
   });
 
-  it('keeps only the join that the current guardians took, and returns its words', async () => {
+  it('keeps only the join that the current guardians accepted, and returns its verification words', async () => {
     const device = deviceOf(client.memoryStore(claimant), releasing.transport, ...network);
     const { words } = await client.joinClaim(device, { claim: OTHER_CLAIM, identity: IDENTITY });
     const { joins = [] } = await client.readState(device);

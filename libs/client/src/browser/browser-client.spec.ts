@@ -70,12 +70,12 @@ function setUp(options: { transport?: GuardianTransport; store?: Partial<Browser
 }
 
 describe('when a page calls the client in a worker', () => {
-  it('has every operation', () => {
+  it('exposes every operation', () => {
     const { client } = setUp();
     for (const name of Object.keys(ARGUMENT_COUNTS)) expect(client).toHaveProperty(name, expect.any(Function));
   });
 
-  it('joins, tells its progress, and remembers', async () => {
+  it('joins a federation, reports progress, and stores the result', async () => {
     const { client } = setUp();
     const events: ProgressEvent[] = [];
     const joined = await client.join(invite, { onProgress: (event) => events.push(event) });
@@ -100,7 +100,7 @@ describe('when a page calls the client in a worker', () => {
     expect(await client.join(text)).toMatchObject({ configId: found.configId });
   });
 
-  it('moves what a device remembers', async () => {
+  it('exports the device state, and imports it on another device', async () => {
     const { client } = setUp();
     await client.join(invite);
     const text = await client.exportPlainState();
@@ -111,7 +111,7 @@ describe('when a page calls the client in a worker', () => {
     await expect(other.dropClaim('none')).rejects.toThrowCode('NOT_CLAIMED', 'InputError');
   });
 
-  it('throws what the operation throws, as the class that it is', async () => {
+  it("rethrows the operation's error with its original class", async () => {
     const lying: GuardianTransport = {
       send: async () => ({ status: 200, body: { rubbish: true } }),
     };
@@ -129,7 +129,7 @@ describe('when a page calls the client in a worker', () => {
     ).rejects.toThrowCode('INPUT_INVALID', 'InputError');
   });
 
-  it('gives a call up at once, and tells the worker', async () => {
+  it('rejects an aborted call at once, and aborts it in the worker', async () => {
     const stopped: boolean[] = [];
     const silent: GuardianTransport = {
       send: ({ signal }) =>
@@ -188,7 +188,7 @@ describe('when a page calls the client in a worker', () => {
     await expect(client.overview()).rejects.toThrowCode('BROWSER_OUTDATED', 'BrowserError');
   });
 
-  it('runs what changes much alone, and forgets the device by the store', async () => {
+  it('runs forgetDevice, but not join, under the exclusive lock, and clears the store', async () => {
     const clear = jest.fn(async () => undefined);
     const alone = jest.fn((work: () => Promise<unknown>) => work());
     const { client } = setUp({ store: { clear, alone: alone as BrowserStore['alone'] } });

@@ -20,8 +20,8 @@ const modern = {
   PublicKeyCredential: Object,
 } satisfies BrowserGlobals;
 
-describe('when a page asks what its browser gives', () => {
-  it('has no problem with all of it', () => {
+describe('when a page checks browser support', () => {
+  it('reports no problem if every feature is present', () => {
     expect(browserSupport(modern)).toEqual({
       isSecureContext: true,
       webCrypto: true,
@@ -39,13 +39,13 @@ describe('when a page asks what its browser gives', () => {
     ['no WebCrypto', { crypto: {} }, 'INSECURE_CONTEXT'],
     ['no IndexedDB', { indexedDB: undefined }, 'STORAGE_UNAVAILABLE'],
     ['no locks', { navigator: {} }, 'STORAGE_UNAVAILABLE'],
-  ])('names the problem of %s, and opens no store', (_name, missing, problem) => {
+  ])('reports the problem with %s, and opens no store', (_name, missing, problem) => {
     const globals = { ...modern, ...missing } as BrowserGlobals;
     expect(browserSupport(globals).problem).toBe(problem);
     expect(() => browserStore(globals)).toThrowCode(problem, 'BrowserError');
   });
 
-  it('has nothing at all without globals', () => {
+  it('reports missing features without any globals', () => {
     expect(browserSupport({})).toMatchObject({
       worker: false,
       camera: false,
@@ -55,8 +55,8 @@ describe('when a page asks what its browser gives', () => {
   });
 });
 
-describe('when a page asks whether its browser is new enough', () => {
-  it('says so by what it can do', async () => {
+describe('when a page checks whether its browser is modern', () => {
+  it('decides by feature detection: key generation and AbortSignal.any', async () => {
     const generateKey = (works: boolean) => ({
       subtle: { generateKey: async () => works || Promise.reject(new Error()) },
     });
@@ -69,7 +69,7 @@ describe('when a page asks whether its browser is new enough', () => {
   });
 });
 
-describe('when the browser refuses to store', () => {
+describe('when IndexedDB fails to open', () => {
   afterEach(() => void Reflect.deleteProperty(globalThis, 'indexedDB'));
 
   it.each([

@@ -9,14 +9,14 @@ import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
 import { IDENTITY, MEMORABLE } from '../claimant/recovery/releasing-nodes.fixture.js';
 import { deviceOverview } from './views.js';
 
-describe('when a page asks what heirs get', () => {
+describe('when a page reads the device overview', () => {
   const federation = buildFederation({ guardians: 3 });
   const device = deviceOf(memoryStore(), holdingNodes(federation).transport);
   const secrets = [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('a note')) }];
   const silenceSeconds = 90 * 86_400;
   const inheritance = { phrase: 'four lamps', policy: { ...DEFAULT_INHERITANCE, silenceSeconds } };
 
-  it('tells a will from what its owner can recover, and since when the owner is silent', async () => {
+  it('distinguishes a will from a recoverable backup, and shows when the owner last signed', async () => {
     await join(device, inviteTo(federation));
     await enrol(device, { identity: IDENTITY, memorable: MEMORABLE, secrets });
     await enrol(device, { identity: IDENTITY, memorable: null, secrets, inheritance });

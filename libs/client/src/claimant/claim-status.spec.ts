@@ -12,7 +12,7 @@ interface Answer {
   readonly backups: readonly object[];
 }
 
-describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, build) => {
+describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, build) => {
   let kept: Kept;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
@@ -36,7 +36,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     };
     return signAsGuardian(nodes.federation, index, 'vote', fields as never).text;
   };
-  /** At these places the answer is changed. */
+  /** Alters the responses of the guardians at these positions in the config. */
   const change = (places: readonly number[], alter: (answer: Answer) => object): void => {
     for (const place of places)
       nodes.corrupt(at(place), 'queryClaim', async (honest) => {
@@ -48,7 +48,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     backups: answer.backups.map((each) => ({ ...each, ...fields })),
   });
 
-  it('takes the vote and the admission of a guardian that has been restored since', async () => {
+  it('accepts the vote and admission of a guardian that has since been restored', async () => {
     const { federation } = nodes;
     const admission = signAsGuardian(federation, at(1), 'admission', { claimId }).text;
     change([1, 2, 3, 4, 5], () => ({ admissions: [admission] }));
@@ -60,7 +60,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     expect(await ask()).toMatchObject({ status: 'approved', approvals: [1, 2, 3].map(at) });
   });
 
-  it('sums up what guardians agree on', async () => {
+  it('reports the status, approvals and backups that guardians agree on', async () => {
     const report = await ask();
     expect(report).toMatchObject({
       claimId,
@@ -77,7 +77,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     ]);
   });
 
-  it('counts votes that verify, whoever shows them, and names who shows others', async () => {
+  it('counts valid votes from any response, and blames a guardian that relays a bad signature', async () => {
     change([1], ({ votes }) => ({ votes: [...votes, approvalOf(kept.federation, at(5), claimId)] }));
     change([2], ({ votes }) => ({ votes: votes.map((text) => text.replace('passport', 'passpart')) }));
     const { approvals, culprits } = await ask();
@@ -85,7 +85,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     expect(culprits).toEqual([{ index: at(2), reason: 'SIGNATURE_INVALID' }]);
   });
 
-  it('does not count a guardian that has rejected since', async () => {
+  it('drops the approval of a guardian that later rejected', async () => {
     change([4], ({ votes }) => ({ votes: [...votes, rejectionOf(at(1))] }));
     const report = await ask();
     expect(report).toMatchObject({ approvals: [2, 3].map(at), rejections: [at(1)] });
@@ -96,7 +96,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     ]);
   });
 
-  it('believes the status that most give', async () => {
+  it('reports and stores the status that most guardians give', async () => {
     change([1, 2], () => ({ status: 'rejected' }));
     expect((await ask()).status).toBe('approved');
     change([3], () => ({ status: 'rejected' }));
@@ -104,14 +104,14 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     expect((await readState({ store })).claims).toMatchObject([{ claimId, status: 'rejected' }]);
   });
 
-  it('calls a backup releasable once q guardians do, vetoed when any of the others says so', async () => {
+  it('reports a backup as releasable if q guardians do, and otherwise as vetoed if any does', async () => {
     change([1, 2], backupsWith({ status: 'vetoed' }));
     expect((await ask()).backups[0]?.status).toBe('releasable');
     change([3], backupsWith({ status: 'waiting', releasableAt: null }));
     expect((await ask()).backups[0]?.status).toBe('vetoed');
   });
 
-  it('shows no backup that fewer than t guardians list, and the guesses that the middle one counts', async () => {
+  it('omits a backup that fewer than t guardians list, and uses the median guess count', async () => {
     change([1, 2, 3], () => ({ backups: [] }));
     expect((await ask()).backups).toEqual([]);
     nodes = await releasingNodes(kept.federation, kept.backup);
@@ -119,7 +119,7 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     expect((await ask()).backups[0]?.guessesLeft).toBe(10);
   });
 
-  it('throws what guardians agree to refuse; TOO_FEW_GUARDIANS when nobody answers; NOT_CLAIMED without a claim', async () => {
+  it("throws NOT_CLAIMED without a claim, the guardians' common error, or TOO_FEW_GUARDIANS", async () => {
     await expect(claimStatus(deviceOf(memoryStore(), nodes.transport))).rejects.toThrowCode('NOT_CLAIMED');
     for (const place of [1, 2, 3, 4, 5]) nodes.corrupt(at(place), 'queryClaim', () => problem(404, 'CLAIM_NOT_FOUND'));
     await expect(ask()).rejects.toThrowCode('CLAIM_NOT_FOUND', 'RefusedError');
@@ -127,8 +127,8 @@ describe.each(EPOCHS)('when a claimant asks how a claim stands in %s', (_name, b
     await expect(ask()).rejects.toThrowCode('TOO_FEW_GUARDIANS');
   });
 
-  it('counts votes of before a move in their own config, and in the new one those that their signers vouch for', async () => {
-    // Two of three approve before the move: not enough there. Two more do after it, of four that are needed.
+  it('counts votes from before a reshare in the new config only if their signers re-endorse them', async () => {
+    // Two approve before the reshare, where three are needed. Two more approve after it, where four are needed.
     const old = kept.federation;
     await nodes.move();
     const now = nodes.federation;

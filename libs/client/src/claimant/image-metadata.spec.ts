@@ -11,10 +11,10 @@ const segment = (marker: number, data: readonly number[]): number[] => [
   (data.length + 2) & 0xff,
   ...data,
 ];
-const PLACE = ascii('47.3769 N 8.5417 E');
+const LOCATION = ascii('47.3769 N 8.5417 E');
 const SCAN = [1, 2, 0xff, 0x00, 3, 0xff, 0xd3, 4];
 
-/** Exif with a place and a way to be held, in either order of bytes. */
+/** Exif with a location and an orientation, in either byte order. */
 function exif(orientation: number, isLittle: boolean): number[] {
   const two = (value: number): number[] => (isLittle ? [value & 0xff, value >> 8] : [value >> 8, value & 0xff]);
   const four = (value: number): number[] => (isLittle ? [...two(value), 0, 0] : [0, 0, ...two(value)]);
@@ -23,7 +23,7 @@ function exif(orientation: number, isLittle: boolean): number[] {
     [...two(0x0112), ...two(3), ...four(1), ...two(orientation), 0, 0],
   ];
   const tiff = [...ascii(isLittle ? 'II' : 'MM'), ...two(42), ...four(8), ...two(2), ...fields.flat(), ...four(0)];
-  return segment(0xe1, [...ascii('Exif\0\0'), ...tiff, ...PLACE]);
+  return segment(0xe1, [...ascii('Exif\0\0'), ...tiff, ...LOCATION]);
 }
 const jpeg = (...between: readonly (readonly number[])[]): Uint8Array =>
   Uint8Array.of(0xff, 0xd8, ...between.flat(), ...segment(0xda, [9]), ...SCAN, 0xff, 0xd9);
@@ -38,8 +38,8 @@ function outcomeOf(mediaType: 'image/jpeg' | 'image/png', bytes: Uint8Array): st
   return 'cleaned';
 }
 
-describe('when a JPEG is made ready for guardians', () => {
-  it.each([true, false])('says which way is up and nothing else (least significant byte first: %s)', (isLittle) => {
+describe('when metadata is stripped from a JPEG', () => {
+  it.each([true, false])('keeps only the Exif orientation (little-endian: %s)', (isLittle) => {
     const taken = jpeg(exif(6, isLittle), segment(0xfe, ascii('by Ada')), segment(0xe2, ascii('MPF')), frame);
     const cleaned = withoutMetadata('image/jpeg', taken);
     expect(textOf(cleaned)).not.toMatch(/47\.3769|Cam|by Ada|MPF/);
@@ -47,28 +47,32 @@ describe('when a JPEG is made ready for guardians', () => {
     expect(withoutMetadata('image/jpeg', cleaned!)).toEqual(cleaned);
   });
 
-  it('keeps what the colours are drawn with', () => {
+  it('keeps the JFIF, Adobe and quantisation segments', () => {
     const plain = jpeg(segment(0xe0, ascii('JFIF\0')), segment(0xee, ascii('Adobe')), segment(0xdb, [1]), frame);
     expect(withoutMetadata('image/jpeg', plain)).toEqual(plain);
   });
 
-  it('drops the thumbnails of JFIF, and whatever else shares its marker', () => {
+  it('drops JFIF thumbnails and other APP0 segments', () => {
     const header = [...ascii('JFIF\0'), 1, 2, 0, 0, 1, 0, 1];
-    const taken = jpeg(segment(0xe0, [...header, 1, 1, 9, 9, 9]), segment(0xe0, [...ascii('JFXX\0'), ...PLACE]), frame);
+    const taken = jpeg(
+      segment(0xe0, [...header, 1, 1, 9, 9, 9]),
+      segment(0xe0, [...ascii('JFXX\0'), ...LOCATION]),
+      frame,
+    );
     expect(withoutMetadata('image/jpeg', taken)).toEqual(jpeg(segment(0xe0, [...header, 0, 0]), frame));
   });
 
   it('gives a clean image or null for any bytes', async () => {
-    const taken = jpeg(segment(0xe0, ascii('JFIF\0')), exif(6, true), frame, segment(0xfe, PLACE));
+    const taken = jpeg(segment(0xe0, ascii('JFIF\0')), exif(6, true), frame, segment(0xfe, LOCATION));
     expect(await outcomesOf(bytesNear(taken), (bytes) => outcomeOf('image/jpeg', bytes))).toEqual(OUTCOMES);
   });
 
-  it('leaves out the film and the second picture after its end', () => {
+  it('drops data after the end marker, such as a video or a second image', () => {
     const whole = jpeg(frame);
-    expect(withoutMetadata('image/jpeg', Uint8Array.of(...whole, ...PLACE, ...jpeg(exif(1, true))))).toEqual(whole);
+    expect(withoutMetadata('image/jpeg', Uint8Array.of(...whole, ...LOCATION, ...jpeg(exif(1, true))))).toEqual(whole);
   });
 
-  it('ends one whose last bytes were lost, and refuses one without a picture', () => {
+  it('restores a missing end marker, and rejects a file without valid image data', () => {
     const whole = jpeg(frame);
     expect(withoutMetadata('image/jpeg', whole.subarray(0, -2))).toEqual(whole);
     expect(withoutMetadata('image/jpeg', Uint8Array.of(0xff, 0xd8, 0xff, 0xe1, 0xff, 0xff, 1))).toBeNull();
@@ -83,7 +87,7 @@ function segmentOfOrientation(orientation: number): number[] {
   return segment(0xe1, [...ascii('Exif\0\0MM'), 0, 42, 0, 0, 0, 8, 0, 1, ...field, 0, 0, 0, 0]);
 }
 
-describe('when a PNG is made ready for guardians', () => {
+describe('when metadata is stripped from a PNG', () => {
   const chunk = (type: string, data: readonly number[] = []): number[] => {
     return [0, 0, 0, data.length, ...ascii(type), ...data, 7, 7, 7, 7];
   };
@@ -91,8 +95,8 @@ describe('when a PNG is made ready for guardians', () => {
     Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, ...chunks.flat());
   const [head, data, end] = [chunk('IHDR', [1]), chunk('IDAT', [2, 3]), chunk('IEND')];
 
-  it('keeps what is drawn, and ends where the picture does', () => {
-    const taken = png(head, chunk('eXIf', PLACE), chunk('tEXt', PLACE), chunk('tRNS', [4]), data, end, PLACE);
+  it('keeps the image chunks, and drops text, Exif and data after IEND', () => {
+    const taken = png(head, chunk('eXIf', LOCATION), chunk('tEXt', LOCATION), chunk('tRNS', [4]), data, end, LOCATION);
     expect(withoutMetadata('image/png', taken)).toEqual(png(head, chunk('tRNS', [4]), data, end));
   });
 
@@ -103,17 +107,17 @@ describe('when a PNG is made ready for guardians', () => {
   });
 
   it('gives a clean image or null for any bytes', async () => {
-    const taken = png(head, chunk('eXIf', exif(3, false).slice(10)), chunk('iTXt', PLACE), data, end);
+    const taken = png(head, chunk('eXIf', exif(3, false).slice(10)), chunk('iTXt', LOCATION), data, end);
     expect(await outcomesOf(bytesNear(taken), (bytes) => outcomeOf('image/png', bytes))).toEqual(OUTCOMES);
   });
 
-  it('refuses one that is cut short', () => {
+  it('rejects a truncated file', () => {
     expect(withoutMetadata('image/png', png(head, data))).toBeNull();
     expect(withoutMetadata('image/png', png(head, data).subarray(0, -1))).toBeNull();
   });
 });
 
-describe('when a document is no picture', () => {
+describe('when a document is not an image', () => {
   it('leaves it as it is', () => {
     const document = Uint8Array.from(ascii('%PDF-1.7'));
     expect(withoutMetadata('application/pdf', document)).toBe(document);

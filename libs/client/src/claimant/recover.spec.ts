@@ -61,12 +61,12 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
   });
   const device = (): ClientContext =>
     clientContext({ store, transport: nodes.transport, patience: { hedgeAfterMs: 1000, retries: 0, timeoutMs: 5000 } });
-  const go = (memorable = MEMORABLE, options: object = {}) =>
+  const runRecover = (memorable = MEMORABLE, options: object = {}) =>
     recover(device(), { memorable, afterwards: 'nothing', ...options });
   const evaluations = () => [...nodes.guardians.values()].reduce((sum, played) => sum + played.evaluations, 0);
-  const lasts = () => [...nodes.guardians.values()].map((played) => played.counter.last);
+  const lastAttempts = () => [...nodes.guardians.values()].map((played) => played.counter.last);
   const requestsTo = (path: string) => nodes.transport.requests.filter((request) => request.path === path).length;
-  const foreign = (attempt: number): AttemptFields => ({
+  const foreignAttempt = (attempt: number): AttemptFields => ({
     configId: federation.config.id,
     manifestId: backup.manifest.id,
     path: 'recovery',
@@ -75,10 +75,10 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     alphaDigest: alphaDigestOf(systemRng.bytes(32)),
   });
   const spend = (place: number, attempt: number) =>
-    ticketOf(federation, at(place), nodes.guardians.get(at(place))!, foreign(attempt));
+    ticketOf(federation, at(place), nodes.guardians.get(at(place))!, foreignAttempt(attempt));
 
-  it('gets the secret from t guardians, and asks no more of them than it must', async () => {
-    const { secrets, culprits, ownership } = await go();
+  it('recovers the secret from t guardians, with only t requests in each step', async () => {
+    const { secrets, culprits, ownership } = await runRecover();
     expect(fromUtf8(secrets[0]!.bytes.reveal())).toBe(SECRET);
     expect(culprits).toEqual([]);
     expect(ownership).toEqual({ status: 'unchanged' });
@@ -90,16 +90,16 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     expect([evaluations(), requestsTo('/v1/attempts/ticket')]).toEqual([0, 0]);
   });
 
-  it('throws WRONG_MEMORABLE with the guesses left, and spends nothing on the same wrong words again', async () => {
-    await expect(go('the red boat')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE', guessesLeft: 9 });
-    await expect(go('The  RED boat')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE', guessesLeft: 9 });
-    expect(lasts()).toEqual([1, 1, 1, 0, 0]);
-    await expect(go('the green boat')).rejects.toMatchObject({ guessesLeft: 8 });
-    expect((await go()).secrets).toHaveLength(1);
+  it('throws WRONG_MEMORABLE with the guesses left, and spends no attempt on a repeated guess', async () => {
+    await expect(runRecover('the red boat')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE', guessesLeft: 9 });
+    await expect(runRecover('The  RED boat')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE', guessesLeft: 9 });
+    expect(lastAttempts()).toEqual([1, 1, 1, 0, 0]);
+    await expect(runRecover('the green boat')).rejects.toMatchObject({ guessesLeft: 8 });
+    expect((await runRecover()).secrets).toHaveLength(1);
     expect(requestsTo('/v1/releases')).toBe(3);
   });
 
-  it('names guardians whose evaluations or parts are wrong, and succeeds without them', async () => {
+  it('blames guardians for invalid evaluations or releases, and succeeds without them', async () => {
     nodes.corrupt(at(2), 'evaluate', async (honest) => {
       const { evaluation } = (await honest()) as { evaluation: string };
       return { evaluation: evaluation.replace(/(?<="beta":")./, (first) => (first === 'A' ? 'B' : 'A')) };
@@ -108,20 +108,20 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
       const answer = (await honest()) as { sealed: string };
       return { ...answer, sealed: `${answer.sealed.slice(0, -8)}AAAAAAAA` };
     });
-    const { culprits, secrets } = await go();
+    const { culprits, secrets } = await runRecover();
     expect(culprits.map(({ index }) => index)).toEqual([at(2), at(3)]);
     expect(culprits[1]).toEqual({ index: at(3), reason: 'RELEASE_INVALID' });
     expect(fromUtf8(secrets[0]!.bytes.reveal())).toBe(SECRET);
   });
 
-  it('uses the parts of a guardian whose payload is damaged when only t guardians release', async () => {
+  it('uses the shares of a guardian whose payload is damaged when only t guardians release', async () => {
     nodes.corrupt(at(1), 'release', async (honest) => ({
       ...((await honest()) as object),
       payload: new Uint8Array(3),
     }));
     for (const place of [4, 5])
       nodes.corrupt(at(place), 'release', async (honest) => ({ ...((await honest()) as object), release: '{}' }));
-    const { secrets, culprits } = await go();
+    const { secrets, culprits } = await runRecover();
     expect(fromUtf8(secrets[0]!.bytes.reveal())).toBe(SECRET);
     expect(culprits).toContainEqual({ index: at(1), reason: 'PAYLOAD_DIGEST_MISMATCH' });
   });
@@ -132,7 +132,7 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
       return body.withPayload ? { ...answer, payload: new Uint8Array(3) } : answer;
     });
     nodes.corrupt(at(4), 'release', async (honest) => ({ ...((await honest()) as object), payload: undefined }));
-    const { culprits } = await go();
+    const { culprits } = await runRecover();
     expect(culprits).toEqual(
       expect.arrayContaining([
         { index: at(1), reason: 'PAYLOAD_DIGEST_MISMATCH' },
@@ -141,14 +141,14 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     );
   });
 
-  it('tries the same α on the next number where tickets split', async () => {
+  it('retries the same α with the next attempt number when the ticket quorum splits', async () => {
     for (const place of [1, 2, 3]) {
       nodes.corrupt(at(place), 'ticket', (honest) => {
         spend(place, 1);
         return honest();
       });
     }
-    await go();
+    await runRecover();
     const requests = nodes.transport.requests.filter(({ path }) => path === '/v1/attempts/ticket');
     const fields = requests.map(
       ({ body }) => parseEnvelopeOf((body as { request: string }).request, 'attempt-request').body,
@@ -157,14 +157,14 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     expect(new Set(fields.map(({ attempt }) => attempt))).toEqual(new Set([1, 2]));
   });
 
-  it('does not let a guardian push it to a high number with bare words', async () => {
+  it("ignores a guardian's report of a higher attempt number without a valid ticket", async () => {
     nodes.corrupt(at(1), 'ticket', () => problem(409, 'ATTEMPT_TAKEN', { last: 9 }));
     nodes.corrupt(at(2), 'ticket', () => problem(409, 'ATTEMPT_TAKEN', { ticket: 'x' }));
-    await go();
-    expect(lasts().slice(2)).toEqual([1, 1, 1]);
+    await runRecover();
+    expect(lastAttempts().slice(2)).toEqual([1, 1, 1]);
   });
 
-  it('does not let fewer than t guardians begin at a high number, or hide that there is a backup', async () => {
+  it('does not let fewer than t guardians inflate the attempt number or hide the backup', async () => {
     for (const place of [1, 2]) {
       nodes.corrupt(at(place), 'queryClaim', async (honest) => {
         const answer = (await honest()) as { backups: object[] };
@@ -172,29 +172,29 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
       });
     }
     nodes.corrupt(at(3), 'queryClaim', async (honest) => ({ ...((await honest()) as object), backups: [] }));
-    await go();
-    expect(Math.max(...lasts())).toBe(1);
+    await runRecover();
+    expect(Math.max(...lastAttempts())).toBe(1);
   });
 
   it('throws PATH_LOCKED when guardians say that no guess is left', async () => {
     for (const place of [1, 2, 3, 4, 5]) spend(place, 10);
-    await expect(go()).rejects.toMatchObject({ code: 'PATH_LOCKED', limit: 10 });
+    await expect(runRecover()).rejects.toMatchObject({ code: 'PATH_LOCKED', limit: 10 });
   });
 
-  it('goes on with the same α and number after it died, whatever it had reached', async () => {
+  it('resumes with the same α and attempt number after a failed evaluation or release', async () => {
     for (const route of ['evaluate', 'release'] as const) {
       const lost = federation.guardians.map(({ url }) => nodes.transport.nodes.get(url)!);
       for (const place of [1, 2, 3, 4, 5]) nodes.corrupt(at(place), route, () => problem(503, 'OVERLOADED'));
-      await expect(go()).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      await expect(runRecover()).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
       lost.forEach((script, at) => nodes.transport.nodes.set(federation.guardians[at]!.url, script));
     }
-    await go();
-    expect(Math.max(...lasts())).toBe(1);
+    await runRecover();
+    expect(Math.max(...lastAttempts())).toBe(1);
     const [claim] = (await readState(context)).claims;
     expect(claim?.attempts).toMatchObject([{ attempt: 1, status: 'right' }]);
   });
 
-  it('passes over a backup that fewer than t guardians list, and takes the one that is asked for', async () => {
+  it('ignores a backup that fewer than t guardians list, even if it is requested', async () => {
     for (const place of [1, 2]) {
       nodes.corrupt(at(place), 'queryClaim', async (honest) => {
         const answer = (await honest()) as { backups: object[] };
@@ -207,11 +207,13 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
         return { ...answer, backups: [newer, ...answer.backups] };
       });
     }
-    expect((await go()).manifestId).toBe(backup.manifest.id);
-    await expect(go(MEMORABLE, { backup: planted.manifest.id })).rejects.toMatchObject({ code: 'BACKUP_NOT_FOUND' });
+    expect((await runRecover()).manifestId).toBe(backup.manifest.id);
+    await expect(runRecover(MEMORABLE, { backup: planted.manifest.id })).rejects.toMatchObject({
+      code: 'BACKUP_NOT_FOUND',
+    });
   });
 
-  it('throws BACKUP_AMBIGUOUS where only the owner can tell the versions apart, and spends no guess', async () => {
+  it('throws BACKUP_AMBIGUOUS, and spends no guess, if only the owner can choose the version', async () => {
     const key = generateSigningKeyPair(systemRng);
     const first = await sealFor(federation, MEMORABLE, key);
     nodes = await releasingNodes(federation, first);
@@ -234,14 +236,14 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
       { backupVersion: 2, committedAt: federation.now + 1, device: 1 },
       { manifestId: first.manifest.id, backupVersion: 1, committedAt: federation.now, device: 1 },
     ];
-    await expect(go()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS', versions });
+    await expect(runRecover()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS', versions });
     expect((await claimStatus(device())).backups.map(({ isMeant }) => isMeant)).toEqual([false, false]);
     expect(requestsTo('/v1/attempts/ticket')).toBe(0);
-    expect((await go(MEMORABLE, { backup: first.manifest.id })).backupVersion).toBe(1);
+    expect((await runRecover(MEMORABLE, { backup: first.manifest.id })).backupVersion).toBe(1);
 
-    // A thief who got a key of their own by a claim, and renewed the backup with it: there is nothing to ask.
+    // A thief installed a new owner key through a claim and renewed the backup with it: the choice is unambiguous.
     list(await sealFor(federation, 'of a thief', generateSigningKeyPair(systemRng), first));
-    expect((await go()).manifestId).toBe(first.manifest.id);
+    expect((await runRecover()).manifestId).toBe(first.manifest.id);
     expect((await claimStatus(device())).backups.map(({ isMeant, device: by }) => [isMeant, by])).toEqual([
       [false, 2],
       [true, 1],
@@ -256,25 +258,25 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     ['CLAIM_REJECTED', 'CLAIM_CLOSED'],
     ['CLAIM_WITHDRAWN', 'CLAIM_CLOSED'],
     ['PARTS_NOT_HELD', 'PARTS_NOT_HELD'],
-  ])('says in its own words that guardians refuse with %s', async (code, own) => {
+  ])("maps the guardians' refusal %s to the client's error code", async (code, own) => {
     for (const place of [1, 2, 3]) nodes.corrupt(at(place), 'ticket', () => problem(403, code, { releasableAt: 1 }));
-    await expect(go()).rejects.toMatchObject({ code: own });
+    await expect(runRecover()).rejects.toMatchObject({ code: own });
   });
 
-  it('throws BACKUP_DAMAGED when the owner has signed another core than the one that the memorable information vouches for', async () => {
+  it('throws BACKUP_DAMAGED if the signed manifest core does not match its HMAC', async () => {
     const { altered, held } = await sealUnvouched(federation);
     nodes = await releasingNodes(federation, altered, held);
     store = memoryStore();
     await join(device(), invite());
     await openClaim(device(), { identity: IDENTITY });
-    await expect(go()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
+    await expect(runRecover()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
     expect(requestsTo('/v1/releases')).toBe(0);
   });
 
-  it('gives the secrets to the caller before it takes the backup over, and keeps them when that fails', async () => {
+  it('delivers the secrets before the take-over, and reports a failed take-over without throwing', async () => {
     for (const place of [1, 2, 3]) nodes.corrupt(at(place), 'carry', () => problem(409, 'EQUIVOCATION'));
     const seen: number[] = [];
-    const { ownership } = await go(MEMORABLE, {
+    const { ownership } = await runRecover(MEMORABLE, {
       afterwards: 'install',
       onSecrets: (secrets: unknown[]) => seen.push(secrets.length, requestsTo('/v1/statements')),
     });
@@ -282,9 +284,9 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     expect(ownership).toMatchObject({ status: 'unchanged', error: { code: 'EQUIVOCATION' } });
   });
 
-  it('installs the same owner key again after it died', async () => {
-    const first = await go(MEMORABLE, { afterwards: 'install' });
-    const second = await go(MEMORABLE, { afterwards: 'install' });
+  it('installs the same owner key when the recovery is repeated', async () => {
+    const first = await runRecover(MEMORABLE, { afterwards: 'install' });
+    const second = await runRecover(MEMORABLE, { afterwards: 'install' });
     expect(second.ownership.installed?.ownerKey).toBe(first.ownership.installed?.ownerKey);
     const { owners, backups } = await readState(context);
     expect(owners.map(({ key }) => key)).toEqual([first.ownership.installed?.ownerKey]);

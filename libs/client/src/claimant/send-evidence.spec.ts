@@ -16,30 +16,34 @@ const pdf = (name: string) => {
   return { mediaType: 'application/pdf', bytes: new Uint8Array(300).fill(name.length), name } as const;
 };
 
-/** What one played guardian knows of a claim's documents. */
-interface Shelf {
+/** The evidence that one fake guardian stores for a claim. */
+interface EvidenceStore {
   readonly named: Set<string>;
   readonly held: Map<string, Uint8Array>;
   lists: number;
 }
 
-describe('when a claimant has documents', () => {
+describe('when a claimant submits evidence', () => {
   let kept: Kept;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
-  let shelves: Map<number, Shelf>;
+  let evidenceStores: Map<number, EvidenceStore>;
   /** Guardians that know of the admission. */
   let admitted: Set<number>;
-  /** Guardians that have no room. */
+  /** Guardians whose evidence storage is full. */
   let full: Set<number>;
   beforeAll(async () => {
     kept = await keepBackup(buildFederation);
   });
   const device = () => deviceOf(store, nodes.transport);
-  const play = (): void => {
+  const scriptEvidenceRoutes = (): void => {
     for (const { index } of nodes.federation.guardians) {
-      const shelf = shelves.get(index) ?? { named: new Set<string>(), held: new Map<string, Uint8Array>(), lists: 0 };
-      shelves.set(index, shelf);
+      const shelf = evidenceStores.get(index) ?? {
+        named: new Set<string>(),
+        held: new Map<string, Uint8Array>(),
+        lists: 0,
+      };
+      evidenceStores.set(index, shelf);
       nodes.corrupt(index, 'queryClaim', async (honest, { query }: { query: string }) => {
         const { claimId } = parseEnvelopeOf(query, 'claim-query').body;
         const admission = () => signAsGuardian(nodes.federation, 1, 'admission', { claimId }).text;
@@ -65,19 +69,19 @@ describe('when a claimant has documents', () => {
     }
   };
   beforeEach(async () => {
-    [shelves, admitted, full] = [new Map(), new Set(), new Set()];
+    [evidenceStores, admitted, full] = [new Map(), new Set(), new Set()];
     nodes = await releasingNodes(kept.federation, kept.backup);
     store = memoryStore();
-    play();
+    scriptEvidenceRoutes();
     await join(device(), inviteTo(kept.federation));
   });
-  const held = () => [...shelves.values()].map((shelf) => shelf.held.size);
+  const held = () => [...evidenceStores.values()].map((shelf) => shelf.held.size);
   const contents = async () => (await readState({ store })).claims[0]!.documents.map(({ content }) => content !== null);
 
-  it('names them at once, keeps the files, and sends them when a guardian has admitted the claim', async () => {
+  it('lists the documents at once, keeps the files, and uploads them after an admission', async () => {
     await openClaim(device(), { identity: IDENTITY, evidence: [pdf('a')] });
     expect([held(), await contents()]).toEqual([[0, 0, 0, 0, 0], [true]]);
-    expect([...shelves.values()].map(({ named }) => named.size)).toEqual([1, 1, 1, 1, 1]);
+    expect([...evidenceStores.values()].map(({ named }) => named.size)).toEqual([1, 1, 1, 1, 1]);
     expect((await claimStatus(device())).evidence).toMatchObject({ admittedBy: [], canSend: false });
     admitted = new Set([1, 2]);
     expect((await claimStatus(device())).evidence).toMatchObject({ admittedBy: [1], canSend: true });
@@ -89,7 +93,7 @@ describe('when a claimant has documents', () => {
     expect([held(), await contents()]).toEqual([[1, 1, 1, 1, 1], [false]]);
   });
 
-  it('sends what is added later, and only that', async () => {
+  it('uploads documents that are added later, with a second evidence list', async () => {
     admitted = new Set([1, 2, 3, 4, 5]);
     await openClaim(device(), { identity: IDENTITY, evidence: [pdf('a')] });
     const report = await addEvidence(device(), { evidence: [pdf('bb'), pdf('ccc')] });
@@ -98,15 +102,15 @@ describe('when a claimant has documents', () => {
       ['bb', 5],
       ['ccc', 5],
     ]);
-    expect(shelves.get(3)!.lists).toBe(2);
+    expect(evidenceStores.get(3)!.lists).toBe(2);
     const { documents } = (await readState({ store })).claims[0]!;
     const { item, key } = documents[1]!;
-    expect(openEvidence(shelves.get(3)!.held.get(item.digest)!, encodeBase64url(key.reveal()))).toEqual(
+    expect(openEvidence(evidenceStores.get(3)!.held.get(item.digest)!, encodeBase64url(key.reveal()))).toEqual(
       pdf('bb').bytes,
     );
   });
 
-  it('goes on with the guardian that had no room', async () => {
+  it('retries the upload to a guardian whose storage was full', async () => {
     admitted = new Set([1, 2, 3, 4, 5]);
     full.add(4);
     await openClaim(device(), { identity: IDENTITY, evidence: [pdf('a')] });
@@ -118,13 +122,13 @@ describe('when a claimant has documents', () => {
     expect(await sendEvidence(device())).toMatchObject({ documents: [{ heldBy: [1, 2, 3, 4, 5] }], canSend: false });
   });
 
-  it('seals the keys anew to the guardians of the next epoch', async () => {
+  it('seals the document keys again for the guardians of the next epoch', async () => {
     await openClaim(device(), { identity: IDENTITY, evidence: [pdf('a')] });
     await nodes.move();
     const after = nodes.federation.guardians.map(({ index }) => index);
     admitted = new Set(after);
-    shelves.clear();
-    play();
+    evidenceStores.clear();
+    scriptEvidenceRoutes();
     const report = await sendEvidence(device());
     expect(report.documents[0]!.heldBy).toEqual(after);
     const [list, ...more] = (await readState({ store })).claims[0]!.evidenceLists;
@@ -132,7 +136,7 @@ describe('when a claimant has documents', () => {
     expect(parseEnvelopeOf(list!.evidence, 'evidence').body.configId).toBe(nodes.federation.config.id);
   });
 
-  it('refuses an eleventh document with CLAIM_INVALID, and keeps none of those', async () => {
+  it('rejects an eleventh document with CLAIM_INVALID, and stores none of that batch', async () => {
     const many = Array.from({ length: 11 }, () => pdf('a'));
     await expect(openClaim(device(), { identity: IDENTITY, evidence: many })).rejects.toThrowCode('CLAIM_INVALID');
     expect((await readState({ store })).claims).toEqual([]);

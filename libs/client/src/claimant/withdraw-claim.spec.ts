@@ -27,7 +27,7 @@ describe.each(EPOCHS)('when a claimant withdraws a claim in %s', (_name, build) 
   const carried = () => [...nodes.guardians.values()].flatMap((guardian) => guardian.carried);
   const known = async () => (await readState({ store })).claims.map((claim) => claim.claimId);
 
-  it('tells all guardians with the session key, and forgets it', async () => {
+  it('sends all guardians a withdrawal signed by the session key, and forgets the claim', async () => {
     const [stored] = (await readState({ store })).claims;
     const sessionKey = parseEnvelopeOf(stored!.claim, 'claim').body.signer.key;
     expect(await withdrawClaim(device())).toMatchObject({ claimId });
@@ -39,7 +39,7 @@ describe.each(EPOCHS)('when a claimant withdraws a claim in %s', (_name, build) 
     expect(await known()).toEqual([]);
   });
 
-  it('keeps it while fewer than q have taken it, and then says the same again', async () => {
+  it('keeps the claim until q guardians accept, and resends the same statement', async () => {
     await expect(withdrawClaim(device(down(3)), claimId)).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     expect(await known()).toEqual([claimId]);
     await withdrawClaim(device(down(2)), claimId);
@@ -47,7 +47,7 @@ describe.each(EPOCHS)('when a claimant withdraws a claim in %s', (_name, build) 
     expect(await known()).toEqual([]);
   });
 
-  it('refuses while it holds the only copy of a new owner key, which some guardians may know', async () => {
+  it('refuses while the claim holds the only copy of a new owner key that guardians may know', async () => {
     const unheard = drop(({ url }) => url.endsWith('/v1/statements'));
     const { ownership } = await recover(device(unheard), { claimId, memorable: MEMORABLE, afterwards: 'install' });
     expect(ownership.status).toBe('unchanged');

@@ -14,11 +14,11 @@ const share = (file: Chunks, at: number, passphrase: string | null = null): Shar
 const recover = (shares: readonly ShareToRead[], memorable: string | null = MEMORABLE) =>
   recoverFromShares({ shares, identity: IDENTITY, memorable, isOfHeirs: false }, federation.now);
 
-describe('share files that do not fit together', () => {
+describe('share files that cannot be combined', () => {
   const recoverAt = (...places: readonly Partial<ShareFileHeader['place']>[]) =>
     recover(places.map((place, at) => share(shareFileOf(federation, 1, { place }), at)));
 
-  it('are refused with SHARES_TOO_FEW where there is none', async () => {
+  it('are rejected with SHARES_TOO_FEW if there are none', async () => {
     await expect(recoverAt()).rejects.toMatchObject({ code: 'SHARES_TOO_FEW' });
   });
 
@@ -28,7 +28,7 @@ describe('share files that do not fit together', () => {
     ['SHARES_ALIKE', {}],
     ['SHARES_TOO_FEW', { index: 2, recoverThreshold: 3 }],
     ['SHARE_UNFIT', null],
-  ])('are refused with %s', async (code, second) => {
+  ])('are rejected with %s', async (code, second) => {
     await expect(recoverAt({ recoverThreshold: 3 }, second)).rejects.toMatchObject({ code });
   });
 });
@@ -49,7 +49,7 @@ describe('a share file that cannot be read', () => {
     ['SHARE_FILE_TRUNCATED', async () => piece((await gather(shareFileOf(federation, 2))).subarray(0, -200))],
     ['SHARE_FILE_UNKNOWN', async () => piece(new Uint8Array(99))],
     ['PASSPHRASE_WRONG', async () => Promise.resolve(encryptAge(shareFileOf(federation, 2), 'right', 1))],
-  ])('is named with %s', async (code, make) => {
+  ])('fails with %s, naming the file', async (code, make) => {
     const shares = [share(shareFileOf(federation, 1), 0), share(await make(), 1, 'wrong')];
     const named = { code, file: '2.wkshare', message: expect.stringMatching(/^2\.wkshare: ./) };
     await expect(recover(shares)).rejects.toMatchObject(named);
@@ -70,7 +70,7 @@ describe('when a person has several backups', () => {
     versions = await Promise.all(sealed.map((each, day) => heldBy(federation, each, day)));
   });
 
-  it('gives the newest version of each that the words open, and counts the others', async () => {
+  it('returns the newest version of each that the guess opens, and counts the others', async () => {
     const { backups, unopened, incomplete, faults } = await recover(files());
     expect(backups.map(({ backupVersion, newer }) => [backupVersion, newer])).toEqual([
       [2, null],
@@ -81,14 +81,14 @@ describe('when a person has several backups', () => {
     expect([unopened, incomplete, faults]).toEqual([1, [], []]);
   });
 
-  it('gives the others where one is damaged, and names the file', async () => {
+  it('returns the others if one is damaged, and names the file', async () => {
     const { backups, unopened, faults } = await recover(files(versions, versions[2]!.manifest.id));
     expect(backups.map(({ backupVersion }) => backupVersion)).toEqual([2]);
     expect(faults).toMatchObject([{ code: 'SHARE_UNFIT', message: expect.stringContaining('2.wkshare') }]);
     expect(unopened).toBe(1);
   });
 
-  it('names the file in which a payload or a manifest is not the one that was signed', async () => {
+  it('names the file whose payload or manifest differs from what was signed', async () => {
     const [, , only] = versions;
     const { manifest, payload } = only!;
     const other = { ...manifest, text: manifest.text.replace('"backupVersion":1', '"backupVersion":2') };
@@ -102,20 +102,20 @@ describe('when a person has several backups', () => {
     await expect(recoverWith({ manifest: other })).rejects.toMatchObject({ code: 'SIGNATURE_INVALID', ...named });
   });
 
-  it('names the file that has parts other than those the owner signed', async () => {
+  it('names the file whose shares do not match what the owner signed', async () => {
     const forged = shareFileOf(federation, 2, { versions: versions.slice(2, 3), partsOf: 3 });
     const named = { code: 'SHARE_UNFIT', message: expect.stringContaining('2.wkshare') };
     await expect(recover([fileOf(1, versions), share(forged, 1)])).rejects.toMatchObject(named);
   });
 
-  it('throws BACKUP_DAMAGED for a manifest that the memorable information does not vouch for', async () => {
+  it('throws BACKUP_DAMAGED if the signed manifest core does not match its HMAC', async () => {
     const { altered, held } = await sealUnvouched(federation);
     const { payload } = altered;
     const unvouched = [{ ...held, payload, committedAt: federation.now }];
     await expect(recover(files(unvouched))).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
   });
 
-  it('throws WRONG_MEMORABLE, MEMORABLE_MISSING and SHARE_UNFIT where none is left', async () => {
+  it('throws WRONG_MEMORABLE, MEMORABLE_MISSING or SHARE_UNFIT if no backup opens', async () => {
     await expect(recover(files(), 'no words of theirs')).rejects.toMatchObject({ code: 'WRONG_MEMORABLE' });
     await expect(recover(files(), null)).rejects.toMatchObject({ code: 'MEMORABLE_MISSING' });
     const [, , only] = versions;
@@ -126,7 +126,7 @@ describe('when a person has several backups', () => {
 describe('when share files do not hold the same versions', () => {
   const OLD = 'the words before they changed';
   const DAY = 86_400_000;
-  /** Versions 1, 2 and 3 of a backup; the words changed with the second. */
+  /** Versions 1, 2 and 3 of a backup; the memorable information changed with the second. */
   let versions: Awaited<ReturnType<typeof heldBy>>[];
   let other: Awaited<ReturnType<typeof heldBy>>;
   const fileOf = (index: number, ...held: typeof versions) =>
@@ -145,7 +145,7 @@ describe('when share files do not hold the same versions', () => {
     other = await heldBy(federation, await sealFor(federation), 0);
   });
 
-  it('gives the newest as its owner has numbered them, although a guardian got to know of an older one last', async () => {
+  it('picks the newest by version number, even if a guardian committed an older one later', async () => {
     const [, second, third] = versions;
     const late = { ...second!, committedAt: second!.committedAt + 9 * DAY };
     expect(await opened([fileOf(1, second!, third!), fileOf(2, late, third!)])).toEqual({
@@ -154,7 +154,7 @@ describe('when share files do not hold the same versions', () => {
     });
   });
 
-  it('says of a newer version that lacks parts which file has some, and of another backup too', async () => {
+  it('reports a newer version or another backup with too few shares, and the files that hold it', async () => {
     const [, second, third] = versions;
     expect(await opened([fileOf(1, second!), fileOf(2, second!, third!, other)])).toEqual({
       versions: [2],
@@ -165,18 +165,18 @@ describe('when share files do not hold the same versions', () => {
     });
   });
 
-  it('says nothing of older ones that lack parts', async () => {
+  it('does not report older versions with too few shares', async () => {
     const [first, second] = versions;
     expect(await opened([fileOf(1, first!, second!), fileOf(2, second!)])).toEqual({ versions: [2], incomplete: [] });
   });
 
-  it('says that a newer version opens with other words', async () => {
+  it('reports a newer version that needs different memorable information', async () => {
     const both = versions.slice(0, 2);
     const { backups } = await recover([fileOf(1, ...both), fileOf(2, ...both)], OLD);
     expect(backups).toMatchObject([{ backupVersion: 1, newer: { backupVersion: 2, createdAt: federation.now } }]);
   });
 
-  it('gives the version before one that is damaged, and names the file', async () => {
+  it('falls back to the previous version if the newest is damaged, and reports SHARE_UNFIT', async () => {
     const held = versions.slice(1);
     const damaged = share(shareFileOf(federation, 2, { versions: held, damaged: held[1]!.manifest.id }), 1);
     const { backups, faults } = await recover([fileOf(1, ...held), damaged]);
@@ -195,7 +195,7 @@ describe('when share files do not hold the same versions', () => {
     });
   });
 
-  it('throws WRONG_MEMORABLE with what the words could not be tried on', async () => {
+  it('throws WRONG_MEMORABLE, and lists the incomplete versions that could not be tried', async () => {
     const [first, second] = versions;
     await expect(recover([fileOf(1, first!), fileOf(2, first!, second!)])).rejects.toMatchObject({
       code: 'WRONG_MEMORABLE',
@@ -203,13 +203,13 @@ describe('when share files do not hold the same versions', () => {
     });
   });
 
-  it('throws BACKUP_NOT_FOUND only where no file has anything of this person', async () => {
+  it('throws BACKUP_NOT_FOUND if no file has a backup for this identity', async () => {
     await expect(recover([fileOf(1), fileOf(2)])).rejects.toMatchObject({ code: 'BACKUP_NOT_FOUND' });
   });
 });
 
 describe('when a restored guardian has voted for the epoch of the files', () => {
-  it('gives the backup', async () => {
+  it('recovers the backup', async () => {
     const sealed = await sealFor(federation);
     const held = await heldBy(federation, sealed, 0);
     const moved = await reshare(nextGeneration(federation, 1), [held]);

@@ -13,7 +13,7 @@ import type { ReleasingNodes } from '../claimant/recovery/releasing-nodes.fixtur
 
 const IDENTITY = { surname: 'Keller', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
 
-describe.each(EPOCHS)('when somebody who has joined a claim asks how it stands in %s', (_name, build) => {
+describe.each(EPOCHS)('when an heir who joined a claim queries its status in %s', (_name, build) => {
   let kept: Kept;
   let nodes: ReleasingNodes;
   let claimants: DeviceStore;
@@ -31,7 +31,7 @@ describe.each(EPOCHS)('when somebody who has joined a claim asks how it stands i
   });
   const device = () => deviceOf(store, nodes.transport);
   const textOfJoin = async (): Promise<string> => (await readState({ store })).joins![0]!.join;
-  /** So many guardians know the join. */
+  /** Makes the first `count` guardians report the join. */
   const knownTo = async (count: number, asked: string[] = []): Promise<void> => {
     const joins = [await textOfJoin()];
     for (const { index } of kept.federation.guardians.slice(0, count))
@@ -41,7 +41,7 @@ describe.each(EPOCHS)('when somebody who has joined a claim asks how it stands i
       });
   };
 
-  it('asks with the key of the join, and tells the words of both devices the same', async () => {
+  it('signs the query with the join key, and shows the same verification words on both devices', async () => {
     const asked: string[] = [];
     await knownTo(5, asked);
     const { body, id } = parseEnvelopeOf(await textOfJoin(), 'join');
@@ -54,7 +54,7 @@ describe.each(EPOCHS)('when somebody who has joined a claim asks how it stands i
     expect(report.joins).toEqual(joins);
   });
 
-  it('lists nobody whom fewer than t guardians know', async () => {
+  it('omits a join that fewer than t guardians report', async () => {
     await knownTo(kept.federation.config.size.recoverThreshold - 1);
     expect((await joinStatus(device())).joins).toEqual([]);
   });

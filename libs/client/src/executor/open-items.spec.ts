@@ -29,7 +29,7 @@ async function run(items: InheritedItem[], fits: string, before: Record<string, 
 describe('when one phrase is typed for several items', () => {
   const three = [item('a'), item('b'), item('c')];
 
-  it('opens all that it fits', async () => {
+  it('opens every item that it matches', async () => {
     expect(await run(three, 'abc')).toMatchObject({ opened: ['a', 'b', 'c'], wrong: [], counted: null, untried: [] });
   });
 
@@ -54,7 +54,7 @@ describe('when one phrase is typed for several items', () => {
     expect(await run(three, 'bc', { a: 'other' })).toMatchObject({ tried: ['b', 'c'], wrong: ['a'], counted: null });
   });
 
-  it('opens what costs no guess even if the phrase fails elsewhere', async () => {
+  it('opens items that cost no guess, even if the phrase is wrong for another', async () => {
     const items = [item('a'), item('b', 0), item('c', 0, 'quorum')];
     expect(await run(items, 'b', { a: 'wrong', b: 'right' })).toMatchObject({ opened: ['b', 'c'] });
   });
@@ -68,7 +68,7 @@ describe('when one phrase is typed for several items', () => {
     expect(await run(items, '')).toMatchObject({ tried: ['c'], untried: ['a'] });
   });
 
-  it('asks before it risks a last guess on a phrase that belongs to another item', async () => {
+  it("does not risk an item's last guess on a phrase that opened another item", async () => {
     expect(await run([item('a'), item('b', 1)], 'ab')).toMatchObject({ opened: ['a'], untried: ['b'] });
     expect(await run([item('q', 0, 'quorum'), item('b', 1)], 'b')).toMatchObject({ opened: ['q', 'b'] });
   });

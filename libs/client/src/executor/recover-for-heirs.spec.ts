@@ -26,9 +26,9 @@ describe.each(EPOCHS)('when heirs recover in %s', (_name, build) => {
     return { context, claimId, nodes };
   }
 
-  it('opens the recovery path of a backup that has none for them, and leaves it its owner', async () => {
+  it('uses the recovery path of a backup without an inheritance path, and keeps its owner key', async () => {
     const { context } = await claimAsHeir();
-    // So that they are asked for what the owner knew, and not for a phrase.
+    // The heirs must be asked for the owner's memorable information, not for a secret phrase.
     expect((await claimStatus(context)).backups).toMatchObject([{ unlock: 'memorable' }]);
     const { secrets, ownership } = await recover(context, { memorable: MEMORABLE });
     expect(secrets.map(({ bytes }) => fromUtf8(bytes.reveal()))).toEqual([SECRET]);

@@ -4,8 +4,8 @@ import { groupByAgreement } from './agree.js';
 
 const own = (value: string): string => value;
 
-describe('when guardians say things', () => {
-  it('groups by agreement, largest first', () => {
+describe('groupByAgreement', () => {
+  it('groups equal values, largest group first', () => {
     const said = [3, 1, 2].map((index) => ({ index, value: 'x' })).concat([{ index: 4, value: 'y' }]);
     expect(groupByAgreement(said, own).map(({ key, indexes }) => [key, indexes])).toEqual([
       ['x', [1, 2, 3]],
@@ -18,7 +18,7 @@ describe('when guardians say things', () => {
     expect(groupByAgreement(said, own).map(({ indexes }) => indexes)).toEqual([[1, 2]]);
   });
 
-  it('keeps the first value of each guardian, and every one of them', () => {
+  it("keeps each guardian's own value within a group", () => {
     const said = [
       { index: 2, value: { key: 'a', at: 20 } },
       { index: 1, value: { key: 'a', at: 10 } },
@@ -30,7 +30,7 @@ describe('when guardians say things', () => {
     ]);
   });
 
-  it('finds at most one group above half of the guardians that each speak once, in any order', () => {
+  it('finds at most one majority group, the same in any order', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom('x', 'y', 'z'), { minLength: 1, maxLength: 9 }), (values) => {
         const said = values.map((value, at) => ({ index: at + 1, value }));

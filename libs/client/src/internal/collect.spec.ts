@@ -23,15 +23,15 @@ function setUp(options: Partial<ClientContext> = {}) {
 
 const unreachable = (index: number) => new UnreachableError(index, 'GUARDIAN_UNREACHABLE');
 
-describe('when guardians are asked', () => {
-  it('waits for all of them when no number is named, in their order', async () => {
+describe('when responses are collected from guardians', () => {
+  it('waits for all guardians by default, and returns the outcomes in order', async () => {
     const { run } = setUp();
     const { outcomes, enough } = await run(3, async (api) => api.index * 10);
     expect(outcomes).toEqual([1, 2, 3].map((index) => ({ index, kind: 'ok', value: index * 10 })));
     expect(enough).toBe(true);
   });
 
-  it('ends early once there are enough, and stops the others', async () => {
+  it('returns once enough have responded, and aborts the other requests', async () => {
     const { clock, run } = setUp();
     const stopped: number[] = [];
     const { outcomes, ok } = await run(
@@ -48,7 +48,7 @@ describe('when guardians are asked', () => {
     expect(stopped).toEqual(expect.arrayContaining([4, 5]));
   });
 
-  it('waits a while longer for the others when asked to', async () => {
+  it('waits graceMs longer for the others', async () => {
     const { clock, run } = setUp();
     const call: GuardianCall<number> = async (api, { signal }) => {
       await clock.sleep(api.index * 100, signal);
@@ -57,14 +57,14 @@ describe('when guardians are asked', () => {
     expect((await run(5, call, { need: 2, graceMs: 250 })).ok).toHaveLength(4);
   });
 
-  it('counts one guardian once, however often it is named', async () => {
+  it('counts a guardian once, even if it is listed twice', async () => {
     const { clock, context } = setUp();
     const [one, two] = guardians(2) as [GuardianApi, GuardianApi];
     const work = collect(context, [one, one, two], async (api) => api.index, { step: 'stage', need: 3 });
     expect(await clock.drive(work)).toMatchObject({ enough: false, ok: [{ index: 1 }, { index: 2 }] });
   });
 
-  it('decides by agreement where numbers do not', async () => {
+  it('stops when a custom isEnough predicate holds', async () => {
     const { run } = setUp();
     const isEnough: CollectOptions<string>['isEnough'] = (ok) => ok.filter(({ value }) => value === 'even').length >= 2;
     const { ok } = await run(5, async (api) => (api.index % 2 === 0 ? 'even' : 'odd'), { isEnough });
@@ -73,7 +73,7 @@ describe('when guardians are asked', () => {
 });
 
 describe('when guardians cannot be reached', () => {
-  it('asks again with growing pauses, and then gives up', async () => {
+  it('retries with exponential backoff, and then gives up', async () => {
     const { clock, run } = setUp();
     const asked: number[] = [];
     const start = clock.now();
@@ -93,7 +93,7 @@ describe('when guardians cannot be reached', () => {
     expect(third - second).toBeLessThanOrEqual(200);
   });
 
-  it('leaves a busy guardian alone for as long as it asks', async () => {
+  it('honours the Retry-After of a busy guardian', async () => {
     const { clock, run } = setUp();
     const start = clock.now();
     let times = 0;
@@ -135,7 +135,7 @@ describe('when guardians cannot be reached', () => {
   it.each([
     [60_000, 'ok'],
     [20 * 60_000, 'unreachable'],
-  ])('waits for guardians that go over into their next epoch, and says so: %d ms, %s', async (takesMs, kind) => {
+  ])('waits a limited time for a frozen guardian, and reports it as renewing: %d ms, %s', async (takesMs, kind) => {
     const events: ProgressEvent[] = [];
     const { clock, run } = setUp({ onProgress: (event) => void events.push(event) });
     const start = clock.now();
@@ -149,7 +149,7 @@ describe('when guardians cannot be reached', () => {
     expect(events.at(-1)).toMatchObject({ state: 'answered', outcome: kind });
   });
 
-  it('gives up on one that never answers, even when the transport ignores its signal', async () => {
+  it('times out a guardian that never responds, even if the transport ignores the signal', async () => {
     const { clock, run } = setUp();
     const start = clock.now();
     const { outcomes } = await run(1, () => new Promise<never>(() => undefined), { timeoutMs: 700, retries: 0 });
@@ -157,7 +157,7 @@ describe('when guardians cannot be reached', () => {
     expect(clock.now() - start).toBe(700);
   });
 
-  it('asks others in the place of slow ones', async () => {
+  it('sends hedged requests to other guardians when one is slow', async () => {
     const { clock, run } = setUp();
     const start = clock.now();
     const call: GuardianCall<number> = async (api, { signal }) => {
@@ -169,7 +169,7 @@ describe('when guardians cannot be reached', () => {
     expect(clock.now() - start).toBe(400);
   });
 
-  it('asks others at once in the place of failed ones, and no more than needed', async () => {
+  it('replaces a failed guardian at once, and asks no more than needed', async () => {
     const { clock, run } = setUp();
     const start = clock.now();
     const asked: number[] = [];
@@ -183,8 +183,8 @@ describe('when guardians cannot be reached', () => {
   });
 });
 
-describe('when guardians lie or refuse', () => {
-  it('names the one whose answer does not verify, and goes on', async () => {
+describe('when guardians send invalid responses or refuse', () => {
+  it('blames a guardian whose response fails verification, and continues', async () => {
     const { run } = setUp();
     const { outcomes, ok, enough } = await run(
       4,
@@ -198,7 +198,7 @@ describe('when guardians lie or refuse', () => {
     expect([ok.length, enough]).toEqual([3, true]);
   });
 
-  it('does not ask again one that refuses', async () => {
+  it('does not retry after a refusal', async () => {
     const { run } = setUp();
     let times = 0;
     await run(1, async () => {
@@ -210,12 +210,12 @@ describe('when guardians lie or refuse', () => {
 });
 
 describe('when something else goes wrong', () => {
-  it('throws an error that is not about the guardian', async () => {
+  it("rethrows an error that is not a guardian's failure", async () => {
     const { run } = setUp();
     await expect(run(3, () => Promise.reject(new TypeError('a bug')))).rejects.toThrow(TypeError);
   });
 
-  it('ends with the reason when the caller ends it', async () => {
+  it('rejects with the abort reason when the caller aborts', async () => {
     const ending = new AbortController();
     const { clock, context } = setUp({ signal: ending.signal });
     const work = collect(context, guardians(2), () => new Promise<never>(() => undefined), { step: 'stage' });
@@ -242,7 +242,7 @@ describe('when something else goes wrong', () => {
     expect(Math.max(...waits.values())).toBe(1);
   });
 
-  it('goes on when the progress listener throws', async () => {
+  it('continues when the progress listener throws', async () => {
     const events: ProgressEvent[] = [];
     const onProgress = (event: ProgressEvent): void => {
       events.push(event);

@@ -4,7 +4,7 @@ import { EPOCHS, guardianAt, scriptedTransport } from '@wardkeep/testing';
 import { federationOf } from './federation.js';
 import { learnAnnouncements } from './announcements.js';
 
-describe.each(EPOCHS)('when a guardian of %s announces how people reach it', (_, build) => {
+describe.each(EPOCHS)('when a guardian of %s announces its contact details', (_, build) => {
   const federation = build();
   const { guardians } = federation.config;
   const [one, two] = guardians as [Guardian, Guardian];
@@ -20,13 +20,13 @@ describe.each(EPOCHS)('when a guardian of %s announces how people reach it', (_,
     return federationOf({ transport: scriptedTransport(new Map()) }, federation.membership, known).contacts;
   };
 
-  it('shows the newest, and of the others what their cards say', () => {
+  it('uses the newest announcement, and the cards of the other guardians', () => {
     const contacts = contactsAfter(announce('+41 2', 2), announce('+41 1', 1));
     expect([contacts.get(two.index), contacts.get(one.index)]).toEqual(['+41 2', one.contact]);
     expect(contacts.size).toBe(guardians.length);
   });
 
-  it('believes nobody else', () => {
+  it('ignores an announcement with an invalid signature', () => {
     const forged = announce('+41 2', 2).replace('+41 2', '+41 3');
     expect(contactsAfter(forged, announce(undefined, 1)).get(two.index)).toBe(two.contact);
   });

@@ -9,14 +9,14 @@ const B = 'https://b.example';
 const apiTo = (script: NodeScript) => new GuardianApi(1, [A], scriptedTransport([[A, script]]));
 const nonce = 'A'.repeat(43);
 
-describe('when a guardian answers', () => {
-  it('gives the parsed answer', async () => {
+describe('when a guardian responds', () => {
+  it('returns the parsed response', async () => {
     await expect(apiTo({ currency: () => ({ currency: '{}' }) }).currency({ nonce })).resolves.toEqual({
       currency: '{}',
     });
   });
 
-  it('throws RefusedError with the code and the extras when it says no', async () => {
+  it('throws RefusedError with the code and extras of a refusal', async () => {
     const refused = apiTo({ ticket: () => problem(409, 'ATTEMPT_TAKEN', { ticket: 'its last' }) }).ticket({
       request: '{}',
     });
@@ -35,13 +35,13 @@ describe('when a guardian answers', () => {
     await expect(spent).rejects.toThrowCode('ATTEMPTS_TOO_MANY', 'RefusedError');
   });
 
-  it('throws InvalidAnswerError when the answer has another form', async () => {
+  it('throws InvalidAnswerError if the response does not match the schema', async () => {
     const wrong = apiTo({ currency: () => ({ currency: 7 }) }).currency({ nonce });
     await expect(wrong).rejects.toThrowCode('ANSWER_INVALID', 'InvalidAnswerError');
     await expect(wrong).rejects.toMatchObject({ index: 1, reason: 'ANSWER_MALFORMED' });
   });
 
-  it('throws InvalidAnswerError when a refusal is no problem details', async () => {
+  it('throws InvalidAnswerError if an error response has no problem details', async () => {
     const html = { send: async () => ({ status: 404, body: undefined }) };
     await expect(new GuardianApi(1, [A], html).currency({ nonce })).rejects.toMatchObject({
       reason: 'ANSWER_MALFORMED',
@@ -50,7 +50,7 @@ describe('when a guardian answers', () => {
 });
 
 describe('when a guardian has several URLs', () => {
-  it('tries the next when one is dead, and begins with the one that worked', async () => {
+  it('fails over to the next URL, and tries the working one first afterwards', async () => {
     const nodes = scriptedTransport([[B, { currency: () => ({ currency: '{}' }) }]]);
     const api = new GuardianApi(1, [`${A}/`, B], nodes);
     await api.currency({ nonce });
@@ -112,7 +112,7 @@ describe('when the transport is fetch', () => {
     await expect(busy.currency({ nonce })).rejects.toMatchObject({ retryAfterMs: 7000 });
   });
 
-  it('stops reading an answer without end', async () => {
+  it('stops reading an endless response', async () => {
     let sent = 0;
     const chunk = new Uint8Array(1024 * 1024);
     const endless = new ReadableStream<Uint8Array>({
@@ -126,7 +126,7 @@ describe('when the transport is fetch', () => {
     expect(sent).toBeLessThan(32);
   });
 
-  it('throws GUARDIAN_TIMEOUT when time is over', async () => {
+  it('throws GUARDIAN_TIMEOUT after the timeout', async () => {
     const never = (init: RequestInit): Promise<Response> =>
       new Promise((_resolve, reject) => {
         init.signal?.addEventListener('abort', () => reject(init.signal?.reason as Error));

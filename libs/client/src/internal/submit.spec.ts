@@ -6,7 +6,7 @@ import { openFederation } from './federation.js';
 import { memoryStore } from './state/store.js';
 import { submitStatements } from './submit.js';
 
-describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
+describe.each(EPOCHS)('when statements are submitted in %s', (_name, build) => {
   const federation = build({ guardians: 5 });
   const at = (place: number): number => federation.guardians[place - 1]!.index;
   const need = ({ approvalThreshold }: { readonly approvalThreshold: number }): number => approvalThreshold;
@@ -32,7 +32,7 @@ describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
     };
   }
 
-  it('sends all texts in their order, and gives the id of the last by guardian', async () => {
+  it('sends all statements in order, and returns the id of the last for each guardian', async () => {
     const { nodes, go } = await setUp();
     const { ok } = await go(['{"first":1}', '{"last":1}']);
     expect(ok[0]).toEqual({ index: at(1), kind: 'ok', value: '{"last":1}' });
@@ -40,7 +40,7 @@ describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
     expect(sent?.body).toEqual({ statements: ['{"first":1}', '{"last":1}'] });
   });
 
-  it('counts who accepts the last of them, whatever became of those before', async () => {
+  it('counts a guardian that accepts the last statement, even if it rejects earlier ones', async () => {
     const mixed = () => ({
       results: [
         { id: 'a', accepted: false, code: 'STATEMENT_STALE' },
@@ -52,7 +52,7 @@ describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
     expect((await go(['{}', '{"x":1}'])).enough).toBe(true);
   });
 
-  it('is done with q acceptances, and throws TOO_FEW_GUARDIANS with one fewer', async () => {
+  it('succeeds with q acceptances, and throws TOO_FEW_GUARDIANS with q − 1', async () => {
     const none = refused('CLAIM_RELEASED');
     const other = refused('OWNER_KEY_REPLACED');
     expect((await (await setUp({ 1: none, 2: none })).go(['{}'])).ok).toHaveLength(3);
@@ -60,7 +60,7 @@ describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
     await expect(go(['{}'])).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS', missing: [1, 2, 3].map(at) });
   });
 
-  it('throws what so many refuse with that the others are not enough', async () => {
+  it("throws the guardians' common rejection code if it rules out a quorum", async () => {
     const none = refused('CLAIM_RELEASED');
     await expect((await setUp({ 1: none, 2: none, 3: none })).go(['{}'])).rejects.toThrowCode('CLAIM_RELEASED');
     const silent = refused();
@@ -70,14 +70,14 @@ describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
     );
   });
 
-  it('asks nobody who the guardians are while none of them speaks of a later epoch', async () => {
+  it('does not refresh the config unless a guardian reports a later epoch', async () => {
     const { nodes, go } = await setUp();
     const before = nodes.requests.length;
     await go(['{}']);
     expect(new Set(nodes.requests.slice(before).map(({ path }) => path))).toEqual(new Set(['/v1/statements']));
   });
 
-  it('carries them to the guardians of now as well, when one of those before speaks of a later epoch', async () => {
+  it('also submits to the new guardians when an old one reports a later epoch', async () => {
     const { nodes, device, go } = await setUp();
     const grown = nextEpoch(federation, { joining: 3 });
     for (const [url, node] of scriptedTransport(honestNodes(grown, () => ({ carry: acceptedIn(grown.config.epoch) })))
@@ -88,7 +88,7 @@ describe.each(EPOCHS)('when statements are carried in %s', (_name, build) => {
     expect((await openFederation(device)).config.id).toBe(grown.config.id);
   });
 
-  it('does not count a guardian that answers with nothing', async () => {
+  it('does not count a response with no results as an acceptance', async () => {
     const empty = () => ({ results: [], epoch });
     await expect((await setUp({ 1: empty, 2: empty, 3: empty })).go(['{}'])).rejects.toThrowCode(
       'STATEMENT_NOT_ACCEPTED',

@@ -16,7 +16,7 @@ afterEach(async () => {
   await rm(root, { recursive: true });
 });
 
-/** A lock as a process leaves it that is killed. */
+/** Writes the lock that a killed process leaves behind. */
 async function leaveLock(pid: number | undefined, start: string): Promise<void> {
   await mkdir(join(root, 'state.lock'));
   await writeFile(join(root, 'state.lock', 'holder'), `${String(pid)} 0123456789abcdef ${start}\n`);
@@ -36,7 +36,7 @@ describe('when a state is kept in a folder', () => {
     expect(await readdir(folder)).toEqual(['state.json']);
   });
 
-  it('keeps the old text and removes the rest when a save was cut off', async () => {
+  it('keeps the old state and removes the temporary file after an interrupted save', async () => {
     const first = await fileStore(root);
     await first.save('old');
     await first.release();
@@ -48,19 +48,19 @@ describe('when a state is kept in a folder', () => {
 });
 
 describe('when a folder cannot be made', () => {
-  it('says so where a file is in the way', async () => {
+  it('fails if a file is in the way', async () => {
     await writeFile(join(root, 'file'), '');
     await expect(fileStore(join(root, 'file'))).rejects.toMatchObject({ code: 'EEXIST' });
     await expect(fileStore(join(root, 'file', 'below', 'it'))).rejects.toMatchObject({ code: 'ENOTDIR' });
   });
 
-  // Like an automounted folder, /proc is there and has nothing of the name that is to be made in it.
-  it('says so where Node would try for ever', async () => {
+  // Like an automounted folder, /proc exists but returns ENOENT for a mkdir inside it.
+  it('fails where the recursive mkdir of Node would loop for ever', async () => {
     await expect(fileStore('/proc/wardkeep/state')).rejects.toMatchObject({ code: expect.stringMatching(/^E/) });
   });
 });
 
-describe('when two want one folder', () => {
+describe('when several stores open one folder', () => {
   it('throws STATE_BUSY for the second until the first has released it', async () => {
     const first = await fileStore(root);
     await expect(fileStore(root)).rejects.toThrowCode('STATE_BUSY', 'InputError');
@@ -69,7 +69,7 @@ describe('when two want one folder', () => {
     await expect(fileStore(root)).resolves.toBeDefined();
   });
 
-  it('lets only one of many at once have it', async () => {
+  it('gives the lock to exactly one of many concurrent callers', async () => {
     const tries = await Promise.allSettled(Array.from({ length: 8 }, () => fileStore(root)));
     expect(tries.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
   });
@@ -89,7 +89,7 @@ describe('when two want one folder', () => {
     await expect(fileStore(root)).resolves.toBeDefined();
   });
 
-  it('takes over a lock whose holder is dead and whose process id lives again', async () => {
+  it('takes over a lock whose holder is dead and whose process id was reused', async () => {
     const other = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(other, 'spawn');
     try {
@@ -101,7 +101,7 @@ describe('when two want one folder', () => {
     }
   });
 
-  it('takes over a lock that names nobody', async () => {
+  it('takes over a lock without a holder file', async () => {
     await mkdir(join(root, 'state.lock'));
     await writeFile(join(root, 'state.lock', 'other'), '');
     await expect(fileStore(root)).resolves.toBeDefined();
@@ -109,10 +109,10 @@ describe('when two want one folder', () => {
 });
 
 describe('when a save cannot be finished', () => {
-  it('keeps the old text and leaves no part of the new one', async () => {
+  it('throws, and leaves no temporary file', async () => {
     const store = await fileStore(root);
     await store.save('old');
-    // A folder in the place of the file: everything is written, and then cannot be put there.
+    // With a folder in place of the file, the write succeeds and the rename fails.
     await rm(join(root, 'state.json'));
     await mkdir(join(root, 'state.json', 'in-the-way'), { recursive: true });
     await expect(store.save('a secret')).rejects.toThrow();

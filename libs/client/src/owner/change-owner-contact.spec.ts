@@ -43,7 +43,7 @@ describe('when an owner changes a backup from one of several devices', () => {
     expect(await readPolicy(stale, backupId)).toMatchObject(newest);
   });
 
-  it('fetches its own policy when no guardian responds', async () => {
+  it('falls back to the stored policy when no guardian responds', async () => {
     await renewOn(newDevice());
     const offline = newDevice(drop('/v1/owner/check-up'));
     expect(await fetchPolicy(offline, backupId)).toMatchObject(await readPolicy(offline, backupId));
@@ -59,7 +59,7 @@ describe('when an owner changes a backup from one of several devices', () => {
     });
   });
 
-  it('takes nothing from a renewal that was never committed', async () => {
+  it('ignores the policy of a renewal that was never committed', async () => {
     await expect(renewOn(newDevice(drop('/v1/enrolments/commit')))).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     const device = newDevice();
     const before = await readPolicy(device, backupId);

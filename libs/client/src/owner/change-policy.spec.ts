@@ -16,7 +16,7 @@ const NOTARY = { surname: 'Zbinden', givenNames: 'Urs', dateOfBirth: '1970-01-02
 const SISTER = { surname: 'Müller', givenNames: 'Eva', dateOfBirth: '1982-06-07' };
 const secrets = () => [{ label: 'will', kind: 'will', bytes: SecretBytes.from(utf8('all to my sister')) }];
 
-describe('when an owner says who is to get a backup', () => {
+describe('when an owner sets an inheritance policy', () => {
   let federation: TestFederation;
   let nodes: HoldingNodes;
   let enrolled: string;
@@ -51,7 +51,7 @@ describe('when an owner says who is to get a backup', () => {
     expect(number).toBe(1);
   });
 
-  it('is signed under the next number, and whoever stays named keeps the digest', async () => {
+  it('is signed with the next policy number, and a retained executor keeps the same digest', async () => {
     const { named, told } = await nameExecutors(device(), [{ identity: SISTER }, { identity: NOTARY }], {
       before: plan,
     });
@@ -64,7 +64,7 @@ describe('when an owner says who is to get a backup', () => {
     expect(changed).toMatchObject({ number: 2, paths, plan: { executors: told, facts: 'born in Uster' } });
   });
 
-  it('is sealed to those who are guardians by now, when they have moved since', async () => {
+  it('is sealed to the current guardians after a reshare', async () => {
     await nodes.move();
     const { paths } = await readPolicy(device(), backupId);
     await changePolicy(device(), { backupId, paths, plan: { ...plan, facts: 'born in Wil' } });
@@ -74,14 +74,14 @@ describe('when an owner says who is to get a backup', () => {
     expect([...nodes.guardians.values()].every(({ carried }) => carried.includes(policy))).toBe(true);
   });
 
-  it('asks for the phrase again when the backup is renewed, unless heirs are to get nothing any more', async () => {
+  it('requires the secret phrase for a renewal, unless the inheritance path is removed', async () => {
     const request = { backupId, identity: IDENTITY, memorable: 'third oven', secrets: secrets() };
     await expect(rotate(device(), request)).rejects.toThrowCode('INPUT_INVALID', 'InputError');
     await rotate(device(), { ...request, inheritance: null });
     const [backup] = (await readState({ store })).backups;
     const { paths } = parseEnvelopeOf(backup!.manifest, 'manifest').body.header;
     expect(Object.keys(paths)).toEqual(['recovery']);
-    // What guardians were told stays.
+    // The plan is kept.
     expect((await readPolicy(device(), backupId)).plan?.facts).toBe('born in Uster');
   });
 });

@@ -11,7 +11,7 @@ import { IDENTITY, MEMORABLE } from '../claimant/recovery/releasing-nodes.fixtur
 const DAY = 86_400_000;
 const federation = buildFederation({ guardians: 5 });
 
-describe('when an owner asks whether anybody claims', () => {
+describe('when a check-up looks for claims', () => {
   let nodes: HoldingNodes;
   let store: DeviceStore;
   beforeAll(async () => {
@@ -22,7 +22,7 @@ describe('when an owner asks whether anybody claims', () => {
     await enrol(device(), { identity: IDENTITY, memorable: MEMORABLE, secrets });
   });
   const device = (...faults: readonly Fault[]): ClientContext => deviceOf(store, nodes.transport, ...faults);
-  /** So many guardians refuse. */
+  /** Makes the first `count` guardians refuse check-ups with `code`. */
   const refusing = (count: number, code: string): Fault => {
     const urls = federation.guardians.slice(0, count).map(({ url }) => url);
     return async (sent, next) => {
@@ -35,11 +35,11 @@ describe('when an owner asks whether anybody claims', () => {
     return { ...context, clock: { ...context.clock, now: () => federation.now + days * DAY } };
   };
 
-  it('hears it from three of five, one of whom must approve any claim', async () => {
+  it('is conclusive with three of five responses, which overlap every approval quorum', async () => {
     expect(await checkUp(device(refusing(2, 'NOT_SEALED')))).toMatchObject({ isHeard: true, clockAheadMs: null });
   });
 
-  it('does not know it from two', async () => {
+  it('is inconclusive with two of five responses', async () => {
     expect(await checkUp(device(refusing(3, 'NOT_SEALED')))).toMatchObject({
       claims: [],
       isHeard: false,
@@ -50,12 +50,12 @@ describe('when an owner asks whether anybody claims', () => {
   it.each([
     ['CHECK_UP_EXPIRED', -1],
     ['CLOCK_SKEW', 1],
-  ])('says by how much its own clock is wrong when guardians refuse with %s', async (code, days) => {
+  ])("reports the device's clock offset when guardians refuse with %s", async (code, days) => {
     const found = await checkUp(daysAhead(days, refusing(5, code)));
     expect(found).toMatchObject({ claims: [], isHeard: false, clockAheadMs: days * DAY });
   });
 
-  it('blames the clock of the guardian that alone refuses', async () => {
+  it("does not blame the device's clock if only one guardian reports CLOCK_SKEW", async () => {
     expect(await checkUp(daysAhead(0, refusing(1, 'CLOCK_SKEW')))).toMatchObject({ isHeard: true, clockAheadMs: null });
   });
 });

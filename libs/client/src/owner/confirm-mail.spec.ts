@@ -20,7 +20,7 @@ describe('when an owner has given a mail address', () => {
   let backupId: BackupId;
   let device: ClientContext;
   let mailed: string[];
-  /** What each guardian makes of a code. */
+  /** Each guardian's result for a request to mail a code. */
   let results: readonly string[];
   beforeAll(async () => {
     nodes = holdingNodes(federation);
@@ -42,38 +42,38 @@ describe('when an owner has given a mail address', () => {
     if (result === 'sent') mailed.push(body.mailCode.code);
     return { ...answer, body: { ...(answer.body as object), mailCode: result } };
   };
-  const give = (mail: string | null) => {
+  const setMail = (mail: string | null) => {
     const plan = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail } };
     return changePolicy(device, { backupId, paths: { recovery: {} }, plan });
   };
-  const shown = async () => (await deviceOverview(device)).backups[0]?.mail;
+  const mailStatus = async () => (await deviceOverview(device)).backups[0]?.mail;
 
   it('is confirmed by the code that a guardian has mailed, and not before', async () => {
-    await give('anna@example.org');
-    expect(await shown()).toEqual({ address: 'anna@example.org', isConfirmed: false });
+    await setMail('anna@example.org');
+    expect(await mailStatus()).toEqual({ address: 'anna@example.org', isConfirmed: false });
     expect(await sendMailCode(device, backupId)).toMatchObject({ address: 'anna@example.org', guardian: 2 });
     expect(mailed).toEqual([expect.stringMatching(/^\d{6}$/)]);
     const [code = ''] = mailed;
     const other = code === '000000' ? '000001' : '000000';
-    expect([await confirmMail(device, other), (await shown())?.isConfirmed]).toEqual([null, false]);
+    expect([await confirmMail(device, other), (await mailStatus())?.isConfirmed]).toEqual([null, false]);
     expect(await confirmMail(device, ` ${code.slice(0, 3)} ${code.slice(3)}`)).toBe('anna@example.org');
-    expect((await shown())?.isConfirmed).toBe(true);
+    expect((await mailStatus())?.isConfirmed).toBe(true);
     expect(await confirmMail(device, code)).toBeNull();
   });
 
-  it('has to be confirmed again where another takes its place, and not where another code is asked for', async () => {
-    await give('anna@example.org');
+  it('needs confirming again after a change of address, but not after a new code request', async () => {
+    await setMail('anna@example.org');
     await sendMailCode(device, backupId);
     await confirmMail(device, mailed[0]!);
     await sendMailCode(device, backupId);
-    expect((await shown())?.isConfirmed).toBe(true);
-    await give('other@example.org');
-    expect(await shown()).toEqual({ address: 'other@example.org', isConfirmed: false });
+    expect((await mailStatus())?.isConfirmed).toBe(true);
+    await setMail('other@example.org');
+    expect(await mailStatus()).toEqual({ address: 'other@example.org', isConfirmed: false });
   });
 
-  it('says so where no guardian can mail a code', async () => {
+  it("reports each guardian's result if none can mail a code", async () => {
     results = ['off', 'down', 'too-many'];
-    await give('anna@example.org');
+    await setMail('anna@example.org');
     const { guardian, results: found } = await sendMailCode(device, backupId);
     expect([guardian, [...found]]).toEqual([
       null,
@@ -92,7 +92,7 @@ describe('when an owner has given a mail address', () => {
       plan: { ...EMPTY_PLAN, owner, facts: 'born in Uster' },
     };
     await changePolicy(device, { backupId, ...before });
-    expect(await shown()).toEqual({ address: 'anna@example.org', isConfirmed: false, isFromContact: true });
+    expect(await mailStatus()).toEqual({ address: 'anna@example.org', isConfirmed: false, isFromContact: true });
     await expect(changeOwnerContact(device, { backupId, mail: 'anna@' })).rejects.toThrowCode('POLICY_INVALID');
     await changeOwnerContact(device, { backupId, mail: 'new@example.org' });
     const { paths, plan } = await readPolicy(device, backupId);
@@ -106,7 +106,7 @@ describe('when an owner has given a mail address', () => {
     ['knows the backup', true],
     ['has only the owner key', false],
   ])('keeps it through a renewal with a new telephone number, on a device that %s', async (_title, isKnown) => {
-    await give('anna@example.org');
+    await setMail('anna@example.org');
     if (!isKnown) await changeState(device, (state) => ({ ...state, backups: [] }));
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
     const identity = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
@@ -116,8 +116,8 @@ describe('when an owner has given a mail address', () => {
   });
 
   it('throws INPUT_INVALID where there is no address', async () => {
-    await give(null);
-    expect(await shown()).toBeNull();
+    await setMail(null);
+    expect(await mailStatus()).toBeNull();
     await expect(sendMailCode(device, backupId)).rejects.toThrowCode('INPUT_INVALID', 'InputError');
   });
 });

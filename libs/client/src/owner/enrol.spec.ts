@@ -71,7 +71,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
   const pending = async () => (await readState({ store })).enrolments;
   const asked = (path: string) => nodes.transport.requests.filter((sent) => sent.path === path);
 
-  it('stages and commits with every guardian, and keeps what it needs', async () => {
+  it('stages and commits with every guardian, and stores the backup and owner key', async () => {
     const result = await enrol(device(), request());
     expect(result).toMatchObject({
       backupVersion: 1,
@@ -96,7 +96,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     expect((await readState({ store })).backups).toMatchObject([{ label: 'savings' }]);
   });
 
-  it('does so by the meta of a Fedimint federation, and throws INPUT_INVALID where that names no invite', async () => {
+  it('joins and enrols from Fedimint metadata, and throws INPUT_INVALID if it has no invite', async () => {
     store = memoryStore();
     const meta = { federation_name: 'Harbour', 'wardkeep:invite': JSON.stringify(invite) };
     expect((await joinAndEnrol(device(), meta, SECRET, IDENTITY, 'third oven')).holders).toHaveLength(5);
@@ -104,7 +104,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     await expect(silent).rejects.toThrowCode('INPUT_INVALID', 'InputError');
   });
 
-  it('neither stores nor sends anything in that call before q guardians call the config current', async () => {
+  it('neither stores nor stages anything in joinAndEnrol before it has q freshness proofs', async () => {
     store = memoryStore();
     const silent = drop(
       ({ url, path }) => path.endsWith('currency') && [1, 2, 3].some((at) => url.startsWith(urlOf(at))),
@@ -129,7 +129,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     expect(state.owners).toHaveLength(1);
   });
 
-  it('shows the receipts of the others to a guardian that does not know the backup and its present owner', async () => {
+  it("retries with the other guardians' receipts when one responds with OWNER_NOT_SHOWN", async () => {
     const refusing =
       (isShown: (receipts: readonly string[]) => boolean): Fault =>
       async (sent, next) => {
@@ -150,7 +150,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
   });
 
   describe('and guardians are absent', () => {
-    it('throws TOO_FEW_GUARDIANS unless told to do with fewer, and goes on later', async () => {
+    it('throws TOO_FEW_GUARDIANS by default, and can be resumed later', async () => {
       const enrolling = enrol(device(drop(urlOf(5))), request());
       await expect(enrolling).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS', needed: 5, got: 4 });
       expect(held('committed')).toEqual([0, 0, 0, 0, 0]);
@@ -164,7 +164,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       expect(held('committed')).toEqual([1, 1, 1, 1, 0]);
       expect(nodes.guardians.get(at(1))?.parcels).toEqual([at(5)]);
     });
-    it('throws INPUT_INVALID for fewer receipts than a commit may carry', async () => {
+    it('throws INPUT_INVALID if minReceipts is out of range or not an integer', async () => {
       for (const minReceipts of [3, 6, 4.5]) {
         await expect(enrol(device(), { ...request(), minReceipts })).rejects.toMatchObject({
           code: 'INPUT_INVALID',
@@ -173,7 +173,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     });
   });
 
-  describe('and a guardian lies', () => {
+  describe('and a guardian responds wrongly or refuses', () => {
     it.each([
       ['a receipt with a flipped bit', flip(`${urlOf(2)}/v1/enrolments/stage`, 'receipt', -10)],
       [
@@ -182,13 +182,13 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
           receipt: [...nodes.guardians.get(at(1))!.staged.values()][0]?.receipt ?? '{}',
         })),
       ],
-    ])('names it for %s', async (_, fault) => {
+    ])('blames it for %s', async (_, fault) => {
       const error = await enrol(device(fault), request()).catch((thrown: unknown) => thrown);
       expect(error).toMatchObject({ code: 'TOO_FEW_GUARDIANS', got: 4 });
       const { outcomes } = error as { outcomes: readonly { kind: string; index: number }[] };
       expect(outcomes.filter(({ kind }) => kind === 'invalid').map(({ index }) => index)).toEqual([at(2)]);
     });
-    it('throws the refusal that all of them give', async () => {
+    it('throws the error code that all guardians return', async () => {
       const refuse: Fault = async (sent, next) =>
         sent.path === '/v1/enrolments/stage' ? problem(403, 'INVITE_EXPIRED') : next(sent);
       await expect(enrol(device(refuse), request())).rejects.toMatchObject({
@@ -198,19 +198,19 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     });
   });
 
-  describe('and it is cut off', () => {
-    class CutOff extends Error {}
-    /** The device dies at its n-th write, before or after it. */
-    const dying = (at: number, when: 'before' | 'after'): DeviceStore => {
+  describe('and it is interrupted', () => {
+    class Crash extends Error {}
+    /** A store that crashes just before or after its n-th write. */
+    const crashingStore = (at: number, when: 'before' | 'after'): DeviceStore => {
       const inner = store;
       let writes = 0;
       return {
         load: () => inner.load(),
         async save(text) {
-          const isDeath = ++writes === at;
-          if (isDeath && when === 'before') throw new CutOff();
+          const isCrash = ++writes === at;
+          if (isCrash && when === 'before') throw new Crash();
           await inner.save(text);
-          if (isDeath) throw new CutOff();
+          if (isCrash) throw new Crash();
         },
       };
     };
@@ -220,8 +220,8 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       [2, 'after'],
       [3, 'before'],
     ] as const)('resumes from write %i (%s it), with one receipt and one commit', async (write, when) => {
-      const context = { ...device(), store: dying(write, when) };
-      await expect(enrol(context, request())).rejects.toThrow(CutOff);
+      const context = { ...device(), store: crashingStore(write, when) };
+      await expect(enrol(context, request())).rejects.toThrow(Crash);
       expect(await pending()).toHaveLength(1);
       const result = await resumeEnrolment(device());
       expect(result.holders).toEqual([1, 2, 3, 4, 5].map(at));
@@ -240,7 +240,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       expect((await resumeEnrolment(device())).holders).toHaveLength(5);
       expect(held('staged')).toEqual([1, 1, 1, 1, 1]);
     });
-    it('throws NOT_ENROLLED when nothing was cut off; drops what is not committed and nothing else', async () => {
+    it('throws NOT_ENROLLED with nothing to resume, and drops an enrolment only before its commit', async () => {
       await expect(resumeEnrolment(device())).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
       await expect(enrol(device(drop('/stage')), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
       await dropEnrolment(device());
@@ -248,7 +248,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       await expect(enrol(device(drop('/commit')), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
       await expect(dropEnrolment(device())).rejects.toMatchObject({ code: 'INPUT_INVALID' });
     });
-    it('stores nothing that opens the backup', async () => {
+    it('stores neither the secret, the memorable information nor the name in plain text', async () => {
       await expect(enrol(device(drop('/stage')), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
       const text = (await store.load())!;
       for (const secret of [
@@ -262,7 +262,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     });
   });
 
-  describe('and a backup is there', () => {
+  describe('and a backup exists', () => {
     let backupId: BackupId;
     beforeEach(async () => {
       ({ backupId } = await enrol(device(), { ...request(), policy: { approvals: 4 } }));
@@ -275,7 +275,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       const { body } = parseEnvelopeOf(backup!.policy, 'policy');
       expect(body).toMatchObject({ number: 2, paths: { recovery: { approvals: 4 } } });
     });
-    it('takes a higher version where guardians know one that this device forgot', async () => {
+    it('skips to a higher version if guardians hold one that this device does not know', async () => {
       const before = (await store.load())!;
       await rotate(device(), { ...request(), backupId });
       await store.save(before);
@@ -288,7 +288,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       });
       await expect(deleteBackup(device(), unknown)).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
     });
-    it('finds who is healthy, missing, damaged and unreachable', async () => {
+    it('reports each guardian as healthy, missing, damaged, staged or unreachable in a check-up', async () => {
       nodes.guardians.get(at(2))!.staged.clear();
       nodes.guardians.get(at(4))!.committed.clear();
       const damaged = lie(`${urlOf(3)}/v1/owner/check-up`, () => {
@@ -306,7 +306,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       });
       expect(result.backups[0]).toMatchObject({ healthy: 1, isUnderHeld: true, isRecoverable: false });
     });
-    it('asks each guardian with a nonce of its own', async () => {
+    it('sends each guardian a different nonce in a check-up', async () => {
       const result = await checkUp(device());
       expect(result.backups[0]).toMatchObject({ healthy: 5, isUnderHeld: false, isRecoverable: true });
       const bodies = asked('/v1/owner/check-up').map(
@@ -320,7 +320,7 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       expect(result.outcomes.map(({ outcome }) => outcome)).toEqual(['unreachable', 'unreachable', 'ok', 'ok', 'ok']);
       expect(parseEnvelopeOf(nodes.guardians.get(at(3))!.carried[0]!, 'deletion').body.backupId).toBe(backupId);
     });
-    it('remembers that it was given up until a new version takes its place', async () => {
+    it('stores the deletion date until a new version replaces the backup', async () => {
       const { effectiveAt } = await deleteBackup(device(), backupId);
       expect((await readState(device())).backups[0]?.endsAt).toBe(effectiveAt);
       await rotate(device(), { ...request(), backupId });

@@ -25,12 +25,12 @@ import { deleteBackup } from './delete-backup.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf, movingAt } from '../epoch-transition.fixture.js';
 
-const WORDS = [
+const OWNER_STATEMENTS = [
   ['check-in', checkIn],
   ['deletion', deleteBackup],
 ] as const;
 
-describe.each(EPOCHS)('when an owner says a word on a backup in %s', (_name, build) => {
+describe.each(EPOCHS)('when an owner submits a statement about a backup in %s', (_name, build) => {
   let federation: TestFederation;
   let nodes: HoldingNodes;
   let enrolled: string;
@@ -50,9 +50,9 @@ describe.each(EPOCHS)('when an owner says a word on a backup in %s', (_name, bui
   const first = (count: number): TestFederation['guardians'] => federation.guardians.slice(0, count);
   const down = (count: number): Fault => drop(({ url }) => first(count).some((each) => url.startsWith(each.url)));
 
-  describe.each(WORDS)('a %s', (type, say) => {
-    it('is signed with the owner key and carried to all guardians', async () => {
-      const { outcomes } = await say(device(), backupId);
+  describe.each(OWNER_STATEMENTS)('a %s', (type, submit) => {
+    it('is signed with the owner key and sent to all guardians', async () => {
+      const { outcomes } = await submit(device(), backupId);
       expect(outcomes.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'ok', 'ok']);
       const carried = [...nodes.guardians.values()].flatMap((guardian) => guardian.carried);
       expect([carried.length, new Set(carried).size]).toEqual([5, 1]);
@@ -64,14 +64,14 @@ describe.each(EPOCHS)('when an owner says a word on a backup in %s', (_name, bui
       expect(body.backupId).toBe(backupId);
     });
 
-    it('is done once q guardians have taken it', async () => {
-      const { outcomes } = await say(device(down(2)), backupId);
+    it('succeeds once q guardians accept it', async () => {
+      const { outcomes } = await submit(device(down(2)), backupId);
       expect(outcomes.map(({ outcome }) => outcome)).toEqual(['unreachable', 'unreachable', 'ok', 'ok', 'ok']);
     });
 
-    it('is not done with one fewer, and says who is missing', async () => {
+    it('fails with q − 1 acceptances, and names the missing guardians', async () => {
       const missing = first(3).map(({ index }) => index);
-      await expect(say(device(down(3)), backupId)).rejects.toMatchObject({
+      await expect(submit(device(down(3)), backupId)).rejects.toMatchObject({
         code: 'TOO_FEW_GUARDIANS',
         needed: 3,
         got: 2,
@@ -81,16 +81,16 @@ describe.each(EPOCHS)('when an owner says a word on a backup in %s', (_name, bui
       expect((await readState({ store })).backups[0]?.endsAt).toBeUndefined();
     });
 
-    it('is the same when it is said again within a minute, and a new one then', async () => {
+    it('is reused if repeated within a minute, and signed afresh after that', async () => {
       const begun = Date.now();
       for (const after of [0, 59_999, 60_000]) {
-        await say({ ...device(), clock: { ...systemClock, now: () => begun + after } }, backupId);
+        await submit({ ...device(), clock: { ...systemClock, now: () => begun + after } }, backupId);
       }
       const carried = [...nodes.guardians.values()].flatMap((guardian) => guardian.carried);
       expect([carried.length, new Set(carried).size]).toEqual([15, 2]);
     });
 
-    it('is said again to guardians that fail once, within patience', async () => {
+    it('is resent to guardians that fail temporarily', async () => {
       const clock = new FakeClock();
       const asked = new Set<string>();
       const failing: Fault = async (request, next) => {
@@ -99,22 +99,22 @@ describe.each(EPOCHS)('when an owner says a word on a backup in %s', (_name, bui
         return problem(503, 'MOVING', { retryAfterMs: 4000 });
       };
       const context = clientContext({ store, clock, transport: withFaults(nodes.transport, failing) });
-      const { outcomes } = await clock.drive<{ outcomes: readonly { outcome: string }[] }>(say(context, backupId));
+      const { outcomes } = await clock.drive<{ outcomes: readonly { outcome: string }[] }>(submit(context, backupId));
       expect(outcomes.map(({ outcome }) => outcome)).toEqual([...nodes.guardians.keys()].map(() => 'ok'));
     });
 
-    it('counts among those to whom the guardians have handed over meanwhile', async () => {
-      const { outcomes } = await say(device(movingAt('/v1/statements', () => nodes.move())), backupId);
+    it('goes to the new guardians if a reshare happens meanwhile', async () => {
+      const { outcomes } = await submit(device(movingAt('/v1/statements', () => nodes.move())), backupId);
       expect(outcomes.map(({ index }) => index)).toEqual(nodes.federation.guardians.map(({ index }) => index));
     });
 
-    it('throws the refusal that guardians agree on, and NOT_ENROLLED for the backup of somebody else', async () => {
+    it("throws the guardians' common rejection code, and NOT_ENROLLED for an unknown backup", async () => {
       for (const [url, script] of nodes.transport.nodes) {
         const refused = { results: [{ id: 'x', accepted: false, code: 'OWNER_KEY_REPLACED' }], epoch: 1 };
         nodes.transport.nodes.set(url, { ...script, carry: () => refused });
       }
-      await expect(say(device(), backupId)).rejects.toThrowCode('OWNER_KEY_REPLACED', 'RefusedError');
-      await expect(say(device(), 'A'.repeat(22) as BackupId)).rejects.toThrowCode('NOT_ENROLLED', 'InputError');
+      await expect(submit(device(), backupId)).rejects.toThrowCode('OWNER_KEY_REPLACED', 'RefusedError');
+      await expect(submit(device(), 'A'.repeat(22) as BackupId)).rejects.toThrowCode('NOT_ENROLLED', 'InputError');
     });
   });
 });

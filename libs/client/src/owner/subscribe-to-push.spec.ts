@@ -8,7 +8,7 @@ import { subscribeToPush } from './subscribe-to-push.js';
 
 const endpoint = 'https://push.example/send/abc';
 
-describe('when a browser can be woken', () => {
+describe('when a browser subscribes to push messages', () => {
   let federation: TestFederation;
   let nodes: HoldingNodes;
   let enrolled: string;
@@ -18,7 +18,7 @@ describe('when a browser can be woken', () => {
     ({ enrolled } = await enrolledOwner(federation, nodes));
   });
 
-  it('tells the guardian of the page alone where, signed by the owner key', async () => {
+  it('sends the endpoint in a check-up request, only to the guardian that serves the page', async () => {
     const asked: string[] = [];
     const listen: Fault = (request, next) => {
       if (request.path === '/v1/owner/check-up') {
@@ -39,7 +39,7 @@ describe('when a browser can be woken', () => {
     await expect(asked).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
   });
 
-  it('throws NOT_ENROLLED for a page of somebody else', async () => {
+  it('throws NOT_ENROLLED for a page that no guardian serves', async () => {
     const device = deviceOf(memoryStore(enrolled), nodes.transport);
     const asked = subscribeToPush(device, { endpoint, page: 'https://elsewhere.example/' });
     await expect(asked).rejects.toMatchObject({ code: 'NOT_ENROLLED' });

@@ -46,7 +46,7 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
   const urlsOf = (count: number) => federation.guardians.slice(0, count).map(({ url }) => url);
   const down = (count: number): Fault => drop(({ url }) => urlsOf(count).some((each) => url.startsWith(each)));
 
-  it('carries one statement by the owner key to all guardians', async () => {
+  it('sends all guardians one statement signed by the owner key', async () => {
     const outcomes = await veto(device(), { claimId: CLAIM, backupId });
     expect(outcomes.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'ok', 'ok']);
     const carried = [...nodes.guardians.values()].flatMap((guardian) => guardian.carried);
@@ -57,12 +57,12 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     expect(() => verifyVeto(parseEnvelopeOf(carried[0]!, 'veto'), expected)).not.toThrow();
   });
 
-  it('is done once q have taken it', async () => {
+  it('succeeds once q guardians accept it', async () => {
     const outcomes = await veto(device(down(2)), { claimId: CLAIM, backupId });
     expect(outcomes.map(({ outcome }) => outcome)).toEqual(['unreachable', 'unreachable', 'ok', 'ok', 'ok']);
   });
 
-  it('throws TOO_FEW_GUARDIANS and says who is missing when one fewer has', async () => {
+  it('throws TOO_FEW_GUARDIANS with q − 1 acceptances, and names the missing guardians', async () => {
     const missing = federation.guardians.slice(0, 3).map(({ index }) => index);
     await expect(veto(device(down(3)), { claimId: CLAIM, backupId })).rejects.toMatchObject({
       code: 'TOO_FEW_GUARDIANS',
@@ -73,7 +73,7 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     });
   });
 
-  it('says the same again, however late, so that nobody counts a second one', async () => {
+  it('resends the same statement for a claim, however late, so that it counts as one veto', async () => {
     const saying = veto(device(down(3)), { claimId: CLAIM, backupId });
     await expect(saying).rejects.toThrowCode('TOO_FEW_GUARDIANS', 'TooFewGuardiansError');
     const later = { ...device(), clock: { ...systemClock, now: () => Date.now() + 90 * 86_400_000 } };
@@ -83,7 +83,7 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     expect(new Set(carried).size).toBe(2);
   });
 
-  it('rides out guardians that ask for a moment, each as long as it asks', async () => {
+  it('retries busy guardians after their Retry-After', async () => {
     const clock = new FakeClock();
     const asked = new Map<string, number>();
     const busy: Fault = async (request, next) => {
@@ -98,7 +98,7 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     expect(clock.now() - before).toBeGreaterThanOrEqual(4000);
   });
 
-  it('throws the refusal that guardians agree on', async () => {
+  it("throws the guardians' common rejection code", async () => {
     for (const [url, script] of nodes.transport.nodes) {
       const refused = { results: [{ id: 'x', accepted: false, code: 'CLAIM_RELEASED' }], epoch: 1 };
       nodes.transport.nodes.set(url, { ...script, carry: () => refused });
@@ -106,12 +106,12 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
     await expect(veto(device(), { claimId: CLAIM, backupId })).rejects.toThrowCode('CLAIM_RELEASED', 'RefusedError');
   });
 
-  it('throws NOT_ENROLLED for a backup of somebody else, INPUT_INVALID for what is no id', async () => {
+  it('throws NOT_ENROLLED for an unknown backup, and INPUT_INVALID for a malformed claim id', async () => {
     await expect(veto(device(), { claimId: CLAIM, backupId: 'A'.repeat(22) })).rejects.toThrowCode('NOT_ENROLLED');
     await expect(veto(device(), { claimId: 'that one', backupId })).rejects.toThrowCode('INPUT_INVALID', 'InputError');
   });
 
-  it('holds with q of those to whom the guardians have handed over meanwhile', async () => {
+  it('reaches q of the new guardians if a reshare happens meanwhile', async () => {
     const outcomes = await veto(device(movingAt('/v1/statements', () => nodes.move())), { claimId: CLAIM, backupId });
     expect(outcomes.map(({ index }) => index)).toEqual(nodes.federation.guardians.map(({ index }) => index));
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(4);

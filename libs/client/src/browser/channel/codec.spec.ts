@@ -27,14 +27,14 @@ const bytes = Uint8Array.of(1, 2, 3);
 
 const RECORD = { successors: [], instances: [], terms: [] };
 
-describe('when values go between page and worker', () => {
+describe('when values are sent between page and worker', () => {
   it('keeps plain data, byte arrays and maps as they are', () => {
     const value = { text: 'a', none: null, list: [1, { deep: bytes }], map: new Map([[3, { holding: 'healthy' }]]) };
     expect(send(value)).toEqual(value);
     expect(send(undefined)).toBeUndefined();
   });
 
-  it('brings a secret over as a secret, and leaves the one that was sent to its owner', () => {
+  it('transfers a secret as a SecretBytes copy, and leaves the original intact', () => {
     const secret = SecretBytes.from(bytes);
     const told: SecretBytes[] = [];
     const sent = send({ secrets: [{ label: 'a', bytes: secret }] }, (each) => told.push(each)) as {
@@ -47,7 +47,7 @@ describe('when values go between page and worker', () => {
     expect(secret.reveal()).toEqual(bytes);
   });
 
-  it('makes nothing of a guardian that writes its own marks', () => {
+  it('treats forged $wardkeep markers as plain data', () => {
     const forged = {
       extras: { $wardkeep: 'secret', bytes },
       nested: [{ $wardkeep: 'error', parts: { name: 'CryptoError', message: 'm', fields: {} } }],
@@ -71,7 +71,7 @@ describe('when values go between page and worker', () => {
     new RefusedError(3, 'CLAIMS_FULL', 409, 'full', { waitMs: 5 }),
     new UnreachableError(4, 'GUARDIAN_BUSY', { retryAfterMs: 9, problemCode: 'RATE_LIMITED' }),
     new WrongMemorableError(7),
-  ])('brings $name over with its class, code and fields', (error) => {
+  ])('transfers $name with its class, code and fields', (error) => {
     const received = send(error) as typeof error;
     expect(received).toBeInstanceOf(error.constructor);
     expect(received).toBeInstanceOf(Error);
@@ -80,7 +80,7 @@ describe('when values go between page and worker', () => {
     expect(Object.entries(received)).toEqual(expect.arrayContaining(Object.entries(error)));
   });
 
-  it('brings the outcomes of too few guardians over, without what the others answered', () => {
+  it('transfers the outcomes of TooFewGuardiansError without their response values', () => {
     const refused = new RefusedError(2, 'CLAIMS_FULL', 409, 'full');
     const error = new TooFewGuardiansError('open-claim', 3, 1, [
       { index: 1, kind: 'ok', value: () => 'cannot be sent' },
@@ -95,7 +95,7 @@ describe('when values go between page and worker', () => {
     expect(second?.kind === 'refused' && second.error).toBeInstanceOf(RefusedError);
   });
 
-  it('reports what nobody foresaw as WORKER_FAILED, and quotes no text that could not be read', () => {
+  it('reports an unexpected error as WORKER_FAILED, and omits the text of a SyntaxError', () => {
     expect(send(new TypeError('x is undefined'))).toMatchObject({
       code: 'WORKER_FAILED',
       message: 'TypeError: x is undefined',

@@ -15,36 +15,36 @@ const listed = (names: string, vetoed: readonly string[] = []): AgreedBackup[] =
       committedAt: 100 - at,
     } as unknown as AgreedBackup;
   });
-const meant = (backups: readonly AgreedBackup[], wanted?: string): string =>
+const selectedIds = (backups: readonly AgreedBackup[], wanted?: string): string =>
   selectBackup(backups, wanted, SIZE)
     .map(({ manifest }) => manifest.id)
     .join(' ');
 
 describe('when guardians list several backups', () => {
-  it('takes the newest that is not vetoed, or the one that is named', () => {
-    expect(meant(listed('c1/thief b1/owner', ['c1/thief']))).toBe('b1/owner');
-    expect(meant(listed('c1/thief b1/owner'))).toBe('c1/thief');
-    expect(meant(listed('c1/thief b1/owner'), 'b')).toBe('b1/owner');
-    expect(meant(listed('c1/thief b1/owner'), 'b1/owner')).toBe('b1/owner');
-    expect(meant(listed('c1/thief b1/owner'), 'd')).toBe('');
+  it('selects the newest that is not vetoed, or the requested one', () => {
+    expect(selectedIds(listed('c1/thief b1/owner', ['c1/thief']))).toBe('b1/owner');
+    expect(selectedIds(listed('c1/thief b1/owner'))).toBe('c1/thief');
+    expect(selectedIds(listed('c1/thief b1/owner'), 'b')).toBe('b1/owner');
+    expect(selectedIds(listed('c1/thief b1/owner'), 'b1/owner')).toBe('b1/owner');
+    expect(selectedIds(listed('c1/thief b1/owner'), 'd')).toBe('');
   });
 });
 
-describe('when an override has brought older versions back', () => {
-  it('takes the one before a key that made only the newest', () => {
-    expect(meant(listed('b2/thief b1/owner'))).toBe('b1/owner');
-    expect(meant(listed('b2/thief b1/owner'), 'b')).toBe('b1/owner');
-    expect(meant(listed('b2/thief b1/owner'), 'b2/thief')).toBe('b2/thief');
+describe('when an override has made older versions claimable again', () => {
+  it('selects the previous version if a different owner key signed only the newest', () => {
+    expect(selectedIds(listed('b2/thief b1/owner'))).toBe('b1/owner');
+    expect(selectedIds(listed('b2/thief b1/owner'), 'b')).toBe('b1/owner');
+    expect(selectedIds(listed('b2/thief b1/owner'), 'b2/thief')).toBe('b2/thief');
   });
 
   it.each(['b2/stolen b1/stolen', 'b3/stolen b2/stolen b1/first', 'b3/thief b2/second b1/first'])(
-    'leaves it to the owner among %s',
+    'returns all versions for the owner to choose among %s',
     (names) => {
-      expect(meant(listed(names))).toBe(names);
+      expect(selectedIds(listed(names))).toBe(names);
     },
   );
 
-  it('counts devices from the one that made the oldest version', () => {
+  it('numbers devices starting from the one that made the oldest version', () => {
     const backups = listed('b3/stolen c1/other b2/stolen b1/first');
     expect(backups.map((backup) => describeVersion(backup, backups).device)).toEqual([2, 1, 2, 1]);
   });

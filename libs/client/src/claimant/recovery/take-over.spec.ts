@@ -25,12 +25,12 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
   beforeEach(async () => {
     ({ nodes, store } = await openedClaim(kept));
   });
-  const go = (afterwards: NonNullable<RecoverInput['afterwards']>, ...faults: readonly Fault[]) =>
+  const recoverThen = (afterwards: NonNullable<RecoverInput['afterwards']>, ...faults: readonly Fault[]) =>
     recover(deviceOf(store, nodes.transport, ...faults), { memorable: MEMORABLE, afterwards });
   const carried = () => [...nodes.guardians.values()].map((guardian) => guardian.carried);
 
-  it('installs a new owner key by a statement of session key and claim key, after the releases that prove the claim', async () => {
-    const { ownership } = await go('install');
+  it('submits the releases, then an owner-key statement signed by the session and claim keys', async () => {
+    const { ownership } = await recoverThen('install');
     expect(ownership.status).toBe('installed');
     const [texts] = carried() as [string[]];
     expect(texts.slice(0, -1).map((text) => parseEnvelopeOf(text, 'release').body.signer.role)).toHaveLength(3);
@@ -48,15 +48,15 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     expect(verifyOwnerKey(statement, expected, header.backupId).body.newOwnerKey).toBe(ownership.installed?.ownerKey);
   });
 
-  it('keeps the backup as its own, with the epoch part of now', async () => {
-    const { ownership } = await go('install');
+  it('stores the backup as its own, with the current epoch part', async () => {
+    const { ownership } = await recoverThen('install');
     const { owners, backups } = await readState({ store });
     expect(owners.map(({ key }) => key)).toEqual([ownership.installed?.ownerKey]);
     expect(backups).toMatchObject([{ backupVersion: 1, epochPart: kept.backup.epochPart.text, receipts: [] }]);
   });
 
   it('signs plans that the next recovery can read, even after many check-ins', async () => {
-    await go('install');
+    await recoverThen('install');
     const { backupId } = kept.backup.manifest.body.header;
     const device = deviceOf(store, nodes.transport);
     const { body } = kept.backup.manifest;
@@ -77,35 +77,38 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
       expect((await openOwnPlan(policy, planKey))?.owner.mail).toBe('anna@example.org');
   });
 
-  it('changes nothing when it is not asked to', async () => {
-    expect((await go('nothing')).ownership).toEqual({ status: 'unchanged' });
+  it('changes nothing if no take-over is requested', async () => {
+    expect((await recoverThen('nothing')).ownership).toEqual({ status: 'unchanged' });
     expect(carried().flat()).toEqual([]);
     expect((await readState({ store })).owners).toEqual([]);
   });
 
-  it('needs t guardians that take the new key, and gives the secrets all the same', async () => {
+  it('needs t guardians to accept the new key, but returns the secrets either way', async () => {
     const down = (count: number): Fault => {
       const urls = kept.federation.guardians.slice(0, count).map(({ url }) => `${url}/v1/statements`);
       return drop(({ url }) => urls.includes(url));
     };
-    const { ownership, secrets } = await go('install', down(3));
+    const { ownership, secrets } = await recoverThen('install', down(3));
     expect(ownership).toMatchObject({ status: 'unchanged', error: { code: 'TOO_FEW_GUARDIANS', needed: 3, got: 2 } });
     expect(fromUtf8(secrets[0]!.bytes.reveal())).toBe(SECRET);
     expect((await readState({ store })).owners).toEqual([]);
-    expect((await go('install', down(2))).ownership.status).toBe('installed');
+    expect((await recoverThen('install', down(2))).ownership.status).toBe('installed');
   });
 
-  it('sends the same key again after it failed', async () => {
-    await go('install', drop('/v1/statements'));
+  it('resends the same owner-key statement after a failure', async () => {
+    await recoverThen('install', drop('/v1/statements'));
     const [takeOver] = (await readState({ store })).claims[0]!.takeOvers;
-    await go('install');
+    await recoverThen('install');
     expect(carried()[0]!.at(-1)).toBe(takeOver?.statement);
     expect((await readState({ store })).claims[0]!.takeOvers).toHaveLength(1);
   });
 
-  it('says that the key is installed when only the new version fails', async () => {
+  it('reports the key as installed if only the rotation fails', async () => {
     for (const { index } of kept.federation.guardians)
       nodes.corrupt(index, 'stage', () => problem(403, 'QUOTA_EXCEEDED'));
-    expect((await go('rotate')).ownership).toMatchObject({ status: 'installed', error: { code: 'QUOTA_EXCEEDED' } });
+    expect((await recoverThen('rotate')).ownership).toMatchObject({
+      status: 'installed',
+      error: { code: 'QUOTA_EXCEEDED' },
+    });
   });
 });

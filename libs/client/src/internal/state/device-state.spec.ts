@@ -30,13 +30,13 @@ const full: DeviceState = {
 const full2 = { ...full, federations: full.federations.map((entry) => ({ ...entry, highestEpoch: 2 })) };
 
 describe('when a device state is stored', () => {
-  it('reads back to the same', () => {
+  it('round-trips through encoding and parsing', () => {
     const text = encodeDeviceState(full);
     expect(encodeDeviceState(parseDeviceState(text))).toBe(text);
     expect(parseDeviceState(text).owners[0]?.seed.equals(secret)).toBe(true);
   });
 
-  it('shows no secret in memory, and keeps it in the stored text', () => {
+  it('hides secrets from JSON.stringify, but includes them in the encoded state', () => {
     expect(JSON.stringify(full)).not.toContain(secretText);
     expect(encodeDeviceState(full)).toContain(secretText);
   });
@@ -46,18 +46,18 @@ describe('when a device state is stored', () => {
     ['a missing list', JSON.stringify({ ...EMPTY_STATE, claims: undefined }), 'STATE_MALFORMED'],
     ['an unknown member', JSON.stringify({ ...EMPTY_STATE, more: 1 }), 'STATE_MALFORMED'],
     ['a later version', JSON.stringify({ version: 2 }), 'STATE_UNSUPPORTED'],
-  ])('throws for %s, without quoting it', (_name, text, code) => {
+  ])('throws for %s', (_name, text, code) => {
     expect(() => parseDeviceState(text)).toThrowCode(code, 'InputError');
   });
 
-  it('says where a malformed key is, not what it is', () => {
+  it('reports the path of a malformed key', () => {
     const text = encodeDeviceState(full).replace(secretText, `${secretText.slice(0, -2)}!!`);
     expect(() => parseDeviceState(text)).toThrow('device state is malformed at "owners.0.seed"');
   });
 });
 
 describe('when a state is changed', () => {
-  it('makes one change at a time, so that none is lost', async () => {
+  it('serialises concurrent changes, so that none is lost', async () => {
     const store = memoryStore();
     const entry = (createdAt: number) => ({ ...full.owners[0], createdAt }) as DeviceState['owners'][number];
     await Promise.all(
@@ -66,7 +66,7 @@ describe('when a state is changed', () => {
     expect((await readState({ store })).owners.map(({ createdAt }) => createdAt)).toEqual([1, 2, 3]);
   });
 
-  it('goes on after a change that threw', async () => {
+  it('applies the next change after one that threw', async () => {
     const store = memoryStore();
     const failing = changeState({ store }, () => {
       throw new Error('no');
@@ -76,7 +76,7 @@ describe('when a state is changed', () => {
     expect(await next).toBe(full);
   });
 
-  it('puts an entry in the place of the old one', () => {
+  it('replaces a matching entry in place, and otherwise adds it', () => {
     const list = [{ id: 1 }, { id: 2, old: true }, { id: 3 }];
     expect(withEntry(list, { id: 2 }, ({ id }) => id === 2)).toEqual([{ id: 1 }, { id: 2 }, { id: 3 }]);
     expect(withEntry(list, { id: 4 }, ({ id }) => id === 4)).toHaveLength(4);
@@ -119,7 +119,7 @@ describe('when a state is exported', () => {
     expect(await store.load()).toBe(encodeDeviceState(full));
   });
 
-  it('is imported without a passphrase only when it was exported so', async () => {
+  it('is imported without a passphrase if it was exported as plain text', async () => {
     const store = memoryStore();
     await importState({ store }, await exportPlainState(context));
     expect(await store.load()).toBe(encodeDeviceState(full));

@@ -6,8 +6,8 @@ import type { ReportedClaim } from './result.js';
 const SIZE = FederationSize.of(5, 3, 3);
 const takeOver = (at: number, approvals = 3, backupId = 'mine') => ({ takeOvers: [{ backupId, at, approvals }] });
 
-describe('when guardians say that a backup has another owner', () => {
-  it('believes t of them, and the middle of what they say', () => {
+describe('when guardians report that a backup was taken over', () => {
+  it('accepts t reports, and uses their median time and approvals', () => {
     const answers = new Map([
       [1, takeOver(1, 99)],
       [2, takeOver(500)],
@@ -16,7 +16,7 @@ describe('when guardians say that a backup has another owner', () => {
     expect(takeOverOf('mine', answers, SIZE)).toEqual({ at: 500, approvals: 3 });
   });
 
-  it('does not believe fewer, nor what is said of another backup', () => {
+  it('ignores fewer than t reports, and reports about another backup', () => {
     const answers = new Map([
       [1, takeOver(500)],
       [2, takeOver(500)],
@@ -35,14 +35,14 @@ const claim = (kind: ReportedClaim['kind'], ...statuses: string[]): ReportedClai
     reports: new Map(statuses.map((status, at) => [at + 1, { status }])),
   }) as unknown as ReportedClaim;
 
-describe('when guardians say that heirs have got a backup', () => {
+describe('when guardians report a release to heirs', () => {
   const released = Array.from({ length: size.recoverThreshold }, () => 'released');
 
-  it('believes as many as it takes to open it', () => {
+  it('accepts t reports', () => {
     expect([...releasedToHeirs([claim('inheritance', ...released, 'waiting')], size)]).toEqual(['b']);
   });
 
-  it('believes no fewer, and says nothing of recoveries', () => {
+  it('ignores fewer than t reports, and recovery claims', () => {
     const few = claim('inheritance', ...released.slice(1), 'waiting', 'vetoed');
     expect(releasedToHeirs([few, claim('recovery', ...released)], size).size).toBe(0);
   });
@@ -53,8 +53,8 @@ const report = (heardAt: number, isAnswered: boolean, notice = 'A') => ({
   deaths: [{ noticeId: statementIdField.parse(notice.repeat(43)), backupId: 'mine', heardAt, isAnswered }],
 });
 
-describe('when guardians were told that an owner has died', () => {
-  it('counts from the first that heard it, and is answered once all know that', () => {
+describe('when guardians report a death notice', () => {
+  it('dates it from the earliest report, and marks it answered only if all reports do', () => {
     const [seen, ...others] = deathReports(
       new Map([
         [1, report(20, true)],
@@ -74,7 +74,7 @@ describe('when guardians were told that an owner has died', () => {
     ).toMatchObject([{ isAnswered: true }]);
   });
 
-  it('tells one time from another', () => {
+  it('lists different notices separately, newest first', () => {
     const seen = deathReports(
       new Map([
         [1, report(10, true)],
@@ -102,12 +102,12 @@ const PATHS = [
 ] as const;
 const found = (size: FederationSize, ...indexes: number[]) => findAttendedRestores({ attended: indexes, size }, PATHS);
 
-describe('when guardians were restored on their operators’ word', () => {
-  it('is null where none was', () => {
+describe('when guardians were restored on their operators’ attestation alone', () => {
+  it('returns null if there are none', () => {
     expect(found(FederationSize.of(5, 3, 3))).toBeNull();
   });
 
-  it('names more guesses from t + q − n such guardians on, and not below', () => {
+  it('reports extra guesses only with at least t + q − n such guardians', () => {
     expect(found(FederationSize.of(5, 3, 3), 2)).toEqual({ guardians: [2], moreGuesses: 8 });
     expect(found(FederationSize.of(5, 3, 4), 2)).toEqual({ guardians: [2], moreGuesses: 0 });
     expect(found(FederationSize.of(5, 3, 4), 2, 4)).toEqual({ guardians: [2, 4], moreGuesses: 8 });

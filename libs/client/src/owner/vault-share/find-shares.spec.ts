@@ -48,7 +48,7 @@ describe('findShares', () => {
     expect(await devicesIn(archive)).toEqual(['Phone-1A2', 'Laptop-3B4']);
   });
 
-  it('goes by the names in an encrypted zip', async () => {
+  it('falls back to the file names in an encrypted zip', async () => {
     expect(await devicesIn(withEntryByte(zip(BOTH), 8, 1))).toEqual(['phone.vult']);
   });
 
@@ -96,7 +96,7 @@ describe('the work spent on an archive', () => {
   });
 });
 
-describe('any bytes give shares or a coded error', () => {
+describe('fuzzed input yields shares or a coded error', () => {
   const count = async (bytes: Uint8Array, name: string): Promise<string> => {
     const found = await findShares(bytes, name);
     for (const { stored } of found) expect(stored.fileName.length).toBeLessThanOrEqual(80);
@@ -112,7 +112,7 @@ describe('any bytes give shares or a coded error', () => {
     ['file', phone, (bytes: Uint8Array) => bytes],
     ['container', container, (bytes: Uint8Array) => utf8(base64(bytes))],
     ['vault', vault, (bytes: Uint8Array) => utf8(base64(messageOf([1, 1], [2, base64(bytes)])))],
-  ])('in the place of the %s', async (_, sample, wrap) => {
+  ])('for a mutated %s', async (_, sample, wrap) => {
     const outcomes = await outcomesOf(bytesNear(sample), (bytes) => count(wrap(bytes), 'a.vult'), 300);
     expect(outcomes).toEqual(['1', 'VAULT_SHARE_DAMAGED']);
   });
@@ -120,7 +120,7 @@ describe('any bytes give shares or a coded error', () => {
   it.each([
     ['zip', [zip(BOTH), zip(BOTH, 0)]],
     ['tar', [tar(BOTH), gzipSync(tar(BOTH), { mtime: 1 })]],
-  ])('in the place of a %s archive', async (_, samples) => {
+  ])('for a mutated %s archive', async (_, samples) => {
     const outcomes = await outcomesOf(bytesNear(...samples), (bytes) => count(bytes, 'archive'), 300);
     expect(outcomes).toEqual(expect.arrayContaining(['0', '1', '2']));
   });
