@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { findMessageFaults } from './testing/check-messages.js';
 
 describe('messages', () => {
-  it('exist in every language, and are those that the components ask for', () => {
+  it('exist in every language, with no missing or unused key', () => {
     const folder = join(fileURLToPath(import.meta.url), '..');
     expect(findMessageFaults(folder)).toEqual({ different: [], missing: [], unused: [] });
   });

@@ -3,7 +3,7 @@ import { writeDuration, writeRelative } from './format.js';
 
 const [SECOND, MINUTE, HOUR, DAY] = [1000, 60_000, 3_600_000, 86_400_000];
 
-describe('when a span is written', () => {
+describe('when a duration is formatted', () => {
   it.each([
     [0, '0 seconds'],
     [0.01 * HOUR, '36 seconds'],
@@ -14,10 +14,10 @@ describe('when a span is written', () => {
     [30 * DAY, '30 days'],
   ])('writes %d ms as %s', (ms, text) => expect(writeDuration(ms, 'en')).toBe(text));
 
-  it('speaks Spanish', () => expect(writeDuration(36 * HOUR, 'es')).toBe('1 día y 12 horas'));
+  it('formats in Spanish', () => expect(writeDuration(36 * HOUR, 'es')).toBe('1 día y 12 horas'));
 });
 
-describe('when a moment is told from now', () => {
+describe('when a relative time is formatted', () => {
   it.each([
     [0, 'now'],
     [-400, 'now'],
