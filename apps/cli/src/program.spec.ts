@@ -20,7 +20,7 @@ const COMMANDS = leaves(program);
 
 describe('when a command is called wrongly', () => {
   it.each([
-    ['nothing at all', []],
+    ['no arguments', []],
     ['an unknown command', ['recover']],
     ['an unknown option', ['operator', 'add', 'bob', '--password', 'secret']],
     ['a missing argument', ['operator', 'add', '--role', 'admin']],
@@ -28,13 +28,13 @@ describe('when a command is called wrongly', () => {
     ['a missing option', ['operator', 'add', 'bob', '--dir', '/nowhere']],
     ['a wrong value', ['operator', 'add', 'bob', '--role', 'king', '--dir', '/nowhere']],
     ['a port out of bounds', ['guardian', 'start', '--dir', '/nowhere', '--public-port', '70000']],
-  ])('ends with 2 for %s', async (_, argv) => {
+  ])('exits with 2 for %s', async (_, argv) => {
     const { exitCode, out } = await run(...argv);
     expect(exitCode).toBe(2);
     expect(out).toBe('');
   });
 
-  it('prints one JSON object when asked to', async () => {
+  it('prints the error as one JSON object with --json', async () => {
     const { exitCode, out, err } = await run('operator', 'add', 'bob', '--role', 'king', '--json');
     expect(exitCode).toBe(2);
     expect(JSON.parse(out)).toEqual({
@@ -59,13 +59,13 @@ describe('when an argument is a list', () => {
 });
 
 describe('when an id begins with a dash', () => {
-  it.each([`-${'a'.repeat(21)}`, `--${'a'.repeat(41)}`, '-4u1pskb'])('takes %s for an id', async (id) => {
+  it.each([`-${'a'.repeat(21)}`, `--${'a'.repeat(41)}`, '-4u1pskb'])('parses %s as an id', async (id) => {
     const { exitCode, out } = await run('invite', 'revoke', id, '--dir', '/nowhere', '--json');
     expect(exitCode).toBe(1);
     expect(JSON.parse(out)).toMatchObject({ code: 'NODE_NOT_RUNNING' });
   });
 
-  it('still refuses an unknown option', async () => {
+  it('still rejects an unknown option', async () => {
     const { exitCode, out } = await run('invite', 'revoke', 'x', '--forse', '--dir', '/nowhere', '--json');
     expect(exitCode).toBe(2);
     expect(JSON.parse(out)).toMatchObject({ code: 'USAGE', message: 'unknown option --forse: see --help' });
@@ -73,7 +73,7 @@ describe('when an id begins with a dash', () => {
 });
 
 describe('when help is asked for', () => {
-  it.each(COMMANDS.map(([name]) => name))('shows it for %s and ends with 0', async (name) => {
+  it.each(COMMANDS.map(([name]) => name))('shows it for %s and exits with 0', async (name) => {
     const { exitCode, out } = await run(...name.split(' '), '--help');
     expect(exitCode).toBe(0);
     expect(out).toContain('--json');
@@ -84,7 +84,7 @@ describe('when help is asked for', () => {
 describe('when a command is defined', () => {
   const all = (command: Command): Command[] => [command, ...command.commands.flatMap(all)];
 
-  it('describes itself, and each of its arguments and options', () => {
+  it('has a description, as does each of its arguments and options', () => {
     const items = all(program).flatMap((command) => [
       { name: command.name(), description: command.description() },
       ...[...command.registeredArguments, ...command.options].map((each) => ({
@@ -128,7 +128,7 @@ describe('when a former name is used', () => {
 });
 
 describe('when secrets are given', () => {
-  it('takes none from the arguments', () => {
+  it('accepts them only as files, never as option values', () => {
     const flags = COMMANDS.flatMap(([, command]) => command.options.map((option) => option.flags));
     const suspicious = flags.filter((flag) => /secret|memorable|identity|password|phrase|token/.test(flag));
     expect(suspicious.filter((flag) => !/<file(\.{3})?>/.test(flag))).toEqual([]);
@@ -136,7 +136,7 @@ describe('when secrets are given', () => {
 });
 
 describe('when no node runs in the folder', () => {
-  it('ends with 1 and NODE_NOT_RUNNING', async () => {
+  it('exits with 1 and NODE_NOT_RUNNING', async () => {
     const { exitCode, out } = await run(
       'operator',
       'add',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkUpLines } from './check-up.view.js';
 
-/** A check-up that has reached enough guardians and found nothing to tell. */
-const NOTHING: Parameters<typeof checkUpLines>[0] = {
+/** A check-up that reached enough guardians and has no findings. */
+const NO_FINDINGS: Parameters<typeof checkUpLines>[0] = {
   backups: [],
   claims: [],
   deaths: [],
@@ -26,27 +26,27 @@ const claim = (status: string): Parameters<typeof checkUpLines>[0]['claims'][num
 
 describe('when a check-up finds a claim', () => {
   it.each(['open', 'approved', 'waiting', 'releasable'])('says how to veto one that is %s', (status) => {
-    const text = checkUpLines({ ...NOTHING, claims: [claim(status)] }).join('\n');
+    const text = checkUpLines({ ...NO_FINDINGS, claims: [claim(status)] }).join('\n');
     expect(text).toContain('wardkeep veto "one two three four five six"');
     expect(text).not.toContain('heir');
   });
 
-  it('says when the owner is said to have died', () => {
+  it("warns that an inheritance claim reports the owner's death", () => {
     const claims = [{ ...claim('open'), kind: 'inheritance' as const }];
-    const found = { ...NOTHING, claims };
+    const found = { ...NO_FINDINGS, claims };
     expect(checkUpLines(found).join('\n')).toContain('someone has reported your death and claims as your heir');
   });
 
-  it('says how to answer who says that the owner has died, until that is done', () => {
+  it('suggests a check-in until a death notice is answered', () => {
     const death = { backupId: 'b', heardAt: 0, answerBy: 1, isAnswered: false };
     const linesOf = (isAnswered: boolean) =>
-      checkUpLines({ ...NOTHING, deaths: [{ ...death, isAnswered }] }).join('\n');
+      checkUpLines({ ...NO_FINDINGS, deaths: [{ ...death, isAnswered }] }).join('\n');
     expect(linesOf(false)).toContain('wardkeep check-in --backup b');
     expect(linesOf(true)).toBe('No claims.');
   });
 
-  it.each(['rejected', 'vetoed', 'withdrawn', 'expired', 'released'])('does not for one that is %s', (status) => {
-    const text = checkUpLines({ ...NOTHING, claims: [claim(status)] }).join('\n');
+  it.each(['rejected', 'vetoed', 'withdrawn', 'expired', 'released'])('suggests no veto if it is %s', (status) => {
+    const text = checkUpLines({ ...NO_FINDINGS, claims: [claim(status)] }).join('\n');
     expect(text).toContain(`CLAIM c: ${status}`);
     expect(text).not.toContain('veto "');
   });
@@ -54,9 +54,9 @@ describe('when a check-up finds a claim', () => {
 
 describe('when a check-up finds that guardians have changed', () => {
   it('says who left and who joined', () => {
-    const text = checkUpLines({ ...NOTHING, moved: { from: 1, to: 2, left: [2], joined: [6, 7] } }).join('\n');
+    const text = checkUpLines({ ...NO_FINDINGS, moved: { from: 1, to: 2, left: [2], joined: [6, 7] } }).join('\n');
     expect(text).toContain('from epoch 1 to 2. Left: 2. Joined: 6, 7.');
-    expect(checkUpLines(NOTHING).join('\n')).not.toContain('changed');
+    expect(checkUpLines(NO_FINDINGS).join('\n')).not.toContain('changed');
   });
 
   it.each([
@@ -73,44 +73,44 @@ describe('when a check-up finds that guardians have changed', () => {
         holding: index <= healthy ? ('healthy' as const) : ('missing' as const),
       })),
     }));
-    const text = checkUpLines({ ...NOTHING, backups, moved: { from: 1, to: 2, left: [], joined: [] } }).join('\n');
+    const text = checkUpLines({ ...NO_FINDINGS, backups, moved: { from: 1, to: 2, left: [], joined: [] } }).join('\n');
     expect(text.includes('you need not do anything')).toBe(isReassured);
   });
 
-  it('says so where only keys have changed', () => {
-    const [line] = checkUpLines({ ...NOTHING, moved: { from: 1, to: 3, left: [], joined: [] } });
+  it('says that nobody left or joined after a refresh', () => {
+    const [line] = checkUpLines({ ...NO_FINDINGS, moved: { from: 1, to: 3, left: [], joined: [] } });
     expect(line).toContain('Left: nobody. Joined: nobody.');
   });
 });
 
 describe('when a check-up finds no claim', () => {
-  it('says that nobody claims only where enough guardians said so', () => {
-    expect(checkUpLines(NOTHING)).toEqual(['No claims.']);
-    expect(checkUpLines({ ...NOTHING, claimsKnown: false })).toEqual(['UNKNOWN whether there are claims.']);
+  it('reports no claims only if enough guardians responded', () => {
+    expect(checkUpLines(NO_FINDINGS)).toEqual(['No claims.']);
+    expect(checkUpLines({ ...NO_FINDINGS, claimsKnown: false })).toEqual(['UNKNOWN whether there are claims.']);
   });
 });
 
-describe('when a check-up finds that the backup has another owner by now', () => {
-  it('says when and by what, and not that it is lost', () => {
+describe('when a check-up finds that the backup was taken over', () => {
+  it('shows the date and the approvals, and does not report the backup as lost', () => {
     const backup = {
       ...{ backupId: 'b', backupVersion: 2, label: 'wallet', healthy: 0, underHeld: true, recoverable: false },
       guardians: [{ index: 1, holding: 'refused' as const }],
       takenOver: { at: Date.UTC(2026, 11, 3), approvals: 2 },
     };
-    const text = checkUpLines({ ...NOTHING, backups: [backup] });
+    const text = checkUpLines({ ...NO_FINDINGS, backups: [backup] });
     expect(text[0]).toMatch(/^wallet .*taken over on .*2026.* 2 guardians approved/);
     expect(text.join(' ')).toContain('If that was not you, call your guardians');
     expect(text.join(' ')).not.toMatch(/cannot be recovered|rotate/);
   });
 });
 
-describe('when a guardian was restored on its operator’s word', () => {
+describe('when a guardian was restored on its operator’s attestation alone', () => {
   const linesOf = (moreGuesses: number) => {
     const found = { backups: [], claims: [], deaths: [], moved: null, claimsKnown: true, clockAheadMs: null };
     return checkUpLines({ ...found, attended: { guardians: [3], moreGuesses } }).join('\n');
   };
 
-  it('names it, and how many guesses that may have given to somebody', () => {
+  it('names the guardian, and the extra guesses that an attacker may have had', () => {
     expect(linesOf(10)).toContain("Restored on its operator's attestation alone: guardian 3.");
     expect(linesOf(10)).toContain('an attacker may have had up to 10 extra guesses');
     expect(linesOf(0)).not.toContain('guesses');

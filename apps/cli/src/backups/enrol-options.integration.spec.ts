@@ -24,7 +24,7 @@ describe('when a secret is read from a file', () => {
     ['seed.txt', { label: ['wallet'], kind: ['bip39'] }, { label: 'wallet', fileName: 'seed.txt' }],
     ['Tre\u0301sor.kdbx', {}, { label: 'Tr\u00e9sor.kdbx' }],
     [`${'x'.repeat(100)}.kdbx`, {}, { label: `${'x'.repeat(75)}.kdbx` }],
-  ])('names %s', async (name, given, expected) => {
+  ])('derives the label and file name for %s', async (name, given, expected) => {
     const options = z.object(backupFields).parse({ identityFile, memorableFile, ...given });
     const { secrets } = await readBackup(options, [write(name, 'secret')], fakeTerminal());
     expect(secrets).toMatchObject([expected]);

@@ -10,7 +10,7 @@ const vault = {
   round: 'r',
   fileName: 'f',
 };
-const look: VaultShareInspection = {
+const inspection: VaultShareInspection = {
   isEncrypted: false,
   vault,
   fileName: 'Savings-7669-part1of3.vult',
@@ -20,20 +20,20 @@ const look: VaultShareInspection = {
 };
 
 describe('when a vault share was enrolled', () => {
-  it('says whose it is and with whom it signs', () => {
-    expect(vaultShareLines(look)).toEqual([
+  it('names the vault, the device and its co-signers', () => {
+    expect(vaultShareLines(inspection)).toEqual([
       'Vultisig vault “Savings”: the share of Phone, which signs together with Laptop, Tablet. It will be recovered as “Savings-7669-part1of3.vult”.',
     ]);
   });
 
-  it('speaks of its password, and of another round that is kept', () => {
-    const [, password, round] = vaultShareLines({ ...look, isEncrypted: true, isOtherRound: true });
+  it('warns about its password, and about a stored share of another round', () => {
+    const [, password, round] = vaultShareLines({ ...inspection, isEncrypted: true, isOtherRound: true });
     expect(password).toContain('keep the password too');
     expect(round).toContain('the same round');
   });
 
-  it('says what it cannot see', () => {
-    expect(vaultShareLines({ ...look, isEncrypted: true, vault: null })).toEqual([
+  it('suggests --vault-password-file if it cannot decrypt the share', () => {
+    expect(vaultShareLines({ ...inspection, isEncrypted: true, vault: null })).toEqual([
       expect.stringContaining('--vault-password-file'),
     ]);
   });

@@ -19,11 +19,11 @@ const EMPTY: BackupHealthResponse = {
 };
 
 describe('backup health in the terminal', () => {
-  it('claims nothing before the first comparison', () => {
+  it('reports no health before the first comparison', () => {
     expect(healthLines(EMPTY)).toEqual([expect.stringContaining('have not been compared')]);
   });
 
-  it('lists backups by holders, with what is unknown, lost and incomplete', () => {
+  it('lists backups by number of holders, with uncounted guardians, losses and incomplete records', () => {
     const replication: BackupHealthResponse['replication'] = {
       comparedAt: 0,
       guardians: 5,

@@ -7,8 +7,8 @@ const BRUNO = { surname: 'Löwe', givenNames: 'Bruno', dateOfBirth: '1980-05-01'
 const read = (said: unknown, terminal = fakeTerminal(typeof said === 'string' ? said : JSON.stringify(said))) =>
   readPolicyFile('-', terminal);
 
-describe('when an owner writes what is asked of heirs', () => {
-  it('reads lengths of time and dates, and fills in what is left out', async () => {
+describe('when a policy file is read', () => {
+  it('parses durations and dates, and fills in defaults', async () => {
     const heirs = { executors: [BRUNO], waiting: '60 days', silence: '12\u00a0Weeks', notBefore: '2027-06-01' };
     const reach = { contact: '', mail: null, language: 'en' };
     expect(await read({ heirs, recovery: { waiting: '1 hour' } })).toEqual({
@@ -29,7 +29,7 @@ describe('when an owner writes what is asked of heirs', () => {
     expect(await read({ owner: { mail: ' anna@example.org ' } })).toEqual({ owner: { mail: 'anna@example.org' } });
   });
 
-  it('shows a person how the executors are spelled', async () => {
+  it('shows the normalised names of the executors in an interactive terminal', async () => {
     const terminal = fakeTerminal(JSON.stringify({ heirs: { executors: [BRUNO] } }), []);
     await read('', terminal);
     expect(terminal.said.err).toContain('LOEWE / LOWE, BRUNO, 1980-05-01');
@@ -63,13 +63,13 @@ describe('when an owner writes what is asked of heirs', () => {
   });
 });
 
-describe('when a length of time is shown', () => {
+describe('when a duration is formatted', () => {
   it.each([
     [86_400, '1 day'],
     [30 * 86_400, '30 days'],
     [90 * 60, '90 minutes'],
     [0, '0 seconds'],
-  ])('writes %i s as people do', (...[seconds, text]) => {
+  ])('formats %i s in the largest whole unit', (...[seconds, text]) => {
     expect(formatDuration(seconds)).toBe(text);
   });
 });

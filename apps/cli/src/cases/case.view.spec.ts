@@ -32,7 +32,7 @@ describe('when a case is printed', () => {
     expect(shown(caseOf({ stage: 'withdrawn' }, { status: 'withdrawn' }))).not.toMatch(/waiting|expires/);
   });
 
-  it('asks for no vote on heirs whom the owner has stopped', () => {
+  it('asks for no vote on a vetoed claim', () => {
     const view = caseOf({ stage: 'vetoed', hasVeto: true }, { status: 'open', ownDecision: null });
     expect(shown(view)).toContain('Case id: vetoed');
     expect(shown(view)).not.toMatch(/case approve|TO DO/);
@@ -48,7 +48,7 @@ describe('when a case is printed', () => {
     ]);
   });
 
-  it('asks for the vote that a node of an earlier release reports, and guesses at nothing else', () => {
+  it('falls back to needsVote for a node of an earlier release, and infers no other task', () => {
     expect(shown(caseOf(null, { status: 'open', needsVote: true, ownDecision: null }))).toContain('case approve');
     expect(shown(caseOf(null))).not.toContain('no backup');
   });

@@ -9,30 +9,30 @@ const CASES = [
 ];
 const node = { send: async () => ({ cases: CASES }) } as unknown as NodeConsole;
 
-describe('when a case is named', () => {
+describe('when a case is looked up', () => {
   it.each([
     ['its id', CASES[1]!.claimId],
-    ['the beginning of its id', 'abcdefB'],
-    ['its six words, however they are written', ' Six five, four three two ONE'],
+    ['a prefix of its id', 'abcdefB'],
+    ['its verification words, in any case and punctuation', ' Six five, four three two ONE'],
   ])('finds it by %s', async (_, named) => {
     await expect(findCase(node, named)).resolves.toBe(CASES[1]!.claimId);
   });
 
-  it('throws AMBIGUOUS when several begin alike', async () => {
+  it('throws AMBIGUOUS for a prefix of several ids', async () => {
     await expect(findCase(node, 'abcdef')).rejects.toMatchObject({ code: 'AMBIGUOUS' });
   });
 
   it.each([
     ['five of the words', 'one two three four five'],
-    ['too short a beginning', 'abcde'],
-    ['nothing', ''],
+    ['too short a prefix', 'abcde'],
+    ['an empty string', ''],
   ])('throws USAGE for %s', async (_, named) => {
     await expect(findCase(node, named)).rejects.toMatchObject({ code: 'USAGE' });
   });
 });
 
-describe('when there are more cases than a node gives at once', () => {
-  it('asks for those opened before, and of the same moment for those with smaller ids', async () => {
+describe('when the cases span several pages', () => {
+  it('requests the next page by the time and id of the last case', async () => {
     const cases = Array.from({ length: 101 }, (_, at) => ({
       claimId: `case${String(at).padStart(4, '0')}${'A'.repeat(35)}`,
       words: [],
@@ -50,7 +50,7 @@ describe('when there are more cases than a node gives at once', () => {
   });
 });
 
-describe('when a backup is named', () => {
+describe('when a backup of a case is chosen', () => {
   const backups = [
     { backupId: 'b1', manifestId: 'm1', backupVersion: 1 },
     { backupId: 'b1', manifestId: 'm3', backupVersion: 2 },
@@ -58,7 +58,7 @@ describe('when a backup is named', () => {
   ];
   const view = (count: number): CaseView => ({ backups: backups.slice(0, count) }) as unknown as CaseView;
 
-  it('takes the newest version of the only one, or the one that is named by either id', () => {
+  it('picks the newest version of the only backup, or the one given by backup or manifest id', () => {
     expect(chooseBackup(view(2), undefined)).toMatchObject({ manifestId: 'm3' });
     expect(chooseBackup(view(3), 'b2')).toMatchObject({ manifestId: 'm2' });
     expect(chooseBackup(view(3), 'm1')).toMatchObject({ manifestId: 'm1' });

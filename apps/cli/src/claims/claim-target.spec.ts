@@ -19,22 +19,22 @@ const wordsOf = (configId: StatementId): string => fingerprintOf(configId).join(
 
 beforeAll(() => cryptoReady());
 
-describe('when a claimant has an address and twelve words', () => {
+describe('when a claimant has an address and a fingerprint', () => {
   it.each([
     ['an earlier', founding],
     ['the current', current],
-  ])('accepts those of %s config', async (_name, printed) => {
+  ])('accepts the fingerprint of %s config', async (_name, printed) => {
     const invite = await inviteFor(device, ADDRESS, { fingerprint: wordsOf(printed) }, fakeTerminal());
     expect(parseInvite(invite).configHash).toEqual(decodeBase64url(current));
   });
 
-  it('throws FINGERPRINT_DIFFERS for those of no config in the chain', async () => {
+  it('throws FINGERPRINT_DIFFERS if it matches no config in the chain', async () => {
     const fingerprint = wordsOf('A'.repeat(43) as StatementId);
     const finding = inviteFor(device, ADDRESS, { fingerprint }, fakeTerminal());
     await expect(finding).rejects.toMatchObject({ code: 'FINGERPRINT_DIFFERS' });
   });
 
-  it('shows the earlier words too before it asks', async () => {
+  it('also shows earlier fingerprints when it asks for confirmation', async () => {
     const terminal = fakeTerminal('', ['yes']);
     await inviteFor(device, ADDRESS, {}, terminal);
     expect(terminal.said.err).toContain(`epoch 1: ${wordsOf(founding)}`);

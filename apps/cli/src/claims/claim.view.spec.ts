@@ -37,12 +37,12 @@ const linesOf = (...backups: ClaimedBackupStatus[]): string => {
 };
 
 describe('when a claim is shown', () => {
-  it('says nothing of versions while there is one', () => {
+  it('lists no versions if there is only one', () => {
     expect(linesOf(version(1, 1, true))).not.toContain('device');
     expect(linesOf(version(1, 1, true))).toMatch(/claim recover --memorable-file F --out F$/);
   });
 
-  it('lists versions that were brought back by date and device, and says which is taken', () => {
+  it('lists several versions by date and device, and marks the default', () => {
     const lines = linesOf(version(2, 2, false), version(1, 1, true));
     expect(lines).toMatch(/manifest-2: version 2 of 2 Jan 2031.*, made by device 2\n/);
     expect(lines).toMatch(/manifest-1: version 1 of 1 Jan 2031.*, made by device 1 \(default\)\n/);
@@ -50,8 +50,8 @@ describe('when a claim is shown', () => {
   });
 });
 
-describe('when a guardian has said no', () => {
-  it('says why, if the guardian did', () => {
+describe('when a guardian has rejected a claim', () => {
+  it('shows the reason, if the guardian gave one', () => {
     const reason = { kind: 'not-reached', text: 'Please call 555' };
     const report = {
       claimId: 'first',
@@ -85,7 +85,7 @@ describe('when a guardian has said no', () => {
 });
 
 describe('when the claimant has to name a version', () => {
-  it('lists them with the failure', () => {
+  it('lists the versions in the error advice', () => {
     const { code, extras } = failureOf(new SeveralVersionsError([version(2, 1, false), version(1, 1, false)]));
     const advice = adviceOn(code, extras).join('\n');
     expect(advice).toMatch(/manifest-2: version 2 of .*\n.*manifest-1: version 1 of .*\n.*--backup ID$/);
@@ -100,7 +100,7 @@ describe('when heirs claim', () => {
     return claimStatusLines({ ...report, ...rest } as unknown as ClaimStatusReport).join('\n');
   };
 
-  it('says of each backup what is missing, and the one date that counts', () => {
+  it('shows the unmet condition of each backup, with its end date', () => {
     const waiting = { ...about, missing: 'DELAY_NOT_OVER', at: Date.UTC(2031, 0, 5, 12) };
     const few = { ...about, missing: 'JOINS_TOO_FEW', at: null, joined: 1, together: 2 };
     const lines = linesFor(waiting, few);
@@ -109,13 +109,13 @@ describe('when heirs claim', () => {
     expect(lines).toMatch(/wardkeep claim join TARGET c$/);
   });
 
-  it('says what guardians of a later version call something new', () => {
+  it('prints an unknown condition code from a newer node as it is', () => {
     expect(linesFor({ ...about, missing: 'MOON_WRONG', at: null })).toContain('MOON_WRONG');
   });
 });
 
-describe('when heirs come too early', () => {
-  it('ends with 4 and says what is missing', () => {
+describe('when heirs try to recover too early', () => {
+  it('exits with 4 and names the unmet condition', () => {
     const heirs = [{ backupId: 'b', missing: 'HELD', at: 5 }];
     const standing = { approvals: 3, approvalsNeeded: 3, delayEndsAt: null, heirs };
     const { exitCode, code, extras } = failureOf(new NotApprovedError(standing));

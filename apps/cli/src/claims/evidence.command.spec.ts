@@ -9,12 +9,12 @@ const read = (bytes: Buffer) => readEvidence(['-'], { ...fakeTerminal(), readSta
 describe('when an image is added to a claim', () => {
   const [pixels, place] = [chunk('IDAT', 'pixels'), chunk('tEXt', 'Location\0Otter Lane')];
 
-  it('loses its metadata', async () => {
+  it('strips its metadata', async () => {
     const [document] = await read(png(place, pixels, chunk('IEND')));
     expect(document?.bytes).toEqual(Uint8Array.from(png(pixels, chunk('IEND'))));
   });
 
-  it('throws FILE_INVALID if it is too damaged for that', async () => {
+  it('throws FILE_INVALID if it is too damaged to strip', async () => {
     await expect(read(png(place, pixels))).rejects.toMatchObject({ code: 'FILE_INVALID' });
   });
 });

@@ -33,17 +33,17 @@ describe('when a command fails', () => {
     'KEYS_WOULD_BE_LOST',
     'MEMORABLE_MISSING',
     'WRONG_MEMORABLE',
-  ])('sends nobody with %s to a guardian, who could not help', (code) => {
+  ])('does not advise retrying or contacting a guardian for %s', (code) => {
     expect(adviceOn(code, {}).join()).not.toMatch(/try again later|quote this code/i);
   });
 
-  it('advises waiting only where that can help', () => {
+  it('advises retrying later only for temporary errors', () => {
     const codes = [...PROTOCOL_ERROR_CODES, 'BODY_INVALID', 'FORBIDDEN', 'INTERNAL', 'RATE_LIMITED', 'GUARDIAN_BUSY'];
     const waiting = codes.filter((code) => /try again later/i.test(adviceOn(code, {}).join()));
     expect(waiting).toEqual(['RATE_LIMITED', 'GUARDIAN_BUSY']);
   });
 
-  it('names the code where only a guardian can help', () => {
+  it('advises quoting the code if only a guardian can help', () => {
     expect(adviceOn('STATEMENTS_CONFLICT', {})).toEqual([
       expect.stringMatching(/quote this code: STATEMENTS_CONFLICT$/),
     ]);
@@ -64,23 +64,23 @@ describe('when a command fails', () => {
     ['RESHARES_TOO_MANY', 'Nothing has changed'],
     ['RESHARE_ASKS_NOTHING', 'reshare show'],
     ['FEDERATION_FROZEN', 'in a minute or two'],
-  ])('says of %s what to do about the reshare', (code, words) => {
+  ])('gives specific reshare advice for %s', (code, words) => {
     expect(adviceOn(code, {}).join()).toContain(words);
     expect(adviceOn(code, {}).join()).not.toContain('quote this code');
   });
 
-  it('sends a claimant without attempts to a new claim', () => {
+  it('advises a new claim for ATTEMPTS_TOO_MANY', () => {
     expect(adviceOn('ATTEMPTS_TOO_MANY', {})).toEqual([expect.stringMatching(/wardkeep claim open$/)]);
   });
 
-  it('adds nothing to what its own message says', () => {
+  it('adds no advice to an error whose message is enough', () => {
     expect(adviceOn('FILE_EXISTS', {}, true)).toEqual([]);
   });
 
   it.each([
     [1, null, /^Not opened: version 3 of .*2026.* only in a\.wkshare, b\.wkshare: .* from another guardian\.$/],
     [2, 1, /^There is a newer version than 1: version 3 of .* from 2 other guardians\.$/],
-  ])('names the files of a version that lacks %i, and whose to bring', (lacking, opened, line) => {
+  ])('names the files that hold a version, and how many more it needs (%i)', (lacking, opened, line) => {
     const createdAt = Date.UTC(2026, 5, 1);
     const incomplete = [{ backupVersion: 3, createdAt, files: ['a.wkshare', 'b.wkshare'], lacking, opened }];
     expect(adviceOn('BACKUP_INCOMPLETE', { incomplete })).toEqual([
@@ -89,7 +89,7 @@ describe('when a command fails', () => {
     ]);
   });
 
-  it('says of a wrong clock how to put it right', () => {
+  it('explains how to correct the clock for CLOCK_SKEW', () => {
     expect(adviceOn('CLOCK_SKEW', {}).join()).toContain('date and time to automatic');
   });
 });

@@ -26,7 +26,7 @@ const unreachable = (index: number): Outcome<never> => ({
 });
 
 describe('when the client fails', () => {
-  it('ends with 3 and the guesses left for WRONG_MEMORABLE', () => {
+  it('exits with 3 and the guesses left for WRONG_MEMORABLE', () => {
     expect(failureOf(new WrongMemorableError(9))).toMatchObject({
       exitCode: 3,
       code: 'WRONG_MEMORABLE',
@@ -34,16 +34,16 @@ describe('when the client fails', () => {
     });
   });
 
-  it('ends with 4 for NOT_APPROVED', () => {
+  it('exits with 4 for NOT_APPROVED', () => {
     const standing = { approvals: 1, needed: 3 } as never;
     expect(failureOf(new NotApprovedError(standing))).toMatchObject({ exitCode: 4, code: 'NOT_APPROVED' });
   });
 
-  it('ends with 5 for PATH_LOCKED', () => {
+  it('exits with 5 for PATH_LOCKED', () => {
     expect(failureOf(new PathLockedError(10))).toMatchObject({ exitCode: 5, code: 'PATH_LOCKED' });
   });
 
-  it('ends with 6 for TOO_FEW_GUARDIANS and says what each did', () => {
+  it("exits with 6 for TOO_FEW_GUARDIANS and lists each guardian's outcome", () => {
     const outcomes = [unreachable(1), unreachable(2), refused(3, 'FORBIDDEN')];
     expect(failureOf(new TooFewGuardiansError('stage', 3, 0, outcomes))).toMatchObject({
       exitCode: 6,
@@ -57,7 +57,7 @@ describe('when the client fails', () => {
     });
   });
 
-  it('ends with 7 and the code of most when enough guardians answered, but refused', () => {
+  it('exits with 7 and the most common code when enough guardians respond but refuse', () => {
     const outcomes = [refused(1, 'INVITE_EXPIRED'), refused(2, 'INVITE_EXPIRED'), refused(3, 'OTHER'), unreachable(4)];
     expect(failureOf(new TooFewGuardiansError('stage', 3, 0, outcomes))).toMatchObject({
       exitCode: 7,
@@ -75,13 +75,13 @@ describe('when the client fails', () => {
     [new Error('disk on fire'), 1, 'UNEXPECTED'],
     [Object.assign(new Error('no such file'), { code: 'ENOENT' }), 2, 'FILE_UNREADABLE'],
     [Object.assign(new Error('no space left on device'), { code: 'ENOSPC' }), 1, 'DISK_FULL'],
-  ])('sorts %s', (error, exitCode, code) => {
+  ])('maps %s to an exit code and an error code', (error, exitCode, code) => {
     expect(failureOf(error)).toMatchObject({ exitCode, code });
   });
 });
 
-describe('when a node refuses over its console', () => {
-  it('ends with 7 and keeps the code and what came with it', () => {
+describe('when a node rejects a console request', () => {
+  it('exits with 7 and keeps the error code and its extras', () => {
     expect(failureOf(new NodeError('PREFLIGHT_FAILED', 'no', { failures: [1] }))).toEqual({
       exitCode: 7,
       code: 'PREFLIGHT_FAILED',
@@ -90,13 +90,13 @@ describe('when a node refuses over its console', () => {
     });
   });
 
-  it('ends with 2 when its program calls the options wrong', () => {
+  it('exits with 2 when the node reports a usage error', () => {
     expect(failureOf(new NodeError('USAGE', 'port must be 0 to 65535')).exitCode).toBe(2);
   });
 });
 
 describe('when the command line itself fails', () => {
-  const promised: readonly (readonly [CliErrorCode, number])[] = [
+  const EXIT_CODES: readonly (readonly [CliErrorCode, number])[] = [
     ['USAGE', 2],
     ['FILE_UNREADABLE', 2],
     ['FILE_INVALID', 2],
@@ -116,11 +116,11 @@ describe('when the command line itself fails', () => {
     ['FINGERPRINT_DIFFERS', 7],
   ];
 
-  it.each(promised)('ends as promised for %s', (code, exitCode) => {
+  it.each(EXIT_CODES)('exits with the expected exit code for %s', (code, exitCode) => {
     expect(failureOf(new CliError(code, 'why'))).toMatchObject({ code, exitCode });
   });
 
-  it('has promised something for every code', () => {
-    expect(promised.map(([code]) => code).sort()).toEqual(Object.keys(CLI_ERROR_CODES).sort());
+  it('has an expected exit code for every error code', () => {
+    expect(EXIT_CODES.map(([code]) => code).sort()).toEqual(Object.keys(CLI_ERROR_CODES).sort());
   });
 });

@@ -8,17 +8,17 @@ const proposal = (configId: string, fingerprint = WORDS, status: ProposalView['s
 const other = [...WORDS].reverse();
 
 describe('when a proposal is chosen', () => {
-  it('takes the only one that is not refused', () => {
+  it('picks the only one that is not refused', () => {
     expect(chooseProposal([proposal('x', other, 'refused'), proposal('y')], {}).configId).toBe('y');
   });
 
-  it('takes the one with the words, however they are written, or with the id', () => {
+  it('picks by fingerprint, in any case and punctuation, or by config id', () => {
     const both = [proposal('x', other), proposal('y')];
     expect(chooseProposal(both, { fingerprint: `  ${WORDS.join(', ').toUpperCase()}\n` }).configId).toBe('y');
     expect(chooseProposal(both, { configId: 'x' }).configId).toBe('x');
   });
 
-  it('throws FINGERPRINT_DIFFERS when nothing has these words', () => {
+  it('throws FINGERPRINT_DIFFERS when no proposal has the fingerprint', () => {
     expect(() => chooseProposal([proposal('y')], { fingerprint: other.join(' ') })).toThrow('do not sign');
     expect(() => chooseProposal([proposal('y')], { fingerprint: '' })).toThrow('do not sign');
   });

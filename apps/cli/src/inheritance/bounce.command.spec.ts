@@ -8,7 +8,7 @@ const caseOf = (...ids: string[]) =>
 describe('the backup whose mail bounced', () => {
   const view = caseOf('aaaaaaaa-1', 'aaaaaaaa-2', 'bbbbbbbb-1');
 
-  it('is named by its id or by the start that the header quotes, unless it is the only one', () => {
+  it('is chosen by its id, by the prefix in the mail header, or as the only one', () => {
     const chosen = [
       chooseBounced(view, 'aaaaaaaa-2'),
       chooseBounced(view, 'bbbbbbbb'),
@@ -21,7 +21,7 @@ describe('the backup whose mail bounced', () => {
     [undefined, 'AMBIGUOUS'],
     ['aaaaaaaa', 'AMBIGUOUS'],
     ['b', 'USAGE'],
-  ])('is not guessed from %s', (named, code) => {
+  ])('is not chosen for the ambiguous or invalid id %s', (named, code) => {
     expect(() => chooseBounced(view, named)).toThrow(expect.objectContaining({ code }));
   });
 });

@@ -20,14 +20,14 @@ describe('when an heir enters a phrase', () => {
     expect(terminal.warnings).toEqual([]);
   });
 
-  it('names the place of a typo, and throws NOT_CONFIRMED unless the person insists', async () => {
+  it('names the position of a typo, and throws NOT_CONFIRMED unless the user confirms', async () => {
     const terminal = terminalOf('');
     await expect(confirmPhrase(MISTYPED, terminal)).rejects.toMatchObject({ code: 'NOT_CONFIRMED' });
     expect(terminal.warnings).toEqual(['The phrase seems to have a typo: check word 1.\n']);
     expect(await confirmPhrase(MISTYPED, terminalOf('yes'))).toBe(MISTYPED);
   });
 
-  it('only warns a script, whose phrase may be free-form', async () => {
+  it('only warns when not interactive, since the phrase may be free-form', async () => {
     const terminal = terminalOf(null);
     expect(await confirmPhrase(MISTYPED, terminal)).toBe(MISTYPED);
     expect(terminal.warnings).toHaveLength(1);

@@ -34,18 +34,18 @@ const view = {
     rivals: [],
   },
 } as unknown as CaseView;
-const said = { none: false, seen: ['identity'], person: [] };
+const baseOptions = { none: false, seen: ['identity'], person: [] };
 const bruno = { personId: 'claim', executorDigest: 'n2' };
 
-describe('when a guardian says who the heirs are', () => {
-  it('shows who has come by letters and who is named by numbers', () => {
+describe('when an operator matches heirs to executors', () => {
+  it('lists heirs by letter and named executors by number', () => {
     const lines = heirsCaseLines(view).join('\n');
     expect(lines).toMatch(/a {2}BRUNO, claims.*\n.*b {2}CLARA, joined; verification words: one two/);
     expect(lines).toMatch(/1 {2}BRUNO.*\n.*2 {2}DORA/);
   });
 
-  it('takes whoever has come under the name that the owner wrote, in each backup', () => {
-    expect(matchOf(view, { ...said, backup: ['will', 'wallet'], seen: ['death=1', 'identity'] })).toEqual({
+  it('matches an heir to the executor of the same name by default, in each backup', () => {
+    expect(matchOf(view, { ...baseOptions, backup: ['will', 'wallet'], seen: ['death=1', 'identity'] })).toEqual({
       seen: [
         { kind: 'death', digest: 'paper' },
         { kind: 'identity', digest: null },
@@ -60,15 +60,15 @@ describe('when a guardian says who the heirs are', () => {
   it.each([
     ['b=2', 'n3'],
     ['b=stand-in', null],
-  ])('takes %s for what the guardian says', (...[typed, executorDigest]) => {
-    const { backups } = matchOf(view, { ...said, backup: ['wallet'], person: [typed] });
+  ])('applies --person %s', (...[typed, executorDigest]) => {
+    const { backups } = matchOf(view, { ...baseOptions, backup: ['wallet'], person: [typed] });
     expect(backups[0]?.persons).toEqual([bruno, { personId: 'join', executorDigest }]);
   });
 
-  it('names the claimant where whoever has the phrase may come, and nothing where none is the dead person’s', () => {
-    const { backups } = matchOf(view, { ...said, backup: ['phrase'] });
+  it('matches the claimant if the owner named no executor, and no backup with --none', () => {
+    const { backups } = matchOf(view, { ...baseOptions, backup: ['phrase'] });
     expect(backups).toEqual([{ backupId: 'phrase', persons: [{ personId: 'claim', executorDigest: null }] }]);
-    expect(matchOf(view, { ...said, none: true }).backups).toEqual([]);
+    expect(matchOf(view, { ...baseOptions, none: true }).backups).toEqual([]);
   });
 
   it.each([
@@ -80,12 +80,12 @@ describe('when a guardian says who the heirs are', () => {
     ['USAGE', { backup: ['will'], person: ['b=3'] }],
     ['USAGE', { backup: ['will'], person: ['a=2'] }],
   ])('throws %s for %j', (...[code, more]) => {
-    expect(() => matchOf(view, { ...said, ...more })).toThrow(expect.objectContaining({ code }));
+    expect(() => matchOf(view, { ...baseOptions, ...more })).toThrow(expect.objectContaining({ code }));
   });
 });
 
-describe('when a guardian says how it made sure of a death', () => {
-  it('throws USAGE when only half of it is said, and says nothing for an owner', async () => {
+describe('when an operator states how a death was verified', () => {
+  it('throws USAGE for incomplete options, and returns undefined without any', async () => {
     await expect(readDeath({ deathCheck: 'register' }, fakeTerminal())).rejects.toMatchObject({ code: 'USAGE' });
     await expect(readDeath({}, fakeTerminal())).resolves.toBeUndefined();
   });

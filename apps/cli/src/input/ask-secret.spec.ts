@@ -12,19 +12,19 @@ describe('when memorable information comes as markup', () => {
     });
   });
 
-  it('warns and passes it on, for a backup that an earlier release made with it', async () => {
+  it('warns but accepts it for an existing backup, which an earlier release may have made with it', async () => {
     const terminal = fakeTerminal(RTF);
     expect(await readMemorable('-', terminal, { isNew: false })).toBe(RTF);
     expect(terminal.said.err).toContain('save it as plain text');
   });
 
-  it('lets a person stop before it costs a guess', async () => {
+  it('lets the user cancel before it costs a guess', async () => {
     const reading = readMemorable('-', fakeTerminal(RTF, ['']), { isNew: false });
     await expect(reading).rejects.toMatchObject({ code: 'NOT_CONFIRMED' });
   });
 });
 
-describe('when a new secret could not be typed again', () => {
+describe('when a new secret contains a line break or an undecodable character', () => {
   it.each([
     ['FILE_INVALID', '-'],
     ['USAGE', undefined],

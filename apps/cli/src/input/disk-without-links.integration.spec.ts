@@ -22,7 +22,7 @@ beforeEach(async () => {
 afterEach(() => files.rm(folder, { recursive: true }));
 
 describe('when a secret is written to a disk without hard links', () => {
-  it('makes a file that only its owner can read, and leaves nothing beside it', async () => {
+  it('creates a file with mode 0600, and leaves no temporary file', async () => {
     const path = join(folder, 'seed');
     await writeNewFile(path, Buffer.from('secret'));
     expect(await files.readFile(path, 'utf8')).toBe('secret');
@@ -30,7 +30,7 @@ describe('when a secret is written to a disk without hard links', () => {
     expect(await files.readdir(folder)).toEqual(['seed']);
   });
 
-  it('throws FILE_EXISTS for a name that was taken meanwhile, and places none', async () => {
+  it('throws FILE_EXISTS if a name was taken meanwhile, and writes none of the files', async () => {
     const written = new NewFiles();
     await written.add(join(folder, 'one'), Buffer.from('1'));
     await written.add(join(folder, 'two'), Buffer.from('2'));

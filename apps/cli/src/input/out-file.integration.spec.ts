@@ -12,7 +12,7 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 describe('when a secret is written', () => {
-  it('makes a file that only its owner can read, and leaves nothing beside it', async () => {
+  it('creates a file with mode 0600, and leaves no temporary file', async () => {
     const path = join(folder, 'seed');
     await requireFreeName(path);
     await writeNewFile(path, Buffer.from('secret'));
@@ -21,7 +21,7 @@ describe('when a secret is written', () => {
     expect(await readdir(folder)).toEqual(['seed']);
   });
 
-  it('throws FILE_EXISTS and leaves what is there', async () => {
+  it('throws FILE_EXISTS and leaves an existing file unchanged', async () => {
     const path = join(folder, 'seed');
     await writeFile(path, 'old');
     await expect(requireFreeName(path)).rejects.toMatchObject({ code: 'FILE_EXISTS' });
@@ -30,14 +30,14 @@ describe('when a secret is written', () => {
     expect(await readdir(folder)).toEqual(['seed']);
   });
 
-  it('throws FILE_EXISTS for a link that leads nowhere', async () => {
+  it('throws FILE_EXISTS for a dangling symlink', async () => {
     const path = join(folder, 'link');
     await symlink(join(folder, 'elsewhere'), path);
     await expect(requireFreeName(path)).rejects.toMatchObject({ code: 'FILE_EXISTS' });
     await expect(writeNewFile(path, Buffer.from('new'))).rejects.toMatchObject({ code: 'FILE_EXISTS' });
   });
 
-  it('writes to a pipe or a device as it is, and leaves its mode alone', async () => {
+  it('writes to an existing pipe in place, and keeps its mode', async () => {
     const path = join(folder, 'pipe');
     execFileSync('mkfifo', ['--mode=666', path]);
     const before = await stat(path);

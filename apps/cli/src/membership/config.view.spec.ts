@@ -25,7 +25,7 @@ describe('when a federation is a trial', () => {
     return configLines(config as Partial<ConfigView> as ConfigView).join('\n');
   };
 
-  it('says so where it is shown, and only then', () => {
+  it('shows the TRIAL warning, which other federations do not get', () => {
     expect(linesOf({ trial: true })).toContain('TRIAL: the inheritance waiting time may be only minutes');
     expect(linesOf({})).not.toContain('TRIAL');
   });

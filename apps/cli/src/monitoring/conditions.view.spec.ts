@@ -8,7 +8,7 @@ const view = (id: ConditionId, isClearing = false): ConditionView => ({
 });
 
 describe('conditionLines', () => {
-  it('tells a healthy node from one whose release has no conditions', () => {
+  it('distinguishes a healthy node from an older release that reports no conditions', () => {
     expect(conditionLines({ checkedAt: 0, raised: [], pending: [] })).toEqual(['Health conditions: none.']);
     expect(conditionLines(null)).toEqual([]);
   });

@@ -11,12 +11,12 @@ describe('outdatedKeysLines', () => {
     expect(outdatedKeysLines({ self: 1, peers })).toEqual([]);
   });
 
-  it("names this node's epoch and both ways forward", () => {
+  it("names this node's epoch and both remedies", () => {
     const text = outdatedKeysLines({ self: 1, outdatedKeysEpoch: 4, peers }).join(' ');
     expect(text).toMatch(/from epoch 4.*Restore a share file.*--reason loss --leaving 1 /);
   });
 
-  it('names an outdated peer and both ways forward', () => {
+  it('names an outdated peer and both remedies', () => {
     const outdated = { index: 5, name: 'Dara', problem: 'KEYS_OUTDATED' };
     const text = outdatedKeysLines({ self: 1, peers: [...peers, outdated] }).join(' ');
     expect(text).toMatch(/^Guardian 5 \(Dara\).*restore a share file.*--reason loss --leaving 5 /);

@@ -26,7 +26,7 @@ async function runWith(signal: AbortSignal, ...argv: string[]) {
 const run = (...argv: string[]) => runWith(new AbortController().signal, ...argv);
 
 describe('when a person computes the digest of a portal', () => {
-  it('gives what the tools of every system give', async () => {
+  it('matches the digest from find, sort and sha256sum', async () => {
     const { answer } = await run('portal', 'digest', '--folder', folder);
     const shell = 'find * -type f | LC_ALL=C sort | xargs sha256sum | sha256sum';
     expect(answer.digest).toBe(execFileSync('sh', ['-c', shell], { cwd: folder, encoding: 'utf8' }).slice(0, 64));
@@ -43,7 +43,7 @@ describe('when a person computes the digest of a portal', () => {
     ['FILE_UNREADABLE', async () => rm(folder, { recursive: true })],
     ['FILE_INVALID', async () => rm(join(folder, 'index.html'))],
     ['FILE_INVALID', async () => writeFile(join(folder, 'no such name.js'), '')],
-  ])('ends with %s when the folder is no portal', async (code, spoil) => {
+  ])('fails with %s when the folder is not a valid portal build', async (code, spoil) => {
     await spoil();
     expect(await run('portal', 'digest', '--folder', folder)).toMatchObject({ exitCode: 2, answer: { code } });
   });
@@ -58,7 +58,7 @@ describe('when the portal is served from this machine', () => {
 
   const get = (path: string, init?: RequestInit) => fetch(new URL(path, served.url), { redirect: 'manual', ...init });
 
-  it('sends the page with a nonce of its own, and a policy that lets it talk to guardians', async () => {
+  it('sends each page with a fresh nonce, and a CSP that allows connections to guardians', async () => {
     const pages = await Promise.all([get('/'), get('/index.html')]);
     const bodies = await Promise.all(pages.map((page) => page.text()));
     expect(bodies[0]).not.toBe(bodies[1]);
@@ -78,13 +78,13 @@ describe('when the portal is served from this machine', () => {
     ]);
   });
 
-  it('says the digest, as nodes do', async () => {
+  it('serves the digest at /v1/portal, as nodes do', async () => {
     const { digest, files } = await readPortal(folder);
     const answer = await get('/v1/portal');
     expect([answer.headers.get('content-type'), await answer.json()]).toEqual(['application/json', { digest, files }]);
   });
 
-  it('gives nothing else', async () => {
+  it('responds with 404 to unknown paths and path traversal, and with 405 to POST', async () => {
     for (const path of ['/nothing.js', '/assets', '/..%2f..%2fetc/passwd', '/%2e%2e/%2e%2e/etc/passwd']) {
       expect((await get(path)).status).toBe(404);
     }
@@ -92,8 +92,8 @@ describe('when the portal is served from this machine', () => {
     expect(await (await get('/', { method: 'HEAD' })).text()).toBe('');
   });
 
-  it('has one origin: not localhost, and no name that leads here', async () => {
-    const asked = (host: string) =>
+  it('keeps one origin: redirects localhost, and rejects other Host headers', async () => {
+    const requestWithHost = (host: string) =>
       new Promise<[number | undefined, string | undefined]>((resolve, reject) => {
         const { port } = new URL(served.url);
         const sent = request({ port, host: '127.0.0.1', headers: { host: host.replace('PORT', port) } }, (answer) => {
@@ -102,17 +102,17 @@ describe('when the portal is served from this machine', () => {
         });
         sent.on('error', reject).end();
       });
-    expect(await asked('localhost:PORT')).toEqual([308, served.url]);
-    expect(await asked('evil.example:PORT')).toEqual([421, undefined]);
+    expect(await requestWithHost('localhost:PORT')).toEqual([308, served.url]);
+    expect(await requestWithHost('evil.example:PORT')).toEqual([421, undefined]);
   });
 
-  it('ends with PORT_IN_USE where another program listens', async () => {
+  it('fails with PORT_IN_USE if the port is taken', async () => {
     const { port } = new URL(served.url);
     const { answer } = await run('portal', 'serve', '--folder', folder, '--port', port);
     expect(answer).toMatchObject({ ok: false, code: 'PORT_IN_USE' });
   });
 
-  it('says where it is, and stops when asked to', async () => {
+  it('prints its URL and digest, and stops on abort', async () => {
     const controller = new AbortController();
     setTimeout(() => {
       controller.abort();

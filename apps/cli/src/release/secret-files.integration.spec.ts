@@ -16,7 +16,7 @@ const secrets = [Buffer.from('one'), Buffer.from('two'), Buffer.from('three')];
 const labels = ['Savings.vult', 'Savings.vult', '../.profile'];
 
 describe('when several secrets are written', () => {
-  it('gives each a file that only its owner can read, and leaves nothing beside them', async () => {
+  it('writes each to a file with mode 0600, and leaves no temporary file', async () => {
     const places = await SecretFiles.reserve(out(), 64);
     const names = await places.write(secrets, labels);
     expect(names).toEqual(['seed', 'seed.2', 'seed.3'].map((name) => join(folder, name)));
@@ -25,7 +25,7 @@ describe('when several secrets are written', () => {
     expect((await readdir(folder)).sort()).toEqual(['seed', 'seed.2', 'seed.3']);
   });
 
-  it('calls each by its label in a folder, never outside it, and replaces nothing there', async () => {
+  it('names files in a folder by label, without escaping the folder or overwriting', async () => {
     await writeFile(join(folder, 'Savings.vult'), 'old');
     const names = await (await SecretFiles.reserve(folder, 64)).write(secrets, labels);
     expect(names).toEqual(['Savings.2.vult', 'Savings.3.vult', '__.profile'].map((name) => join(folder, name)));
@@ -42,18 +42,18 @@ describe('when several secrets are written', () => {
       ['nul.txt', 'notes. ', '..'],
       ['_nul.txt', 'notes_', '_'],
     ],
-  ])('gives %j names that every file system keeps apart', async (...[own, expected]) => {
+  ])('gives %j names that are valid and distinct on every file system', async (...[own, expected]) => {
     const names = await (await SecretFiles.reserve(folder, 64)).write(secrets, own);
     expect(names).toEqual(expected.map((name) => join(folder, name)));
   });
 
-  it('throws FILE_EXISTS for the name of a later one before anything is asked of guardians', async () => {
+  it('throws FILE_EXISTS on reservation if a numbered file name is taken', async () => {
     await writeFile(join(folder, 'seed.2'), 'old');
     await expect(SecretFiles.reserve(out(), 64)).rejects.toMatchObject({ code: 'FILE_EXISTS' });
     expect(await readdir(folder)).toEqual(['seed.2']);
   });
 
-  it('throws FILE_EXISTS for a device, which would keep none of them', async () => {
+  it('throws FILE_EXISTS for a pipe, which would not store them', async () => {
     execFileSync('mkfifo', [out()]);
     await expect(SecretFiles.reserve(out(), 64)).rejects.toMatchObject({ code: 'FILE_EXISTS' });
     expect((await stat(out())).isFIFO()).toBe(true);
@@ -68,7 +68,7 @@ describe('when several secrets are written', () => {
     expect(await readFile(join(folder, 'seed.3'), 'utf8')).toBe('old');
   });
 
-  it('holds room until they are written, and gives it back when they are not', async () => {
+  it('reserves disk space beforehand, and frees it if nothing is written', async () => {
     const places = await SecretFiles.reserve(out(), 64);
     const [held = ''] = await readdir(folder);
     expect((await stat(join(folder, held))).size).toBeGreaterThan(65_536);
@@ -76,7 +76,7 @@ describe('when several secrets are written', () => {
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it('removes what a command that was killed left of them', async () => {
+  it('removes temporary files that a killed command left', async () => {
     await writeFile(join(folder, '.seed.01234567-89ab-cdef-0123-456789abcdef'), 'half of the se');
     await (await SecretFiles.reserve(out(), 64)).write(secrets.slice(0, 1), labels);
     expect(await readdir(folder)).toEqual(['seed']);

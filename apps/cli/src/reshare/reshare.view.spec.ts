@@ -12,7 +12,7 @@ const textOf = (changes: Partial<ReshareView>, pace: DealingRate | null = null):
 describe('when a reshare is proposed', () => {
   const linesOf = (view: ReshareView): string => proposedLines(view, configWith([1, 2, 3, 4, 5], 1), names).join('\n');
 
-  it('says who goes, comes and stays, what the federation then bears, and the twelve words', () => {
+  it('shows who leaves, joins and stays, the fault tolerance and the fingerprint', () => {
     const text = linesOf(reshareWith());
     expect(text).toContain('Reason: a guardian retires.');
     expect(text).toContain('Leaving: 5 Emil');
@@ -39,7 +39,7 @@ describe('when a reshare is proposed', () => {
     expect(textOf({ isAgreed: false })).toContain('wardkeep reshare agree');
   });
 
-  it('names those who leave where they must agree too', () => {
+  it('names the leaving guardians if their agreement is needed too', () => {
     expect(textOf({})).not.toContain('of the leaving guardians');
     const few = { successor: configWith([1, 2, 6], 2), leaving: [3, 4, 5], agreeing: [1, 3], needed: 4 };
     expect(textOf(few)).toContain('1 of the leaving guardians must also agree: 4 Dora, 5 Emil');
@@ -49,7 +49,7 @@ describe('when a reshare is proposed', () => {
 describe('when backups are dealt', () => {
   const dealing = { stage: 'dealing', dealt: 120, backups: 200, agreedAt: 0 } as const;
 
-  it('counts all that this node knows of, and says how long it takes', () => {
+  it('shows progress over all known backups, the rate and the time left', () => {
     const pace = dealingRateOf(reshareWith(dealing), 400, 120_000);
     expect(pace).toEqual({ backups: 400, perMinute: 60, secondsLeft: 280 });
     expect(textOf(dealing, pace)).toContain('120 of 400 backups are done, 60 per minute; about 5 minutes left.');
@@ -64,14 +64,14 @@ describe('when backups are dealt', () => {
     expect(textOf(dealing, { backups: 400, perMinute: 1, secondsLeft })).toContain(`; ${words} left.`);
   });
 
-  it('promises nothing before the first is done', () => {
+  it('gives no estimate before the first backup is dealt', () => {
     const pace = dealingRateOf(reshareWith({ ...dealing, dealt: 0 }), 400, 1000);
     expect(textOf({ ...dealing, dealt: 0 }, pace)).toContain('0 of 400 backups are done.');
     expect(dealingRateOf(reshareWith(), 400, 1000)).toBeNull();
   });
 });
 
-describe('when a reshare goes on', () => {
+describe('when a reshare is in progress', () => {
   it('says who is missing at each step that was reached, and at no later one', () => {
     const text = textOf({ stage: 'preparing', stopped: [1, 2, 3], prepared: [6] });
     expect(text).toContain('Paused: 1 Ada, 2 Bruno, 3 Chen; missing: 4 Dora, 5 Emil');
@@ -84,7 +84,7 @@ describe('when a reshare goes on', () => {
     expect(text).toContain('6 Fay has not joined: its node is about to join another federation.');
   });
 
-  it('names who is proved to lie, and says in what', () => {
+  it('names a guardian with proven misconduct, and what it did', () => {
     const misconduct = [{ index: 3, what: 'voting', statements: ['{}', '{}'] }] as const;
     const text = textOf({ stage: 'dealing', misconduct });
     expect(text).toContain('DO NOT TRUST: 3 Chen voted for two different outcomes.');
@@ -114,7 +114,7 @@ describe('when a reshare goes on', () => {
     expect(text).toContain('Manifest M2: share missing or damaged at 1 Ada, 2 Bruno, 3 Chen\n');
   });
 
-  it('asks its operator what it cannot know', () => {
+  it("asks the operator's consent to continue without a guardian or some backups", () => {
     const text = textOf({ stage: 'deciding', question: { missing: [6], leftBehind: 2 } });
     expect(text).toContain('without 6 Fay, whose');
     expect(text).toContain('without 2 backups for which');
@@ -124,11 +124,11 @@ describe('when a reshare goes on', () => {
   });
 });
 
-describe('when guardians cannot decide a reshare any more', () => {
+describe('when a reshare needs manual settlement', () => {
   const { fingerprint: words } = configWith([1], 2);
   const dispute = [{ courseId: '', root: '', words: [...words], prepared: [1, 6] }];
 
-  it('says what there is to choose, who has chosen, and how', () => {
+  it("shows the possible outcomes, each guardian's choice and the command to settle", () => {
     const settlements = [
       { index: 2, words: null },
       { index: 3, words: [...words] },
@@ -169,7 +169,7 @@ describe('when a reshare is over', () => {
     expect(textOf(done)).not.toContain('Backups that this node');
   });
 
-  it('tells who has left to destroy the old share files, and to make no new one', () => {
+  it('tells a departed guardian to destroy its old share files, and to make no new one', () => {
     const { guardians, ...rest } = configWith([1, 2, 3, 4, 6], 2);
     const successor = { ...rest, guardians: guardians.map((each) => ({ ...each, self: false })) };
     expect(textOf({ ...done, successor })).toContain('This node is no longer a guardian.');
@@ -177,7 +177,7 @@ describe('when a reshare is over', () => {
     expect(textOf({ ...done, successor })).not.toContain('guardian backup');
   });
 
-  it('says that nothing has changed where it was called off', () => {
+  it('says that nothing has changed if it was aborted', () => {
     const text = textOf({ stage: 'aborted', stopped: [1] });
     expect(text).toContain('Aborted: nothing has changed');
     expect(text).not.toContain('Paused');
@@ -185,7 +185,7 @@ describe('when a reshare is over', () => {
 });
 
 describe('when a node is asked to join', () => {
-  it('says who asks, what the federation bears, and the twelve words', () => {
+  it('shows the inviting guardian, the new config and its fingerprint', () => {
     const { reshareId, reason, proposedBy, deadline, successor } = reshareWith();
     const text = invitationLines({ reshareId, reason, proposedBy, deadline, successor, isAccepted: false }).join('\n');
     expect(text).toContain('Guardian 1 Ada invites this node to join. Reason: a guardian retires.');

@@ -32,9 +32,12 @@ describe("when a node's passphrase comes from a file", () => {
   it.each([
     ['UTF-16', UTF16],
     ['a legacy code page', LEGACY],
-  ])('opens what an earlier release set from %s, and says to set it again', async (_title, file) => {
-    expect(await unseal(file, misread(file))).toEqual([expect.stringContaining('Set it again')]);
-  });
+  ])(
+    'unseals with a passphrase that an earlier release misread from %s, and says to set it again',
+    async (_title, file) => {
+      expect(await unseal(file, misread(file))).toEqual([expect.stringContaining('Set it again')]);
+    },
+  );
 
   it('names the encoding if a file in a legacy code page is wrong', async () => {
     await expect(unseal(LEGACY, TYPED)).rejects.toThrow('not UTF-8');
@@ -42,7 +45,7 @@ describe("when a node's passphrase comes from a file", () => {
 });
 
 describe('when several unseal keys are pasted at the prompt', () => {
-  it('takes each line', async () => {
+  it('reads each line as one key', async () => {
     const secrets = await readNodeSecrets(undefined, fakeTerminal('', ['one\ntwo']), '');
     expect([await secrets.next(''), await secrets.next(''), await secrets.next('')]).toEqual(['one', 'two', null]);
   });

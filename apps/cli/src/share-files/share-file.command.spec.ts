@@ -11,7 +11,7 @@ function draw(lines: readonly string[], answers?: string[]): string {
 }
 
 describe('progress of a restore', () => {
-  it('is one line that is drawn again, and ended', () => {
+  it('redraws one line, and ends it with a newline', () => {
     const drawn = draw(['{"step":"write","percent":7}', '{"step":"check","percent":40}'], []);
     const shown = drawn.split('\r\u001B[2K');
     expect(shown).toEqual([
@@ -21,7 +21,7 @@ describe('progress of a restore', () => {
     ]);
   });
 
-  it('leaves out what else the program says, and everything where nobody looks', () => {
+  it('ignores other output of the node, and prints nothing when not interactive', () => {
     expect(draw(['{"code":"SHARE_STALE","message":"step"}'], [])).toBe('');
     expect(draw(['{"step":"write","percent":7}'])).toBe('');
   });
