@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const FOLDER = join(fileURLToPath(import.meta.url), '..');
-/** What only clients and other guardians are told, or what an operator cannot run into from these screens. */
-const ELSEWHERE = [
+/** Error codes that only clients and peers receive, or that these screens cannot trigger. */
+const NOT_SHOWN_TO_OPERATORS = [
   /^(release|backups\/storage|peers|statements|replication|federation\/portal|log)\//,
   /^reshare\/reshare-peer\.controller/,
   /^platform.* (BODY_DIGEST_MISMATCH|BODY_TOO_LARGE|BODY_TOO_SLOW|CONTENT_TYPE_UNSUPPORTED|HOST_REFUSED)$/,
@@ -18,7 +18,7 @@ const ELSEWHERE = [
   / (DEATH_UNCHECKED|EVIDENCE_MISSING|EXECUTOR_NOT_(NAMED|OWNER)|HELD|JOINS_(FULL|TOO_FEW)|NOT_MATCHED|OWNER_NOT_SILENT)$/,
 ];
 
-/** Codes that the node declares, with the file in which it does. */
+/** Codes that the node declares, each with its source file. */
 function declaredByNode(): string[] {
   const src = join(FOLDER, '../../guardian/src');
   const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
@@ -30,18 +30,18 @@ function declaredByNode(): string[] {
 }
 
 describe('messages', () => {
-  it('exist in every language, and are those that the screens ask for', () => {
+  it('exist in every language, with no missing or unused key', () => {
     expect(findMessageFaults(FOLDER)).toEqual({ different: [], missing: [], unused: [] });
   });
 
-  it('say what to do about every refusal that an operator can run into', () => {
+  it('cover every error code that an operator can encounter', () => {
     const { errors } = JSON.parse(readFileSync(join(FOLDER, 'messages/errors.en.json'), 'utf8')) as { errors: object };
-    const met = declaredByNode().filter((entry) => !ELSEWHERE.some((pattern) => pattern.test(entry)));
+    const met = declaredByNode().filter((entry) => !NOT_SHOWN_TO_OPERATORS.some((pattern) => pattern.test(entry)));
     expect(met.length).toBeGreaterThan(40);
     expect(met.filter((entry) => !Object.hasOwn(errors, entry.split(' ')[1] ?? ''))).toEqual([]);
   });
 
-  it('have a word for every type of statement', () => {
+  it('have a label for every statement type', () => {
     const { statement } = JSON.parse(readFileSync(join(FOLDER, 'messages/en.json'), 'utf8')) as { statement: object };
     expect(Object.keys(statement).sort()).toEqual(Object.keys(STATEMENT_SCHEMAS).sort());
   });

@@ -4,39 +4,39 @@ import * as z from 'zod';
 import { proveByPasskey, withStepUp } from '../modules/auth/prove.js';
 import { ApiError, call, PAGE_ERROR_CODES } from './request.js';
 
-const answering = (answer: () => Promise<Response>) => jest.spyOn(globalThis, 'fetch').mockImplementation(answer);
-const required = () => Promise.reject(new ApiError('STEP_UP_REQUIRED', 403, ''));
+const mockFetch = (answer: () => Promise<Response>) => jest.spyOn(globalThis, 'fetch').mockImplementation(answer);
+const requireStepUp = () => Promise.reject(new ApiError('STEP_UP_REQUIRED', 403, ''));
 
-describe('when a page asks its node', () => {
+describe("when a page calls its node's API", () => {
   afterEach(() => {
     jest.restoreAllMocks();
   });
 
-  it('throws UNREACHABLE when nobody answers, or somebody who is no node', async () => {
-    answering(() => Promise.reject(new TypeError('fetch failed')));
+  it("throws UNREACHABLE for a network failure or a proxy's error page", async () => {
+    mockFetch(() => Promise.reject(new TypeError('fetch failed')));
     await expect(call('me', z.unknown())).rejects.toMatchObject({ code: 'UNREACHABLE', status: 0 });
-    answering(async () => new Response('<h1>Bad gateway</h1>', { status: 502 }));
+    mockFetch(async () => new Response('<h1>Bad gateway</h1>', { status: 502 }));
     await expect(call('me', z.unknown())).rejects.toMatchObject({ code: 'UNREACHABLE', status: 502 });
   });
 
-  it('throws ANSWER_MALFORMED when the answer does not fit', async () => {
-    answering(async () => Response.json({ name: 1 }));
+  it('throws ANSWER_MALFORMED when the response does not match the schema', async () => {
+    mockFetch(async () => Response.json({ name: 1 }));
     await expect(call('me', z.object({ name: z.string() }))).rejects.toMatchObject({ code: 'ANSWER_MALFORMED' });
   });
 
-  it('throws PASSKEY_CANCELLED when the device gives no proof', async () => {
-    answering(async () => Response.json({ challengeId: 'AAAA', options: { challenge: 'AAAA' } }));
+  it('throws PASSKEY_CANCELLED when the browser returns no passkey assertion', async () => {
+    mockFetch(async () => Response.json({ challengeId: 'AAAA', options: { challenge: 'AAAA' } }));
     await expect(proveByPasskey()).rejects.toMatchObject({ code: 'PASSKEY_CANCELLED' });
   });
 
-  it('throws STEP_UP_CANCELLED when the person would rather not, else does the work again', async () => {
-    await expect(withStepUp(required, async () => false)).rejects.toMatchObject({ code: 'STEP_UP_CANCELLED' });
-    const work = jest.fn(required).mockImplementationOnce(required);
+  it('throws STEP_UP_CANCELLED if the operator declines the step-up, and otherwise retries', async () => {
+    await expect(withStepUp(requireStepUp, async () => false)).rejects.toMatchObject({ code: 'STEP_UP_CANCELLED' });
+    const work = jest.fn(requireStepUp).mockImplementationOnce(requireStepUp);
     work.mockImplementation(() => Promise.resolve('done') as never);
     await expect(withStepUp(work, async () => true)).resolves.toBe('done');
   });
 
-  it.each(['en', 'es'])('has words in %s for what the page itself finds wrong', (language) => {
+  it.each(['en', 'es'])('has a message in %s for every error code that the page raises', (language) => {
     const titled = [`../messages/errors.${language}.json`, `../../../../libs/ui/src/messages/${language}.json`].flatMap(
       (path) => {
         const text = readFileSync(new URL(path, import.meta.url), 'utf8');

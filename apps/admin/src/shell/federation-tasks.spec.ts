@@ -14,7 +14,7 @@ const termsOf = (number: number, signedBy: number[], isPossible = true) =>
 const reshareOf = (isAgreed: boolean) =>
   ({ stage: 'proposed', isAgreed, leaving: [], dispute: null, question: null }) as unknown as ReshareView;
 
-describe('when the navigation counts what waits outside cases', () => {
+describe('when the navigation counts pending federation tasks', () => {
   it('counts a reshare until this guardian agrees', () => {
     expect([false, true].map((isAgreed) => countFederationTasks(statusOf(), [reshareOf(isAgreed)], []))).toEqual([
       1, 0,
@@ -27,7 +27,7 @@ describe('when the navigation counts what waits outside cases', () => {
     expect(countFederationTasks(statusOf({ config: { guardians: [] } }), [], terms)).toBe(0);
   });
 
-  it("counts another guardian's wish to wind down until it is shared or in force", () => {
+  it("counts another guardian's winding-down declaration until this one signs or it is in force", () => {
     const wish = { declaredBy: [2], declaredHere: false, inForceSince: null };
     const states = [wish, { ...wish, declaredBy: [] }, { ...wish, declaredHere: true }, { ...wish, inForceSince: 1 }];
     expect(states.map((windingDown) => countFederationTasks(statusOf({ windingDown }), [], []))).toEqual([1, 0, 0, 0]);

@@ -16,7 +16,7 @@ describe('when an appointment becomes a calendar file', () => {
   const file = appointmentFile(APPOINTMENT);
   const lines = file.replace(/\r\n[\t ]/g, '').split('\r\n');
 
-  it('says when, where and which case', () => {
+  it('contains the start time, the location and a short claim id', () => {
     expect(lines).toEqual(
       expect.arrayContaining([
         'DTSTART:20261124T130500Z',
@@ -26,19 +26,19 @@ describe('when an appointment becomes a calendar file', () => {
     );
   });
 
-  it('cannot be ended or added to by what was typed', () => {
+  it('escapes typed text, so that it cannot end the event or add properties', () => {
     expect(lines.filter((line) => line === 'END:VEVENT')).toHaveLength(1);
     expect(lines).toContain(
       'DESCRIPTION:Bring your passport\\,\\nEND:VEVENT and time\\n\\nhttps://meet.example/room?a=1\\,2',
     );
   });
 
-  it('holds neither the six words nor the whole id that they are made of', () => {
+  it('contains neither the verification words nor the full claim id', () => {
     expect(lines.join(' ')).not.toContain(CLAIM);
     expect(verificationWords(CLAIM).filter((word) => new RegExp(`\\b${word}\\b`, 'i').test(file))).toEqual([]);
   });
 
-  it('has no place when there is no video call', () => {
+  it('has no location without a video link', () => {
     expect(appointmentFile({ ...APPOINTMENT, link: null })).not.toMatch(/LOCATION|URL|https/);
   });
 
@@ -52,7 +52,7 @@ describe('when an appointment becomes a calendar file', () => {
     expect(appointmentFile({ ...APPOINTMENT, link }).replace(/\r\n[\t ]/g, '')).toContain(`LOCATION:${link}`);
   });
 
-  it('throws when the moment is none', () => {
+  it('throws for an invalid start time', () => {
     expect(() => appointmentFile({ ...APPOINTMENT, startsAt: Number.NaN })).toThrow();
   });
 });
@@ -65,7 +65,7 @@ describe('when a video link is typed', () => {
     ['https://bank.example@meet.example/', null],
     ['meet.example/room', null],
     ['', null],
-  ])('takes %j for %j', (typed, link) => {
+  ])('parses %j as %j', (typed, link) => {
     expect(findVideoLink(typed)).toBe(link);
   });
 });

@@ -41,18 +41,18 @@ const found = (typed: string, sorting = NEWEST_FIRST): string =>
     .map(({ claimId }) => claimId[0])
     .join('');
 
-describe('when somebody looks for a case', () => {
+describe('when an operator searches cases', () => {
   it.each([
-    ['nothing', ' ', 'XYZ'],
-    ['a name as it is spelt', 'Muñoz', 'X'],
+    ['a blank query', ' ', 'XYZ'],
+    ['a name with diacritics', 'Muñoz', 'X'],
     ['names in another order', 'ada, muñoz', 'X'],
     ['a part of a name', 'ada', 'XZ'],
-    ['words read aloud', 'Thank year', 'Y'],
+    ['verification words', 'Thank year', 'Y'],
     ['an id', 'zC3', 'Z'],
     ['an operator', 'Maria', 'X'],
     ['a note', 'noon', 'Z'],
-    ['words of two cases', 'legal year', ''],
-  ])('finds it by %s', (_, typed, expected) => {
+    ['verification words of two different cases', 'legal year', ''],
+  ])('filters by %s', (_, typed, expected) => {
     expect(found(typed)).toBe(expected);
   });
 });
@@ -64,7 +64,7 @@ describe('when cases are sorted', () => {
     ['approvals', 'XZY'],
     ['status', 'ZXY'],
     ['assignee', 'XYZ'],
-  ])('puts them in order by %s, and the other way round', (by, expected) => {
+  ])('sorts by %s, ascending and descending', (by, expected) => {
     expect(found('', { by, isDescending: false })).toBe(expected);
     expect(found('', { by, isDescending: true })).toBe([...expected].reverse().join(''));
   });

@@ -23,7 +23,7 @@ describe('when a case is shown', () => {
     ['withdrawn', backupOf('releasable'), false],
     ['rejected', backupOf('waiting'), false],
     ['expired', backupOf('releasable'), false],
-  ])('promises a release only if one can happen: %s %j', (status, backup, expected) => {
+  ])('shows a release date only if a release is possible: %s %j', (status, backup, expected) => {
     expect(hasReleaseDate(caseOf(status, backup), backup, 0)).toBe(expected);
   });
 

@@ -5,11 +5,11 @@ import { caseSteps } from './case-steps.js';
 const entry = (id: string, receivedAt: number) => ({ id, receivedAt }) as CaseView['timeline'][number];
 const vote = (id: string) => ({ id }) as CaseView['votes'][number];
 
-describe('when the story of a case is told', () => {
+describe('when the timeline of a case is built', () => {
   const timeline = [entry('claim', 1), entry('first', 2), entry('second', 3), entry('ticket', 9)];
   const votes = [vote('first'), vote('second')];
 
-  it('says after which vote it was approved, and until when the delay runs', () => {
+  it('places the approval after the deciding vote, followed by the waiting period', () => {
     const steps = caseSteps({
       timeline,
       votes,
@@ -24,7 +24,7 @@ describe('when the story of a case is told', () => {
     ]);
   });
 
-  it('has only what was signed before there are enough approvals', () => {
+  it('lists only signed statements until the claim is approved', () => {
     expect(caseSteps({ timeline, votes, approvedAt: null })).toHaveLength(4);
   });
 });

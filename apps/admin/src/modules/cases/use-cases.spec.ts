@@ -9,7 +9,7 @@ function filtersOf(status: CaseSummary['status'], stage: CaseStage, ...kinds: st
 }
 
 describe('when cases are filtered', () => {
-  it('goes by what a case is waiting for, not by its status', () => {
+  it('filters by stage and pending tasks, not by status', () => {
     expect(filtersOf('approved', 'matching', 'match')).toBe('vote all');
     expect(filtersOf('approved', 'matching')).toBe('others all');
     expect(filtersOf('approved', 'waiting')).toBe('waiting all');
@@ -19,7 +19,7 @@ describe('when cases are filtered', () => {
     expect(filtersOf('expired', 'expired')).toBe('closed all');
   });
 
-  it("takes its counts from the node's", () => {
+  it("derives the count of each filter from the node's counts", () => {
     const counts = { open: 4, approved: 9, released: 1, rejected: 1, vetoed: 1, withdrawn: 1, expired: 1 };
     const groups = { todo: 2, others: 3, waiting: 5, ready: 6, vetoed: 7 };
     expect(NAMES.map((name) => countOf(name, { counts, groups }))).toEqual([2, 3, 5, 6, 7, 1, 4, 18]);

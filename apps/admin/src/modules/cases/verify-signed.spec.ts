@@ -28,27 +28,27 @@ function makeVote() {
   return { shown: { id: voteId, text, guardian: 2 }, keys: new Map([[2, new Set([signer])]]) };
 }
 
-describe('judgeStatement', () => {
-  it('takes a vote that its guardian signed', async () => {
+describe('checkSignature', () => {
+  it('accepts a vote that its guardian signed', async () => {
     const { shown, keys } = makeVote();
     const vote = { ...shown, expected: { claimId: id('c'), decision: 'approve', documents: ['passport'] } };
     expect([...(await checkSignatures([vote], keys))]).toEqual([[shown.id, 'good']]);
   });
 
-  it('refuses one that says something else than the screen', () => {
+  it('rejects a vote whose fields differ from those displayed', () => {
     const { shown, keys } = makeVote();
     expect(checkSignature({ ...shown, expected: { decision: 'reject' } }, keys)).toBe('bad');
     expect(checkSignature({ ...shown, expected: { claimId: id('x') } }, keys)).toBe('bad');
   });
 
-  it('refuses an altered text, another id and no statement at all', () => {
+  it('rejects an altered text, a wrong id and a malformed statement', () => {
     const { shown, keys } = makeVote();
     expect(checkSignature({ ...shown, text: shown.text.replace('approve', 'reject') }, keys)).toBe('bad');
     expect(checkSignature({ ...shown, id: id('x') }, keys)).toBe('bad');
     expect(checkSignature({ ...shown, text: '{}' }, keys)).toBe('bad');
   });
 
-  it('refuses a key that is not the one of the guardian', () => {
+  it("rejects a key that is not the guardian's, and reports an unknown signer", () => {
     const { shown } = makeVote();
     expect(checkSignature(shown, new Map([[2, new Set([id('k')])]]))).toBe('bad');
     expect(checkSignature(shown, new Map())).toBe('unknown-signer');

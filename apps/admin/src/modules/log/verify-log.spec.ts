@@ -42,13 +42,13 @@ function makeExport() {
 }
 
 describe('verifyLog', () => {
-  it('finds an honest log whole', async () => {
+  it('accepts an intact log', async () => {
     const { lines, publicKey } = makeExport();
     const verdict = await verifyLog(lines, publicKey, () => undefined);
     expect(verdict).toEqual({ size: 3, rootMatches: true, checkpointSigned: true, badStatements: [] });
   });
 
-  it('sees a leaf that was altered', async () => {
+  it('detects an altered leaf', async () => {
     const { lines, publicKey } = makeExport();
     const altered = lines.map((line) =>
       line.replace('"limit\\":12', '"limit\\":29').replace('\\"limit\\":12', '\\"limit\\":29'),
@@ -58,13 +58,13 @@ describe('verifyLog', () => {
     expect(verdict).toMatchObject({ rootMatches: false, badStatements: [1] });
   });
 
-  it('sees a leaf that was left out at the end', async () => {
+  it('detects a missing last leaf', async () => {
     const { lines, publicKey } = makeExport();
     const verdict = await verifyLog(lines.slice(0, -1), publicKey, () => undefined);
     expect(verdict).toMatchObject({ size: 2, rootMatches: false });
   });
 
-  it('takes the checkpoint of no other key', async () => {
+  it('rejects a checkpoint signed by another key', async () => {
     const { lines } = makeExport();
     const verdict = await verifyLog(lines, makeExport().publicKey, () => undefined);
     expect(verdict).toMatchObject({ checkpointSigned: false, rootMatches: false });

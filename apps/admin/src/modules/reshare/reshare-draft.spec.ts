@@ -10,8 +10,8 @@ const configOf = (count: number, recoverThreshold: number, approvalThreshold: nu
 const CARD = { text: 'a card', bundle: { card: { body: { name: 'New' } } } } as unknown as TakenCard;
 const DRAFT: ReshareDraft = { reason: 'loss', leaving: ['2'], recoverThreshold: null, approvalThreshold: null };
 
-describe('when a renewal is filled in', () => {
-  it('keeps the thresholds while the number of guardians stays, and else takes a majority with as many more to approve', () => {
+describe('when a reshare is drafted', () => {
+  it('keeps the thresholds for the same size, and otherwise suggests a majority with the same gap', () => {
     const usual = (count: number): readonly number[] => Object.values(usualThresholds(configOf(5, 3, 4), count));
     expect([5, 7, 4, 3].map(usual)).toEqual([
       [3, 4],
@@ -21,7 +21,7 @@ describe('when a renewal is filled in', () => {
     ]);
   });
 
-  it('says who joins, leaves and stays, and asks the node for that', () => {
+  it('lists who joins, leaves and stays, and builds the request from that', () => {
     const changes = changesOf(DRAFT, configOf(4, 3, 3), [CARD]);
     expect(changes).toMatchObject({ joins: ['New'], leaves: ['G2'], stays: ['G1', 'G3', 'G4'] });
     expect(changes.size?.toString()).toBe('3-of-4');
@@ -29,7 +29,7 @@ describe('when a renewal is filled in', () => {
     expect(requestOf(DRAFT, changes, [CARD])).toEqual(request);
   });
 
-  it('has no size for numbers that no federation can have', () => {
+  it('has no federation size for an invalid threshold or too few guardians', () => {
     const sizes = [{ recoverThreshold: 2 }, { approvalThreshold: '' }, { leaving: ['1', '2'] }].map(
       (typed) => changesOf({ ...DRAFT, ...typed }, configOf(4, 3, 3), []).size,
     );

@@ -22,20 +22,20 @@ const viewOf = (changes: Partial<ReshareView>): ReshareView =>
     ...changes,
   }) as unknown as ReshareView;
 
-describe('when a renewal goes on', () => {
-  it('waits for all of the next guardians, and for who leaves only where the others are too few', () => {
+describe('when a reshare is in progress', () => {
+  it('waits for all successor guardians, and for leaving ones only if the quorum needs them', () => {
     expect(guardiansBefore(viewOf({}))).toEqual([1, 2, 3, 4]);
     expect(progressOf(viewOf({}), 'proposed')).toEqual({ count: 1, all: 4, missing: [2, 3, 5] });
     expect(progressOf(viewOf({ needed: 4 }), 'proposed')).toEqual({ count: 1, all: 5, missing: [2, 3, 5, 4] });
   });
 
-  it('counts backups that are in no batch yet, and next and former guardians each in their step', () => {
+  it('counts unbatched backups, and waits for new guardians to activate and old ones to erase', () => {
     expect(progressOf(viewOf({ dealt: 10, backups: 40 }), 'dealing', 100)).toMatchObject({ count: 10, all: 100 });
     expect(progressOf(viewOf({ active: [1, 5] }), 'moving').missing).toEqual([2, 3]);
     expect(progressOf(viewOf({ erased: [1, 5] }), 'done').missing).toEqual([2, 3, 4]);
   });
 
-  it('has newcomers wait until they are in the config in force', () => {
+  it('treats a new guardian as joining until it is in the current config', () => {
     const statusOf = (isGuardian: boolean) => ({ self: 5, config: { guardians: [{ self: isGuardian }] } }) as never;
     const joins = ([stage, isGuardian]: [ReshareView['stage'], boolean]): boolean =>
       isJoining(viewOf({ stage }), statusOf(isGuardian));
@@ -49,7 +49,7 @@ describe('when a renewal goes on', () => {
     ]);
   });
 
-  it('waits for whoever has not agreed, has to decide, or has not said what holds', () => {
+  it('waits for a guardian that has yet to agree, consent or settle a dispute', () => {
     expect(isWaitingFor(viewOf({}), 1)).toBe(true);
     expect(isWaitingFor(viewOf({ isAgreed: true }), 1)).toBe(false);
     expect(isWaitingFor(viewOf({ isAgreed: true, question: { missing: [2], leftBehind: 0 } }), 1)).toBe(true);
@@ -57,12 +57,12 @@ describe('when a renewal goes on', () => {
     expect([1, 2].map((index) => isWaitingFor(disputed, index))).toEqual([true, false]);
   });
 
-  it('is over for good when everybody of before has destroyed the old keys', () => {
+  it('counts as erased once every old guardian has destroyed its old keys', () => {
     expect(isErased(viewOf({ stage: 'done', erased: [1, 2, 3] }))).toBe(false);
     expect(isErased(viewOf({ stage: 'done', erased: [1, 2, 3, 4] }))).toBe(true);
   });
 
-  it('tells pace and remaining time from what was dealt since it was agreed, once there is any', () => {
+  it('estimates the dealing rate and remaining time only while dealing is under way', () => {
     expect(paceOf({ agreedAt: 0, dealt: 100 }, 1000, 60_000)).toEqual({ perMinute: 100, leftMs: 9 * 60_000 });
     expect(paceOf({ agreedAt: 0, dealt: 0 }, 1000, 60_000)).toBeNull();
     expect(paceOf({ agreedAt: null, dealt: 5 }, 1000, 60_000)).toBeNull();

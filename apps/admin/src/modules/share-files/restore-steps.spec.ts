@@ -26,20 +26,20 @@ const CONTAINER = {
 const linesOf = (setup: Parameters<typeof restoreSteps>[0]) => restoreSteps(setup).flatMap(({ lines = [] }) => lines);
 const namesOf = (setup: Parameters<typeof restoreSteps>[0]) => restoreSteps(setup).map(({ name }) => name);
 
-describe('when an operator reads how this guardian comes back', () => {
+describe('the restore instructions for an operator', () => {
   it.each([
     ['server', SETUP],
     ['container', CONTAINER],
-  ])('has the commands of the runbook for a %s, which are tried out', (_, setup) => {
+  ])('use only commands from the runbook for a %s', (_, setup) => {
     expect(linesOf(setup).length).toBeGreaterThan(4);
     expect(linesOf(setup).filter((line) => !typed.has(line))).toEqual([]);
   });
 
-  it.each([SETUP, CONTAINER])('says how it starts sealed again, which a restore undoes', (setup) => {
+  it.each([SETUP, CONTAINER])('include setting the key source again, which a restore resets', (setup) => {
     expect(linesOf(setup).filter((line) => line.includes('guardian key-source set'))).toHaveLength(1);
   });
 
-  it('speaks of proxy, certificate and further settings only where this node has them', () => {
+  it('mention the proxy, certificate and extra settings only if this node has them', () => {
     expect(namesOf(SETUP)).toContain('proxy');
     expect(namesOf(SETUP)).not.toContain('certificate');
     expect(namesOf(SETUP)).not.toContain('members');

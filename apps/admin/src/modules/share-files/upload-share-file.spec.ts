@@ -39,14 +39,14 @@ function finish(file: Blob, steps: string[] = []) {
 describe('when a share file is uploaded', () => {
   const small = new Blob(['share']);
 
-  it('sends the setup code as pasted from a document, and no passphrase as null', async () => {
+  it('normalises a pasted setup code, and sends an empty passphrase as null', async () => {
     const requests = serve([201, { token: 'token' }]);
     await startUpload(' abcd\u2011EFGH ', small, '');
     expect(requests[0]!.headers).toMatchObject({ authorization: 'Bearer ABCDEFGH' });
     expect(await new Response(requests[0]!.body).json()).toEqual({ size: 5, passphrase: null });
   });
 
-  it('repeats a piece after a lost connection, then follows the verification', async () => {
+  it('resends a piece after a lost connection, then polls the verification', async () => {
     const requests = serve(
       [200, RUNNING],
       null,
@@ -71,7 +71,7 @@ describe('when a share file is uploaded', () => {
   });
 
   it.each([
-    ['RESTORE_UNREACHABLE', 'after five minutes of silence', null, 6],
+    ['RESTORE_UNREACHABLE', 'after five minutes without a response', null, 6],
     ['RESTORE_UNREACHABLE', 'at once if a proxy rejects the piece', [413, ''], 1],
     ['PASSPHRASE_WRONG', 'at once', [422, { code: 'PASSPHRASE_WRONG' }], 1],
   ] as const)('throws %s %s', async (code, _, response, count) => {

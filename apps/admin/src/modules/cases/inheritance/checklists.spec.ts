@@ -2,8 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { checklist } from '@wardkeep/protocol';
 import { CHECKLISTS } from './checklists.js';
 
-describe('when a guardian checks papers of a death', () => {
-  it.each(Object.keys(CHECKLISTS))('has lines for %s in every language, each with where it comes from', (country) => {
+describe('the checklists for death documents', () => {
+  it.each(Object.keys(CHECKLISTS))('has distinct, valid lines for %s in every language', (country) => {
     const { lines } = checklist.parse(CHECKLISTS[country]);
     expect(lines.length).toBeGreaterThan(1);
     for (const { text } of lines) expect(text).toEqual({ en: expect.any(String), es: expect.any(String) });

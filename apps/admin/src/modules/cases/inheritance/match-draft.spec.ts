@@ -25,15 +25,15 @@ const tick = (
   backups: { ...draft.backups, [backupId]: { isTicked: true, persons } },
 });
 
-describe('when a guardian says whose backups they are', () => {
-  it('ticks nothing by itself, and chooses who has the same name', () => {
+describe('when an operator drafts a match of backups and heirs', () => {
+  it('selects no backup by default, and preselects the executor with the same name', () => {
     expect(backupsToMatch(ONE).map(({ backupVersion }) => backupVersion)).toEqual([2, 1]);
     const draft = draftOfMatch(ONE, undefined);
     expect(draft.backups.will).toEqual({ isTicked: false, persons: { claim: 'bruno' } });
     expect(matchOf(ONE, draft)).toEqual({ seen: [], backups: [] });
   });
 
-  it('sends who is whom, and who stands in', () => {
+  it('maps each heir to a named executor or marks them as a stand-in', () => {
     const draft = tick(draftOfMatch(ONE, undefined), 'will', { claim: 'bruno', join: STAND_IN });
     expect(matchOf(ONE, { ...draft, seen: ['death/', 'identity/abc'] })).toEqual({
       seen: [
@@ -52,7 +52,7 @@ describe('when a guardian says whose backups they are', () => {
     });
   });
 
-  it('sends nothing while nobody is chosen, unless the owner names nobody', () => {
+  it('builds no match until a person is chosen, unless the owner named no executor', () => {
     const draft = draftOfMatch(ONE, undefined);
     expect(matchOf(ONE, tick(draft, 'will', { claim: '' }))).toBeNull();
     expect(matchOf(ONE, tick(draft, 'open'))?.backups[0]?.persons).toEqual([
@@ -60,7 +60,7 @@ describe('when a guardian says whose backups they are', () => {
     ]);
   });
 
-  it('begins with what was said before', () => {
+  it('prefills the draft from the previous match', () => {
     const draft = tick(draftOfMatch(ONE, undefined), 'will', { join: STAND_IN });
     const said = matchOf(ONE, { ...draft, seen: ['other/'] });
     expect(draftOfMatch(ONE, said as never)).toEqual({
