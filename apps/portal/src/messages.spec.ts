@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 
 const FOLDER = join(fileURLToPath(import.meta.url), '..');
 const PROBLEMS = ['backups/storage/backup-problems.ts', 'claims/claim-problems.ts'];
-/** What only operators run into, what the client deals with, and what it never does. */
-const ELSEWHERE =
+/** Error codes that only operators see, that the client handles itself, or that it never triggers. */
+const NOT_SHOWN_IN_PORTAL =
   /^(CHECKLIST_INVALID|CLAIM_IS_PRACTICE|DEATH_(KNOWN|NOT_STATED)|EVIDENCE_(DIGEST_MISMATCH|FULL|NOT_FOUND)|IDENTITY_\w+|NONCE_USED|NOT_APPROVED_HERE|NOTES_FULL|NOTHING_TO_OVERRIDE|PERSON_NOT_FOUND|PRACTICE_REFUSED|SINCE_INVALID|(POLICY|VERSION)_TOO_HIGH|VOTE_\w+)$/;
 
 /** Codes that the client, its browser side and guardians declare. */
@@ -26,7 +26,7 @@ function declaredCodes(): string[] {
 const errorsIn = (name: string): object =>
   (JSON.parse(readFileSync(join(FOLDER, 'messages', name), 'utf8')) as { errors: object }).errors;
 
-/** Codes that stand in what emergency recovery, or reading share files, raises; those of typed words are the same everywhere. */
+/** Codes that emergency recovery and share-file parsing raise. Errors in typed text use the general messages. */
 function emergencyCodes(): string[] {
   const folders = ['client/src/emergency', 'protocol/src/share-files'].map((path) =>
     join(FOLDER, '../../../libs', path),
@@ -43,24 +43,24 @@ function emergencyCodes(): string[] {
 }
 
 describe('messages', () => {
-  it('exist in every language, and are those that the pages ask for', () => {
+  it('exist in every language, with no missing or unused key', () => {
     const { unused, ...faults } = findMessageFaults(FOLDER);
     expect(faults).toEqual({ different: [], missing: [] });
     // Errors are asked for by the code that comes with them.
     expect(unused.filter((key) => !key.startsWith('errors.'))).toEqual([]);
   });
 
-  it('say what to do about every refusal that an owner or a claimant can run into', () => {
+  it('cover every error code that an owner or a claimant can encounter', () => {
     const errors = Object.assign(
       {},
       ...['errors.en.json', 'heirs.en.json', 'emergency.en.json'].map(errorsIn),
     ) as object;
-    const met = declaredCodes().filter((code) => !ELSEWHERE.test(code));
+    const met = declaredCodes().filter((code) => !NOT_SHOWN_IN_PORTAL.test(code));
     expect(met.length).toBeGreaterThan(50);
     expect(met.filter((code) => !Object.hasOwn(errors, code))).toEqual([]);
   });
 
-  it('say of every refusal of emergency recovery what can be done without a server', () => {
+  it('cover every error code of emergency recovery in its own catalogue', () => {
     const codes = emergencyCodes();
     expect(codes.length).toBeGreaterThan(12);
     expect(codes.filter((code) => !Object.hasOwn(errorsIn('emergency.en.json'), code))).toEqual([]);

@@ -5,7 +5,7 @@ import { missingFrom } from './missing-guardians.js';
 const guardian = (index: number, name: string) => ({ index, name, contact: '', signingKey: '', urls: [] });
 const federation = { guardians: [guardian(1, 'Ada'), guardian(3, 'Bo'), guardian(4, 'Cy')] };
 
-describe('when too few guardians have done something', () => {
+describe('when an operation fails with too few guardians', () => {
   it('names those that are missing', () => {
     const outcomes = [
       { index: 1, kind: 'ok', value: '' },

@@ -23,7 +23,7 @@ const opened = (byte: number, ...guesses: string[]): DeviceOverview['claims'][nu
   }) as unknown as DeviceOverview['claims'][number];
 
 describe('when a check-up reports claims', () => {
-  it('shows those that may still be released, by the guardian that knows most', () => {
+  it('lists those that may still be released, with the highest reported approval count', () => {
     const claims = liveClaims(
       [seen(1, report('waiting', 1), report('releasable', 3)), seen(2, report('vetoed', 3))],
       [],
@@ -33,18 +33,18 @@ describe('when a check-up reports claims', () => {
     expect(claims[0]?.words).toHaveLength(6);
   });
 
-  it('warns of those of others before those of this device', () => {
+  it("lists other people's claims before this device's own", () => {
     const claims = liveClaims([seen(1, report('waiting', 0)), seen(2, report('waiting', 0))], [opened(1)], SIZE);
     expect(claims.map(({ isOwn }) => isOwn)).toEqual([false, true]);
   });
 
-  it('is done with what this device has recovered, whatever guardians that were not needed say', () => {
+  it('hides a claim that this device has recovered, even if a guardian still reports it approved', () => {
     const reports = [report('released', 2), report('approved', 2)];
     expect(liveClaims([seen(1, ...reports)], [opened(1, 'wrong', 'right')], SIZE)).toEqual([]);
     expect(liveClaims([seen(1, ...reports)], [opened(1, 'wrong')], SIZE)).toHaveLength(1);
   });
 
-  it('is done with what heirs have got, and warns of a stranger who has got it as the owner', () => {
+  it("hides a released inheritance claim, but warns of someone else's released recovery claim", () => {
     const reports = [report('released', 2), report('released', 2), report('releasable', 2)];
     const claim = seen(1, ...reports);
     expect(liveClaims([{ ...claim, kind: 'inheritance' }], [], SIZE)).toEqual([]);

@@ -4,14 +4,14 @@ import { advance, NO_PROGRESS } from './progress.js';
 describe('when guardians are asked', () => {
   const begun = advance(NO_PROGRESS, { step: 'stage', state: 'begun' });
 
-  it('shows who gets new keys, until that guardian answers', () => {
+  it('shows a guardian as renewing until it responds', () => {
     const renewing = advance(begun, { step: 'stage', state: 'renewing', index: 2 });
     expect([...renewing.answers]).toEqual([[2, 'renewing']]);
     const answered = advance(renewing, { step: 'stage', state: 'answered', index: 2, outcome: 'ok' });
     expect([...answered.answers]).toEqual([[2, 'ok']]);
   });
 
-  it('leaves out nodes without an index, and what belongs to another step', () => {
+  it('ignores nodes without an index, and events of another step', () => {
     expect(advance(begun, { step: 'stage', state: 'renewing', index: 0 })).toBe(begun);
     expect(advance(begun, { step: 'commit', state: 'answered', index: 1, outcome: 'ok' })).toBe(begun);
   });

@@ -30,7 +30,7 @@ const federation = {
 } as unknown as FederationView;
 
 describe('when a kit or letter is made', () => {
-  it('has an invite that finds the federation and enrols nobody', () => {
+  it('has an invite that finds the federation but has no enrolment token', () => {
     const invite = parseInvite(plainInvite(federation));
     expect(encodeBase64url(invite.federationId)).toBe(federation.federationId);
     expect(invite.epoch).toBe(3);

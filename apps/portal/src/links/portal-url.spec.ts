@@ -9,16 +9,16 @@ const federationOf = (...urls: string[][]): Pick<FederationView, 'guardians'> =>
 describe('when a link for others is made', () => {
   const federation = federationOf(['http://127.0.0.1:1'], ['https://b.example'], ['https://c.example/ward']);
 
-  it('leads to the guardian who serves this page', () => {
+  it('points to the guardian that serves this page', () => {
     expect(portalUrl(federation, 'https://c.example/ward/#/kit/1')).toBe('https://c.example/ward');
   });
 
   it.each(['http://localhost:4000/', 'file:///wardkeep/index.html', 'https://b.example.evil/'])(
-    'leads to the first with https for a page of %s',
+    'points to the first guardian with https if the page is at %s',
     (page) => expect(portalUrl(federation, page)).toBe('https://b.example'),
   );
 
-  it('leads nowhere when no guardian has https', () => {
+  it('is undefined when no guardian has https', () => {
     expect(portalUrl(federationOf(['http://127.0.0.1:1'], []), 'http://127.0.0.1:1/')).toBeUndefined();
   });
 });

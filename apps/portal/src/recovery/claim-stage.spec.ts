@@ -17,7 +17,7 @@ const ok = { outcome: 'ok' };
 const report = (status: ClaimStatusReport['status'], ...backups: ClaimedBackupStatus[]) =>
   ({ status, backups, delayEndsAt: 9, approvalsNeeded: 2, guardians: [ok, ok] }) as unknown as ClaimStatusReport;
 
-describe('when somebody comes back to a claim', () => {
+describe('when a claimant returns to a claim', () => {
   it('waits for votes, then for the delay, then asks for the memorable information', () => {
     expect(claimStage(report('open'), NOW)).toBe('votes');
     expect(claimStage(report('approved', backup('waiting')), NOW)).toBe('delay');
@@ -25,7 +25,7 @@ describe('when somebody comes back to a claim', () => {
     expect(claimStage(report('released', backup('released')), NOW)).toBe('memorable');
   });
 
-  it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)('says that it is %s', (status) => {
+  it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)('has the stage %s', (status) => {
     expect(claimStage(report(status, backup('releasable')), NOW)).toBe(status);
   });
 
@@ -34,12 +34,12 @@ describe('when somebody comes back to a claim', () => {
     expect(statuses.map(lastKnownStage)).toEqual(['votes', 'unknown', 'unknown', 'rejected']);
   });
 
-  it('says that every backup was vetoed', () => {
+  it('has the stage vetoed only if every backup is vetoed', () => {
     expect(claimStage(report('approved', backup('vetoed')), NOW)).toBe('vetoed');
     expect(claimStage(report('approved', backup('vetoed'), backup('waiting')), NOW)).toBe('delay');
   });
 
-  it('says that there is no backup once guardians enough would have to list it', () => {
+  it('reports no backup only after the waiting period, and only if a quorum responded', () => {
     const empty = report('approved');
     expect(claimStage(empty, NOW)).toBe('nothing-found');
     expect(claimStage(empty, 9)).toBe('delay');
@@ -54,7 +54,7 @@ describe('when somebody comes back to a claim', () => {
     expect(found.map(({ committedAt }) => committedAt)).toEqual([2, 1]);
   });
 
-  it('tries the backup that is meant, else the newest, and leaves versions of one to the person', () => {
+  it('picks the default backup, else the newest, but never among versions of one backup', () => {
     const one = (backupId: string, isMeant = false) => ({ ...backup('releasable'), backupId, isMeant });
     const [newest, meant] = [one('a'), one('b', true)];
     expect(likelyBackup([newest, meant])).toBe(meant);
@@ -70,7 +70,7 @@ describe('when somebody comes back to a claim', () => {
 });
 
 describe('when a guess was wrong', () => {
-  it('believes the newer of what the guess was answered and what the guardians say', () => {
+  it('shows the lower of the guesses left in the error and in the claim status', () => {
     const wrong = Object.assign(new Error('wrong'), { guessesLeft: 8 });
     expect(guessesLeft({ guessesLeft: 9 }, null)).toBe(9);
     expect(guessesLeft({ guessesLeft: 9 }, wrong)).toBe(8);
@@ -78,7 +78,7 @@ describe('when a guess was wrong', () => {
     expect(guessesLeft({ guessesLeft: 9 }, new Error('another'))).toBe(9);
   });
 
-  it('knows the backup that it has opened before, also once it has renewed it', () => {
+  it('recognises a backup that this device has opened, even after renewing it', () => {
     const listed = ['a', 'b'].map((id) => ({ manifestId: `${id}2`, backupId: id }) as ClaimedBackupStatus);
     const guessed = (manifestId: string, status: 'right' | 'wrong') =>
       ({ guesses: [{ manifestId, attempt: 1, status }] }) as unknown as Parameters<typeof openedBefore>[1];

@@ -18,15 +18,15 @@ const reportOf = (change: object): ClaimStatusReport =>
     backups: [],
     ...change,
   }) as unknown as ClaimStatusReport;
-const told = (change: object, guesses: readonly object[] = []): string[] =>
+const stepKinds = (change: object, guesses: readonly object[] = []): string[] =>
   claimTimeline({ openedAt: 1, guesses: guesses as never }, reportOf(change)).map(({ kind }) => kind);
 
-describe('when the story of a claim is told', () => {
-  it('begins with what was sent', () => {
-    expect(told({})).toEqual(['sent']);
+describe('when the timeline of a claim is built', () => {
+  it('begins with the submission', () => {
+    expect(stepKinds({})).toEqual(['sent']);
   });
 
-  it('says when there were enough approvals that stand, and until when to wait', () => {
+  it('shows when the unrevoked approvals reached the quorum, and when the waiting period ends', () => {
     const decisions = [decision(1, 5), decision(2, 6), decision(1, 7, 'reject'), decision(3, 9)];
     const change = { approvals: [2, 3], decisions, delayEndsAt: 20, status: 'approved' };
     const steps = claimTimeline({ openedAt: 1, guesses: [] }, reportOf(change));
@@ -44,18 +44,18 @@ describe('when the story of a claim is told', () => {
   it('shows no end of a waiting period that was cut short', () => {
     const approved = { approvals: [1, 2], decisions: [decision(1, 5), decision(2, 6)], delayEndsAt: 20 };
     for (const status of ['vetoed', 'withdrawn', 'rejected'])
-      expect(told({ ...approved, status })).not.toContain('delay');
-    expect(told({ ...approved, status: 'expired', expiresAt: 10 })).not.toContain('delay');
-    expect(told({ ...approved, status: 'expired', expiresAt: 30 })).toContain('delay');
+      expect(stepKinds({ ...approved, status })).not.toContain('delay');
+    expect(stepKinds({ ...approved, status: 'expired', expiresAt: 10 })).not.toContain('delay');
+    expect(stepKinds({ ...approved, status: 'expired', expiresAt: 30 })).toContain('delay');
   });
 
-  it('goes on with guesses that were answered, and with the end', () => {
+  it('lists completed guesses, and how the claim ended', () => {
     const guesses = [{ status: 'wrong' }, { status: 'ticketing' }, { status: 'right' }];
-    expect(told({}, guesses)).toEqual(['sent', 'wrong', 'right']);
-    expect(told({ status: 'withdrawn' })).toEqual(['sent', 'withdrawn']);
+    expect(stepKinds({}, guesses)).toEqual(['sent', 'wrong', 'right']);
+    expect(stepKinds({ status: 'withdrawn' })).toEqual(['sent', 'withdrawn']);
   });
 
-  it('says when a guess was made and when a claim was rejected or ran out', () => {
+  it('shows when a guess was made, and when a claim was rejected or expired', () => {
     const timesOf = (change: object, guesses: readonly object[] = []): unknown[] =>
       claimTimeline({ openedAt: 1, guesses: guesses as never }, reportOf(change)).map(({ kind, at }) => [kind, at]);
     const guesses = [{ status: 'wrong' }, { status: 'right', at: 30 }];

@@ -12,19 +12,19 @@ describe('when a document is chosen as evidence', () => {
     ['application/pdf', bytes('\uFEFF%PDF-1.7')],
     ['image/png', Uint8Array.of(...PNG, 0, 0, 0, 0, 0x49, 0x45, 0x4e, 0x44, 0xae, 0x42, 0x60, 0x82)],
     ['image/jpeg', Uint8Array.of(0xff, 0xd8, 0xff, 0xda, 0, 2, 1, 0xff, 0xd9)],
-  ])('knows %s by its bytes', (mediaType, document) => {
+  ])('detects %s by its magic bytes', (mediaType, document) => {
     expect(readEvidence(document, 0)).toEqual({ mediaType, bytes: document });
   });
 
-  it.each(['<svg xmlns="http://www.w3.org/2000/svg"/>', '<!doctype html>', 'PDF'])('refuses %j', (text) => {
+  it.each(['<svg xmlns="http://www.w3.org/2000/svg"/>', '<!doctype html>', 'PDF'])('rejects %j', (text) => {
     expect(readEvidence(bytes(text), 0)).toBe('type');
   });
 
-  it('refuses a picture of which there is only the beginning', () => {
+  it('rejects a truncated image', () => {
     expect(readEvidence(Uint8Array.from(PNG), 0)).toBe('damaged');
   });
 
-  it('refuses what is empty, too large or one too many', () => {
+  it('rejects an empty file, an oversized file and one beyond the file limit', () => {
     expect(readEvidence(new Uint8Array(), 0)).toBe('empty');
     expect(readEvidence(new Uint8Array(LIMITS.evidenceBytes), 0)).toBe('size');
     expect(readEvidence(bytes('%PDF-1.7'), LIMITS.evidenceFiles)).toBe('count');

@@ -4,7 +4,7 @@ import { flowToInstallFor } from './install-flow.js';
 
 const EMPTY: DeviceOverview = { federations: [], backups: [], enrolments: [], claims: [], joins: [] };
 
-describe('the request to install first', () => {
+describe('the prompt to install the app first', () => {
   it.each([
     ['/protect', 'protect'],
     ['/inheritance', 'inheritance'],
@@ -21,7 +21,7 @@ describe('the request to install first', () => {
     expect(flowToInstallFor(path, EMPTY)).toBe(flow);
   });
 
-  it.each(['backups', 'enrolments', 'claims', 'joins'])('is not made in a browser that has %s', (kind) => {
+  it.each(['backups', 'enrolments', 'claims', 'joins'])('is not shown in a browser that has %s', (kind) => {
     expect(flowToInstallFor('/protect', { ...EMPTY, [kind]: [{}] })).toBeNull();
   });
 });

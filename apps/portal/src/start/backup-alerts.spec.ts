@@ -26,7 +26,7 @@ describe('the alerts of the start page', () => {
     expect(alertsOf({ claims: [claim(kind)] }, { claims: [{ claimId, guesses: [] }] })).toEqual([]);
   });
 
-  it('never pass a failed check off as an absence of claims', () => {
+  it('report a failed check-up as unchecked, never as an absence of claims', () => {
     expect(backupAlerts(undefined, true, { claims: [], backups: [] }, SIZE)).toEqual(['unchecked']);
     expect(alertsOf({}, {}, true)).toEqual(['unchecked']);
     expect(alertsOf({ isHeard: false, claims: [claim('recovery')] })).toEqual(['recovery', 'unchecked']);
@@ -37,7 +37,7 @@ describe('the alerts of the start page', () => {
     expect(alertsOf({ deaths: [{ isAnswered: true }] })).toEqual([]);
   });
 
-  it('call a backup at risk only if guardians responded and it is still wanted here', () => {
+  it('flag a backup as at risk only if guardians responded and it is not deleted or taken over', () => {
     const lost = { ...health, isRecoverable: false };
     expect(alertsOf({ backups: [lost] })).toEqual(['atRisk']);
     expect(alertsOf({ backups: [lost], isHeard: false })).toEqual(['unchecked']);

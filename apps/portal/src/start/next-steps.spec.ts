@@ -21,28 +21,28 @@ const overview = (given: Partial<DeviceOverview>): DeviceOverview => {
   return { federations: [], backups: [], enrolments: [], claims: [], joins: [], ...given };
 };
 
-describe('when somebody comes back', () => {
-  it('offers nothing on a device that has done nothing', () => {
+describe('when the start page suggests next steps', () => {
+  it('suggests nothing on a new device', () => {
     expect(nextSteps(overview({}), 0)).toEqual([]);
   });
 
-  it('puts the newest claim first, then what is not safe yet', () => {
+  it('lists claims newest first, then unfinished enrolments', () => {
     const steps = nextSteps(overview({ claims: [claim('a', 1), claim('b', 2)], enrolments: [enrolment('c', 3)] }), 0);
     expect(steps.map(({ to }) => to)).toEqual(['/claims/b', '/claims/a', '/enrolments/c']);
   });
 
-  it('says how a claim has ended, after everything that goes on', () => {
+  it('lists an ended claim after everything in progress', () => {
     const ended = { ...claim('a', 3), status: 'rejected' as const };
     const steps = nextSteps(overview({ claims: [ended, claim('b', 2)], enrolments: [enrolment('c', 1)] }), 0);
     expect(steps.map(({ kind }) => kind)).toEqual(['claim', 'enrolment', 'rejected']);
   });
 
-  it('goes on with a claim after a wrong guess, and not after the right one', () => {
+  it('suggests continuing a claim after a wrong guess, but not after the right one', () => {
     const steps = nextSteps(overview({ claims: [claim('a', 1, 'wrong'), claim('b', 2, 'right')] }), 0);
     expect(steps.map(({ to }) => to)).toEqual(['/claims/a']);
   });
 
-  it('leads heirs back, also after they have opened something', () => {
+  it('links heirs to their claims, even after they have opened an item', () => {
     const ofHeirs = { ...claim('a', 1, 'right'), sent: { heir: {} } } as unknown as ClaimOverview;
     const joins = [{ claimId: 'b', joinedAt: 2, words: ['three'] }] as unknown as DeviceOverview['joins'];
     const steps = nextSteps(overview({ claims: [ofHeirs], joins }), 0);
@@ -58,7 +58,7 @@ describe('when somebody comes back', () => {
     expect(steps.map(({ kind }) => kind)).toEqual(['enrolment', 'heirsEnded']);
   });
 
-  it('asks for a check-up after three months, for what is still wanted', () => {
+  it('suggests a check-up after three months, if there is a backup that is not deleted', () => {
     const day = 86_400_000;
     const federations = [{ federationId: 'f', name: 'Valley', checkedAt: 5 * day }] as unknown as FederationView[];
     const of = (endsAt: number | null) =>
@@ -70,7 +70,7 @@ describe('when somebody comes back', () => {
     expect(nextSteps(overview({ federations }), 95 * day)).toEqual([]);
   });
 
-  it('asks for a sign of life when half of the silence that heirs wait for is over', () => {
+  it('suggests a review after half of the silence period', () => {
     const day = 86_400_000;
     const heirs = { unlock: 'phrase', silenceSeconds: (60 * day) / 1000 };
     const backup = { backupId: 'b', label: 'wallet', endsAt: null, signedAt: 0, heirs, heirsSince: null };
@@ -81,7 +81,7 @@ describe('when somebody comes back', () => {
     ]);
   });
 
-  it('says before all else that heirs have got a backup of somebody who reads this', () => {
+  it('warns the owner first of all that a backup was released to heirs', () => {
     const handed = [{ label: 'wallet', endsAt: null, heirs: null, heirsSince: 7 }] as unknown as BackupOverview[];
     const [first] = nextSteps(overview({ claims: [claim('a', 5)], backups: handed }), 9);
     expect(first).toEqual({ kind: 'handed', to: '/backups', label: 'wallet', since: 7 });

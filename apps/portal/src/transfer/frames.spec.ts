@@ -11,8 +11,8 @@ const exported = fc.string({
 const collect = (frames: readonly string[], from: Collected | null = null): Collected | null =>
   frames.reduce(collectFrame, from);
 
-describe('when a text is shown as frames', () => {
-  it('comes back from them in any order, each read once or more', () => {
+describe('when a text is split into QR frames', () => {
+  it('is reassembled from frames in any order, with duplicates', () => {
     const shuffled = exported.chain((text) => {
       const frames = [...framesOf(text)];
       const again = fc.array(fc.constantFrom(...frames), { maxLength: 9 });
@@ -21,7 +21,7 @@ describe('when a text is shown as frames', () => {
     fc.assert(fc.property(shuffled, ([text, again, all]) => expect(textOf(collect([...again, ...all]))).toBe(text)));
   });
 
-  it('fits into codes that a phone reads', () => {
+  it('has frames of at most 720 characters', () => {
     fc.assert(
       fc.property(exported, (text) => {
         const lengths = framesOf(text).map((frame) => frame.length);
@@ -31,18 +31,18 @@ describe('when a text is shown as frames', () => {
     );
   });
 
-  it('has no frames when nobody could film them all', () => {
+  it('has no frames if it needs more than MAX_FRAMES', () => {
     expect(framesOf('a'.repeat(700 * MAX_FRAMES))).toHaveLength(MAX_FRAMES);
     expect(framesOf('a'.repeat(700 * MAX_FRAMES + 1))).toEqual([]);
   });
 });
 
-describe('when something else is read in between', () => {
+describe('when other codes are scanned during a transfer', () => {
   const frames = framesOf('ab:-'.repeat(400));
   const some = collect(frames.slice(0, 2));
   const [first = ''] = frames;
 
-  it('passes over whatever is no frame of this transfer', () => {
+  it('ignores anything that is not a frame of this transfer', () => {
     fc.assert(
       fc.property(fc.string(), (read) => {
         expect(collectFrame(some, read)).toBe(some);
@@ -53,21 +53,21 @@ describe('when something else is read in between', () => {
   });
 
   it.each([
-    ['a place beyond the count', first.replace('/1/3/', '/4/3/')],
-    ['place nought', first.replace('/1/3/', '/0/3/')],
-    ['more frames than there can be', first.replace('/1/3/', '/1/201/')],
-    ['a part too long', `${first}a`],
+    ['an index beyond the count', first.replace('/1/3/', '/4/3/')],
+    ['index zero', first.replace('/1/3/', '/0/3/')],
+    ['a count above the maximum', first.replace('/1/3/', '/1/201/')],
+    ['an oversized part', `${first}a`],
     ['another version', first.replace('wt1', 'wt2')],
-  ])('passes over %s', (_, read) => {
+  ])('ignores a frame with %s', (_, read) => {
     expect(collectFrame(some, read)).toBe(some);
     expect(collectFrame(null, read)).toBeNull();
   });
 
-  it('passes over frames of another count', () => {
+  it('ignores a frame with a different count', () => {
     expect(collectFrame(some, first.replace('/1/3/', '/3/4/'))).toBe(some);
   });
 
-  it('is not whole before the last frame, and begins anew when one was forged', () => {
+  it('returns no text before the last frame, and restarts if a frame was forged', () => {
     expect(textOf(null)).toBeNull();
     expect(textOf(some)).toBeNull();
     expect(collect([first.replace('ab:-', 'ab:_'), ...frames])).toBeNull();

@@ -22,7 +22,7 @@ describe('when a seed phrase is typed', () => {
     expect(checkSeedPhrase(text)).toEqual({ status: 'valid', words: WORDS });
   });
 
-  it('names the words that are not on the list, with their places', () => {
+  it('names the words that are not in the word list, with their positions', () => {
     expect(checkSeedPhrase(PHRASE.replace('sausage', 'sausge'))).toMatchObject({
       status: 'unknown-words',
       unknown: [{ place: 6, word: 'sausge' }],
@@ -32,23 +32,23 @@ describe('when a seed phrase is typed', () => {
     });
   });
 
-  it('keeps the order of the text where a number is missing or twice there', () => {
+  it('keeps the typed order if a number is missing or repeated', () => {
     expect(checkSeedPhrase('2. legal 1. winner thank').words).toEqual(['legal', 'winner', 'thank']);
     expect(checkSeedPhrase('2. legal 2. winner').words).toEqual(['legal', 'winner']);
   });
 
-  it('says when the number of words is wrong', () => {
+  it('reports a wrong word count', () => {
     expect(checkSeedPhrase('legal winner thank')).toEqual({
       status: 'wrong-count',
       words: ['legal', 'winner', 'thank'],
     });
   });
 
-  it('says when the checksum does not fit', () => {
+  it('reports a wrong checksum', () => {
     expect(checkSeedPhrase(PHRASE.replace('yellow', 'year'))).toMatchObject({ status: 'wrong-checksum' });
   });
 
-  it('says nothing about nothing', () => {
+  it('reports blank input as empty', () => {
     expect(checkSeedPhrase(' \n')).toEqual({ status: 'empty', words: [] });
     expect(checkSeedPhrase('1. ')).toEqual({ status: 'empty', words: [] });
   });
@@ -84,14 +84,14 @@ describe('when more than a seed is typed', () => {
 describe('when the seed is from Electrum', () => {
   const ELECTRUM = 'ocean ladder mirror cabin velvet orbit maple tunnel harbor lemon arrive wagon';
 
-  it('says so, also with a passphrase after it', () => {
+  it('recognises it, and reports a passphrase after it', () => {
     expect(checkSeedPhrase(ELECTRUM)).toEqual({ status: 'electrum', words: ELECTRUM.split(' ') });
     expect(checkSeedPhrase(`${ELECTRUM}\n1234`)).toMatchObject({ status: 'extra', extra: '1234' });
   });
 });
 
 describe('when it is in another language', () => {
-  it('asks for the other lists, but not for one slip', () => {
+  it('suspects another word list, but not because of a single typo', () => {
     expect(mayBeForeign(SPANISH)).toBe(true);
     expect(mayBeForeign(PHRASE.replace('sausage', 'sausge'))).toBe(false);
   });
@@ -107,7 +107,7 @@ describe('when it is in another language', () => {
     expect(checkSeedPhrase(text, await otherMnemonicLists())).toEqual({ status: 'valid', words: phrase.split(' ') });
   });
 
-  it('names mistakes by the list that fits best', async () => {
+  it('reports unknown words against the best-matching word list', async () => {
     expect(checkSeedPhrase(SPANISH.replace('queso', 'qeso'), await otherMnemonicLists())).toMatchObject({
       unknown: [{ place: 6, word: 'qeso' }],
     });

@@ -4,14 +4,14 @@ import { collusionTime, rate, strengthOf } from './strength.js';
 
 const identity = { surname: 'Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1974-08-12' };
 
-describe('when guardians who collude search offline', () => {
-  it('counts half of the guesses, ten a second and core', () => {
+describe('when colluding guardians run an offline brute-force search', () => {
+  it('estimates the time for half of the search space, at ten guesses per second and core', () => {
     expect(collusionTime(13, 1)).toEqual({ unit: 'minutes', count: 6 });
     expect(collusionTime(30)).toEqual({ unit: 'hours', count: 14 });
     expect(collusionTime(45)).toEqual({ unit: 'years', count: 55 });
   });
 
-  it('calls a PIN an instant and a long phrase more than anybody waits for', () => {
+  it('reports "instant" for a PIN and "ages" for a long phrase', () => {
     expect(collusionTime(13)).toEqual({ unit: 'instant', count: 0 });
     expect(collusionTime(60)).toEqual({ unit: 'ages', count: 1000 });
   });
@@ -34,7 +34,7 @@ describe('when memorable information is typed', () => {
     ['nogal barcaza morada escalera trueno', 'strong'],
   ])('rates “%s” as %s', (text, level) => expect(rated(text).level).toBe(level));
 
-  it.each(['1qaz2wsx3edc4rfv', 'p4ssw0rd1234', 'c0ntr4señ4'])('sees through %s only with the lists', (text) => {
+  it.each(['1qaz2wsx3edc4rfv', 'p4ssw0rd1234', 'c0ntr4señ4'])('rates %s as weak only with dictionaries', (text) => {
     expect([rated(text, false).level, rated(text).level]).toEqual([expect.stringMatching(/fair|strong/), 'weak']);
   });
 
@@ -45,16 +45,16 @@ describe('when memorable information is typed', () => {
     });
   });
 
-  it('matches only the beginning of a long text', () => {
+  it('estimates only the first MAX_ESTIMATED_LENGTH characters of a long text', () => {
     const long = 'p4$$w0rd!1|7 '.repeat(78);
     expect(estimator(long, identity)).toEqual(estimator(long.slice(0, MAX_ESTIMATED_LENGTH), identity));
   });
 
-  it('gives no credit for case, which does not count', () => {
+  it('rates the normalised text, so capitals add no strength', () => {
     expect(strengthOf(' PaSSword ', identity)).toEqual({ kind: 'assessed', text: 'password', identity });
   });
 
-  it('tells empty text from text that cannot be used', () => {
+  it('distinguishes empty text from text that is too long', () => {
     expect(strengthOf('  ', identity)).toEqual({ kind: 'empty' });
     expect(strengthOf('x'.repeat(100_000), identity)).toEqual({ kind: 'refused', code: 'MEMORABLE_TOO_LONG' });
   });

@@ -27,20 +27,20 @@ const approved = (items: readonly (readonly [string | null, number?])[], change:
 };
 const JOINED = { backups: undefined, evidence: undefined };
 
-function said(given: HeirsReport | undefined): string[] {
+function stageAndConditions(given: HeirsReport | undefined): string[] {
   const { stage, items } = heirsStatus(given, NOW);
   return [stage, ...items.map(({ condition }) => condition)];
 }
 
 describe('when a claim is not approved yet', () => {
-  it('says nothing before the guardians have responded', () => {
+  it('has an unknown stage before the guardians have responded', () => {
     expect(heirsStatus(undefined, NOW)).toEqual({ stage: 'unknown', items: [], isLive: true });
   });
 
   it('asks for a first call only until a guardian has admitted the claim', () => {
-    expect(said(report())).toEqual(['talk']);
-    expect(said(report({ evidence: { admittedBy: [1] }, approvals: [1] }))).toEqual(['votes']);
-    expect(said(report(JOINED))).toEqual(['votes']);
+    expect(stageAndConditions(report())).toEqual(['talk']);
+    expect(stageAndConditions(report({ evidence: { admittedBy: [1] }, approvals: [1] }))).toEqual(['votes']);
+    expect(stageAndConditions(report(JOINED))).toEqual(['votes']);
   });
 });
 
@@ -57,48 +57,50 @@ describe('when a claim is approved', () => {
     ['CLAIM_VETOED', 'vetoed'],
     ['CLAIM_EXPIRED', 'expired'],
   ])('turns %s into the stage %s', (...[code, stage]) => {
-    expect(said(approved([[code, 200]]))).toEqual([stage, code]);
+    expect(stageAndConditions(approved([[code, 200]]))).toEqual([stage, code]);
   });
 
   it('has a general text for the condition of a newer node', () => {
-    expect(said(approved([['SOMETHING_NEW']]))).toEqual(['missing', 'OTHER']);
+    expect(stageAndConditions(approved([['SOMETHING_NEW']]))).toEqual(['missing', 'OTHER']);
   });
 
   it('names no date that is unknown or past', () => {
-    expect(said(approved([['HELD']]))).toEqual(['waiting', 'DATE_UNKNOWN']);
-    expect(said(approved([['DELAY_NOT_OVER', NOW]]))).toEqual(['waiting', 'ALMOST_READY']);
+    expect(stageAndConditions(approved([['HELD']]))).toEqual(['waiting', 'DATE_UNKNOWN']);
+    expect(stageAndConditions(approved([['DELAY_NOT_OVER', NOW]]))).toEqual(['waiting', 'ALMOST_READY']);
   });
 
   it('calls an item neither missing nor ready while only some guardians would release it', () => {
     const backups = [{ backupId: '0', status: 'waiting' }];
-    expect(said(approved([[null]], { backups }))).toEqual(['waiting', 'ALMOST_READY']);
+    expect(stageAndConditions(approved([[null]], { backups }))).toEqual(['waiting', 'ALMOST_READY']);
   });
 
   it('does not say to wait while another item needs action', () => {
-    expect(said(approved([['DELAY_NOT_OVER', 200], ['JOINS_TOO_FEW']]))[0]).toBe('missing');
+    expect(stageAndConditions(approved([['DELAY_NOT_OVER', 200], ['JOINS_TOO_FEW']]))[0]).toBe('missing');
   });
 
   it('is not held up by a backup that may be a namesake’s', () => {
-    expect(said(approved([['NOT_MATCHED'], ['DELAY_NOT_OVER', 200]]))[0]).toBe('waiting');
+    expect(stageAndConditions(approved([['NOT_MATCHED'], ['DELAY_NOT_OVER', 200]]))[0]).toBe('waiting');
   });
 
-  it('opens what is ready, and still lists the other items', () => {
+  it('offers the ready items, and still lists the others', () => {
     const backups = [
       { backupId: '1', status: 'released' },
       { backupId: 'unlisted', status: 'releasable', committedAt: 9 },
     ];
     const given = approved([['CLAIM_VETOED'], [null]], { backups });
-    expect(said(given)).toEqual(['open', 'CLAIM_VETOED', 'READY', 'READY']);
+    expect(stageAndConditions(given)).toEqual(['open', 'CLAIM_VETOED', 'READY', 'READY']);
     expect(heirsStatus(given, NOW).items.map(({ versions }) => versions.length)).toEqual([0, 1, 1]);
   });
 
   it('tells a joined beneficiary that the wait is over', () => {
-    expect(said(approved([[null]], JOINED))).toEqual(['open', 'READY']);
+    expect(stageAndConditions(approved([[null]], JOINED))).toEqual(['open', 'READY']);
   });
 
   it('says that nothing was found only if enough guardians respond', () => {
-    expect(said(approved([]))).toEqual(['nothing-found']);
-    expect(said(approved([], { guardians: responding('ok', 'unreachable', 'unreachable') }))).toEqual(['unknown']);
+    expect(stageAndConditions(approved([]))).toEqual(['nothing-found']);
+    expect(stageAndConditions(approved([], { guardians: responding('ok', 'unreachable', 'unreachable') }))).toEqual([
+      'unknown',
+    ]);
   });
 });
 
@@ -108,7 +110,7 @@ describe('when a claim has ended', () => {
     expect(heirsStatus(given, NOW)).toEqual({ stage: status, items: [], isLive: false });
   });
 
-  it('asks for nothing more if each item ended in its own way', () => {
+  it('treats the claim as closed if every item has ended, even for different reasons', () => {
     const given = approved([['CLAIM_EXPIRED'], ['CLAIM_VETOED']]);
     expect(heirsStatus(given, NOW)).toMatchObject({ stage: 'vetoed', isLive: false });
   });

@@ -37,7 +37,7 @@ describe('when a beneficiary has typed the names', () => {
   it.each([
     ['bruno@example.org, +41 44 [es]', 'bruno@example.org'],
     ['+41 44', ''],
-  ])('starts a correction with what was sent: %s', (...[contact, email]) => {
+  ])('prefills a correction from the sent claim: %s', (...[contact, email]) => {
     const sent = { identity: dead, display: '', contact, heir: { identity, display: '', otherNames: [maiden] } };
     expect(draftOf({ sent })).toEqual({
       ...draft,

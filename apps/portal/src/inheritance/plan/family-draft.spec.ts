@@ -13,7 +13,7 @@ const SISTER: Plan['executors'][number] = {
   mail: null,
   language: 'es',
 };
-const said = {
+const current = {
   paths: {
     recovery: {},
     inheritance: {
@@ -26,30 +26,30 @@ const said = {
   },
   plan: { ...EMPTY_PLAN, executors: [SISTER], facts: 'born in Arosa' },
 };
-const draft = draftOf(said);
+const draft = draftOf(current);
 const again = { named: [{ digest: 'sister', guardianIndex: 3 }], told: [SISTER] };
 
-describe('when an owner fills in what is to become of a backup', () => {
-  it('signs what held before where nothing was changed, with whom only another device knows', () => {
-    expect(unreadableExecutors(said)).toEqual([{ digest: 'stranger' }]);
+describe('when an owner edits the inheritance policy of a backup', () => {
+  it('signs the same policy if nothing changed, keeping executors that this device cannot read', () => {
+    expect(unreadableExecutors(current)).toEqual([{ digest: 'stranger' }]);
     expect(executorsIn(draft)).toMatchObject([{ identity: SISTER.identity, guardianIndex: 3, mail: null }]);
-    expect(signedOf(draft, again, said)).toEqual(said);
-    expect(pendingChanges(draft, said, MONTH)).toEqual([]);
+    expect(signedOf(draft, again, current)).toEqual(current);
+    expect(pendingChanges(draft, current, MONTH)).toEqual([]);
   });
 
-  it('takes a day as it begins here, and text without line breaks', () => {
+  it('reads a date in the local time zone, and replaces line breaks in text', () => {
     const changed = { ...draft, notBefore: '2031-02-28', facts: 'born\nin Arosa' };
-    const { paths, plan } = signedOf(changed, again, said);
+    const { paths, plan } = signedOf(changed, again, current);
     expect(dayOf(paths.inheritance?.notBefore ?? 0)).toBe('2031-02-28');
     expect(plan.facts).toBe('born in Arosa');
   });
 
-  it('says what waits: a new person and less silence, but no longer waiting', () => {
+  it('lists a new executor and a shorter silence or wait as delayed, but not a longer wait', () => {
     const brother = { ...draft.executors[0], digest: null, guardianIndex: null } as (typeof draft.executors)[number];
     const executors = [...draft.executors, brother];
     const changed = { ...draft, executors, silenceSeconds: 0, waitingSeconds: 2 * MONTH };
-    expect(pendingChanges(changed, said, MONTH)).toEqual(['silenceSeconds', 'executors']);
-    expect(pendingChanges({ ...draft, waitingSeconds: MONTH / 2 }, said, MONTH)).toEqual(['waitingSeconds']);
+    expect(pendingChanges(changed, current, MONTH)).toEqual(['silenceSeconds', 'executors']);
+    expect(pendingChanges({ ...draft, waitingSeconds: MONTH / 2 }, current, MONTH)).toEqual(['waitingSeconds']);
   });
 });
 
@@ -63,7 +63,7 @@ describe('when a plan cannot be signed yet', () => {
   };
   const [sister] = draft.executors;
 
-  it('says why', () => {
+  it('names the fault in the draft', () => {
     expect(faultOf(draft, bounds)).toBeNull();
     expect(faultOf({ ...draft, executors: [] }, bounds)).toBe('nobody');
     expect(faultOf({ ...draft, executors: [] }, { ...bounds, hasPhrase: true })).toBeNull();

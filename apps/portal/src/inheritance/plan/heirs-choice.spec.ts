@@ -41,7 +41,7 @@ describe('when an owner chooses who inherits', () => {
     expect(await enrolled({ to: 'plan', plan: 'will' })).toMatchObject(expected);
   });
 
-  it('leaves a renewed item its own conditions and digests', async () => {
+  it('keeps the conditions and digests of a renewed item', async () => {
     const { waitingSeconds, digests } = await enrolled({ to: 'plan', plan: 'seed' }, 'will');
     expect([waitingSeconds, digests]).toEqual([undefined, ['will Ben Otto']]);
   });

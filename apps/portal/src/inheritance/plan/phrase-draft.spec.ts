@@ -20,7 +20,7 @@ function settle(phrases: Readonly<Record<string, string | null>>, draft: Partial
 }
 
 describe('when an item joins a plan', () => {
-  it('takes the phrase of the plan in the form that a beneficiary sends', async () => {
+  it("accepts the plan's phrase, normalised as a beneficiary would send it", async () => {
     expect(await settle({ a: PHRASE }, { typed: PHRASE.replaceAll(' ', ', ') })).toEqual({
       fault: null,
       phrase: PHRASE,
@@ -33,7 +33,7 @@ describe('when an item joins a plan', () => {
     ['unusable', 'a\u0000b'],
     ['typo', PHRASE.replace(/^\w+/, 'xqzt')],
     ['mismatch', OTHER],
-  ])('refuses a phrase as %s, even if it is typed twice', async (fault, typed) => {
+  ])('rejects a phrase as %s, even if it is typed twice', async (fault, typed) => {
     expect(await settle({ old: null, a: PHRASE }, { typed, again: typed })).toEqual({ fault });
   });
 
@@ -41,7 +41,7 @@ describe('when an item joins a plan', () => {
     expect(await settle({ old: null, a: PHRASE, b: OTHER }, { typed: PHRASE })).toMatchObject({ others: ['old', 'b'] });
   });
 
-  it('has a phrase typed twice that no item can test', async () => {
+  it('requires the phrase twice if no item can test it', async () => {
     expect(await settle({ old: null }, { typed: 'old oak' })).toEqual({ fault: 'untested' });
     expect(await settle({ old: null }, { typed: 'old oak', again: 'old elm' })).toEqual({ fault: 'different' });
     expect(await settle({ old: null }, { typed: 'old oak', again: 'Old oak' })).toMatchObject({ phrase: 'old oak' });
@@ -58,7 +58,7 @@ describe('when a new phrase is made', () => {
     expect(await settle({ a: PHRASE }, { source: 'generated', isWritten: true })).toMatchObject({ others: ['a'] });
   });
 
-  it('refuses a chosen phrase in which a beneficiary would be shown a typo', async () => {
+  it('rejects a custom phrase that looks like a generated one with a typo', async () => {
     expect(await settle({}, { source: 'own', typed: 'zoo '.repeat(7), isWritten: true })).toEqual({
       fault: 'lookalike',
     });

@@ -15,12 +15,12 @@ describe('when plans are derived from policies', () => {
     expect(plansWith(...items).map(backupIdsOf)).toEqual([['a', 'c'], ['b'], ['d', 'e']]);
   });
 
-  it('keeps backups apart that name nobody, because their phrases are unrelated', () => {
+  it('does not group backups that name nobody, because their phrases are unrelated', () => {
     const plans = plansWith(itemOf('a', []), itemOf('b', []));
     expect(plans.map(canGrow)).toEqual([false, false]);
   });
 
-  it('keeps an item without a phrase apart', () => {
+  it('puts an item without a phrase in a separate plan', () => {
     const { backup, policy } = itemOf('b', [BEN]);
     const open = { backup: { ...backup, heirs: { unlock: 'quorum', silenceSeconds: 0 } }, policy } as const;
     expect(plansWith(itemOf('a', [BEN]), open).map(({ unlock }) => unlock)).toEqual(['phrase', 'quorum']);

@@ -6,7 +6,7 @@ const silent = (days: number) => {
   return { heirs: { unlock: 'phrase', silenceSeconds: (days * DAY) / 1000 }, signedAt: 5 * DAY } as const;
 };
 
-describe('when an owner has said nothing for a while', () => {
+describe('when an owner has not checked in for a while', () => {
   it.each([
     [49, null],
     [50, 50],
@@ -15,16 +15,16 @@ describe('when an owner has said nothing for a while', () => {
     [95, 95],
     [100, 100],
     [400, 100],
-  ])('after %i of 100 days it is %s percent', (days, percent) => {
+  ])('after %i of 100 days, reports %s percent of the silence period', (days, percent) => {
     expect(silenceOver(silent(100), (5 + days) * DAY)).toBe(percent);
   });
 
-  it('does not matter without heirs, or where no silence is asked for', () => {
+  it('reports nothing without heirs or without a silence period', () => {
     expect(silenceOver(silent(0), 900 * DAY)).toBeNull();
     expect(isReviewDue({ heirs: null, signedAt: 0 }, 900 * DAY)).toBe(false);
   });
 
-  it('asks for a review once a year, or when half of the silence is over', () => {
+  it('asks for a review once a year, or after half of the silence period', () => {
     expect(isReviewDue(silent(0), 370 * DAY - 1)).toBe(false);
     expect(isReviewDue(silent(0), 370 * DAY)).toBe(true);
     expect(isReviewDue(silent(60), 35 * DAY)).toBe(true);
