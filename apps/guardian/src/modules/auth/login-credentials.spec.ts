@@ -8,7 +8,7 @@ const select = (all: ReturnType<typeof passkeysOf>, name: string | null) =>
   selectLoginCredentials(all, name, (text) => sha256(utf8(text)));
 
 describe('when passkeys are selected for a login', () => {
-  it('lists up to twenty for every name', () => {
+  it('lists all passkeys for any name while there are at most twenty', () => {
     const all = passkeysOf(2, 10);
     for (const name of [null, 'user0', 'nobody']) expect(select(all, name)).toEqual(all);
   });
@@ -16,7 +16,7 @@ describe('when passkeys are selected for a login', () => {
   it.each([
     [21, 1],
     [30, 10],
-  ])('lists every key of a name, and at most twenty, for %i operators with %i each', (operators, each) => {
+  ])('lists a name’s own passkeys, twenty at most, for %i operators with %i each', (operators, each) => {
     const all = passkeysOf(operators, each);
     expect(select(all, null)).toEqual([]);
     for (const passkey of all) {

@@ -9,14 +9,15 @@ const HOST = 'localhost:1234';
 const ORIGIN = `http://${HOST}`;
 const page = { host: HOST, origin: ORIGIN, 'wardkeep-csrf': '1' };
 
-describe('logins of a page', () => {
+describe('browser logins', () => {
   let node: TestNode;
   let clock: FakeClock;
   let cookie: string;
 
   const post = (path: string, body: unknown, headers: Record<string, string> = { ...page, cookie }) =>
     node.call('admin', 'POST', `/admin/v1${path}`, { body, headers });
-  const bare = (path: string) => node.call('admin', 'POST', `/admin/v1${path}`, { headers: { ...page, cookie } });
+  const postWithoutBody = (path: string) =>
+    node.call('admin', 'POST', `/admin/v1${path}`, { headers: { ...page, cookie } });
   const get = (path: string, headers: Record<string, string> = { cookie }) =>
     node.call('admin', 'GET', `/admin/v1${path}`, { headers });
   const cookieOf = ({ headers }: TestResponse): string => headers['set-cookie']?.[0]?.split(';')[0] ?? '';
@@ -32,7 +33,7 @@ describe('logins of a page', () => {
   });
   afterEach(() => node.stop());
 
-  it('are carried by a cookie that is named after the node and closed to scripts', async () => {
+  it('use an HttpOnly, SameSite cookie that is named after the node', async () => {
     const { headers, body } = await post('/login', { name: 'ann', password, cookie: true }, page);
     const [set = ''] = headers['set-cookie'] ?? [];
     expect(set).toMatch(
@@ -42,7 +43,7 @@ describe('logins of a page', () => {
     expect((await get('/me')).body).toMatchObject({ name: 'ann', role: 'admin', steppedUpUntil: 0, passkeys: 0 });
   });
 
-  it('are worth nothing as a bearer token, and the other way round', async () => {
+  it('do not accept a cookie as a bearer token, or a bearer token as a cookie', async () => {
     const [name = '', token = ''] = cookie.split('=');
     expect((await node.call('admin', 'GET', '/admin/v1/me', { token })).body.code).toBe('UNAUTHENTICATED');
     const bearer = (await post('/login', { name: 'ann', password }, {})).body.token as string;
@@ -51,22 +52,22 @@ describe('logins of a page', () => {
   });
 
   it.each([
-    ['without the header', { host: HOST, origin: ORIGIN }],
-    ['of another origin', { ...page, origin: 'https://evil.example' }],
-    ['of another port', { ...page, origin: 'http://localhost:9' }],
+    ['without the CSRF header', { host: HOST, origin: ORIGIN }],
+    ['from another origin', { ...page, origin: 'https://evil.example' }],
+    ['from another port', { ...page, origin: 'http://localhost:9' }],
     ['without an origin', { host: HOST, 'wardkeep-csrf': '1' }],
-  ])('refuse a change %s', async (_, headers) => {
+  ])('throw CSRF_REFUSED for a request %s', async (_, headers) => {
     expect((await post('/logout', undefined, { ...headers, cookie })).body.code).toBe('CSRF_REFUSED');
     expect((await post('/login', { name: 'ann', password, cookie: true }, headers)).body.code).toBe('CSRF_REFUSED');
   });
 
-  it('end with the cookie', async () => {
-    const out = await bare('/logout');
+  it('end at logout, which clears the cookie', async () => {
+    const out = await postWithoutBody('/logout');
     expect([out.status, cookieOf(out).endsWith('=')]).toEqual([204, true]);
     expect((await get('/me')).body.code).toBe('UNAUTHENTICATED');
   });
 
-  it('ask for a fresh proof before what cannot be undone, for five minutes', async () => {
+  it('require a step-up for a vote, which lasts five minutes', async () => {
     const vote = () => post(`/cases/${'A'.repeat(43)}/vote`, { decision: 'reject', method: 'video' });
     expect((await vote()).body.code).toBe('STEP_UP_REQUIRED');
     expect((await post('/step-up', { password: 'wrong horse battery' })).body.code).toBe('STEP_UP_REFUSED');
@@ -84,24 +85,24 @@ describe('logins of a page', () => {
   describe('by passkey', () => {
     const register = async (authenticator: SoftwareAuthenticator, label = 'phone') => {
       await post('/step-up', { password });
-      const { challengeId, options } = (await bare('/passkeys/options')).body;
+      const { challengeId, options } = (await postWithoutBody('/passkeys/options')).body;
       return post('/passkeys', { challengeId, label, response: authenticator.create(options.challenge) });
     };
-    const answer = async (authenticator: SoftwareAuthenticator) => {
+    const passkeyLogin = async (authenticator: SoftwareAuthenticator) => {
       const { challengeId, options } = (await post('/login/passkey/options', {}, page)).body;
       return { challengeId, response: authenticator.get(options.challenge), cookie: true };
     };
 
-    it('are made, stepped up already, with a key that verifies its user', async () => {
+    it('start stepped up, with a passkey that verifies its user', async () => {
       const authenticator = new SoftwareAuthenticator(ORIGIN);
       expect((await register(authenticator)).body).toMatchObject({ label: 'phone', lastUsedAt: null });
-      const login = await post('/login/passkey', await answer(authenticator), page);
+      const login = await post('/login/passkey', await passkeyLogin(authenticator), page);
       expect(login.body).toMatchObject({ name: 'ann', role: 'admin' });
       const me = await get('/me', { cookie: cookieOf(login) });
       expect(me.body).toMatchObject({ passkeys: 1, steppedUpUntil: clock.time + STEP_UP_TTL_MS });
     });
 
-    it('list the passkeys of the node, so that non-resident keys work, alike for every name', async () => {
+    it('offer the same passkeys for every name, so that non-resident keys work', async () => {
       const { passkeyId } = (await register(new SoftwareAuthenticator(ORIGIN))).body;
       for (const body of [{}, { name: 'ann' }, { name: 'nobody' }]) {
         const { options } = (await post('/login/passkey/options', body, page)).body;
@@ -112,7 +113,7 @@ describe('logins of a page', () => {
     it('have a stable user handle, which differs from that of the same name on another node', async () => {
       const userOf = async () => {
         await post('/step-up', { password });
-        return (await bare('/passkeys/options')).body.options.user;
+        return (await postWithoutBody('/passkeys/options')).body.options.user;
       };
       const first = await userOf();
       expect(await userOf()).toEqual(first);
@@ -125,37 +126,37 @@ describe('logins of a page', () => {
       expect(second.id).not.toBe(first.id);
     });
 
-    it('step a login up', async () => {
+    it('can be stepped up with a passkey', async () => {
       const authenticator = new SoftwareAuthenticator(ORIGIN);
       await register(authenticator);
       cookie = await logIn();
-      const { challengeId, options } = (await bare('/step-up/options')).body;
+      const { challengeId, options } = (await postWithoutBody('/step-up/options')).body;
       expect(options.allowCredentials).toHaveLength(1);
       const stepUp = await post('/step-up', { challengeId, response: authenticator.get(options.challenge) });
       expect(stepUp.body).toEqual({ until: clock.time + STEP_UP_TTL_MS });
     });
 
-    it('throw PASSKEY_REFUSED for a second use, another site, another key, no verification or late answers', async () => {
+    it('throw PASSKEY_REFUSED for a replay, a wrong origin or key, no user verification or a timeout', async () => {
       const authenticator = new SoftwareAuthenticator(ORIGIN);
       await register(authenticator);
       const refused = async (login: unknown) => (await post('/login/passkey', login, page)).body.code as string;
-      const once = await answer(authenticator);
+      const once = await passkeyLogin(authenticator);
       expect((await post('/login/passkey', once, page)).status).toBe(200);
       expect(await refused(once)).toBe('PASSKEY_REFUSED');
       const unknown = new SoftwareAuthenticator(ORIGIN);
-      expect(await refused(await answer(unknown))).toBe('PASSKEY_REFUSED');
+      expect(await refused(await passkeyLogin(unknown))).toBe('PASSKEY_REFUSED');
       const elsewhere = new SoftwareAuthenticator('http://evil.example');
       expect((await register(elsewhere)).body.code).toBe('PASSKEY_REFUSED');
       expect((await register(new SoftwareAuthenticator(ORIGIN, 0x01))).body.code).toBe('PASSKEY_REFUSED');
-      const late = await answer(authenticator);
+      const late = await passkeyLogin(authenticator);
       clock.time += 5 * 60_000 + 1;
       expect(await refused(late)).toBe('PASSKEY_REFUSED');
-      // A challenge for one purpose is no challenge for another.
-      const { challengeId, options } = (await bare('/step-up/options')).body;
+      // A step-up challenge is not valid for a login.
+      const { challengeId, options } = (await postWithoutBody('/step-up/options')).body;
       expect(await refused({ challengeId, response: authenticator.get(options.challenge) })).toBe('PASSKEY_REFUSED');
     });
 
-    it('are seen and removed by an admin, and by nobody else', async () => {
+    it('let an admin, but not a viewer, list and remove another operator’s passkeys', async () => {
       const { passkeyId } = (await register(new SoftwareAuthenticator(ORIGIN))).body;
       await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'vic', role: 'viewer', password } });
       await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'eva', role: 'admin', password } });
@@ -171,7 +172,7 @@ describe('logins of a page', () => {
       expect((await get('/passkeys')).body.passkeys).toEqual([]);
     });
 
-    it('end when the passkey is removed or the account is reset', async () => {
+    it('remove and register a passkey only once, and reject it after an account reset', async () => {
       const authenticator = new SoftwareAuthenticator(ORIGIN);
       const { passkeyId } = (await register(authenticator)).body;
       const remove = () =>
@@ -181,15 +182,15 @@ describe('logins of a page', () => {
       await register(authenticator);
       expect((await register(authenticator)).body.code).toBe('PASSKEY_EXISTS');
       await node.call('console', 'POST', '/admin/v1/operators/ann/reset', { body: { password } });
-      const login = await post('/login/passkey', await answer(authenticator), page);
+      const login = await post('/login/passkey', await passkeyLogin(authenticator), page);
       expect(login.body.code).toBe('PASSKEY_REFUSED');
     });
 
-    it('are at most ten for one operator', async () => {
+    it('allow at most ten passkeys per operator', async () => {
       for (let count = 0; count < 10; count++) {
         expect((await register(new SoftwareAuthenticator(ORIGIN), `key ${count}`)).status).toBe(201);
       }
-      expect((await bare('/passkeys/options')).body.code).toBe('PASSKEYS_FULL');
+      expect((await postWithoutBody('/passkeys/options')).body.code).toBe('PASSKEYS_FULL');
       expect((await get('/passkeys')).body.passkeys).toHaveLength(10);
     });
   });
@@ -204,7 +205,7 @@ describe('the first operator', () => {
   const setUp = (code: string) =>
     node.call('admin', 'POST', '/admin/v1/setup', { body: { code, name: 'ann', password } });
 
-  it('is made once, with the code that init showed', async () => {
+  it('is created only once, with the setup code from init', async () => {
     const { body } = await node.call('admin', 'GET', '/admin/v1/setup');
     expect(body).toMatchObject({ needsOperator: true, nodeName: 'Test' });
     const named = { name: 'Aunt Ida', contact: 'call Ida', urls: ['http://127.0.0.1:1'] };
@@ -219,7 +220,7 @@ describe('the first operator', () => {
     expect(node.lines.join('')).not.toContain(node.setupCode);
   });
 
-  it('can be made with a new code of the console, which voids the old one', async () => {
+  it('can be created with a new setup code from the console, which voids the old one', async () => {
     const { code } = (await node.call('console', 'POST', '/admin/v1/setup/code')).body;
     expect((await setUp(node.setupCode)).body.code).toBe('SETUP_REFUSED');
     expect((await setUp(code)).status).toBe(201);

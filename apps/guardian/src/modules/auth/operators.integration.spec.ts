@@ -26,12 +26,12 @@ describe('operators', () => {
   });
   afterEach(() => node.stop());
 
-  it('are let in by password and known by their token', async () => {
+  it('log in with a password and authenticate with the token', async () => {
     const token = await logIn();
     expect((await me(token)).body).toMatchObject({ name: 'ann', role: 'admin', via: 'admin' });
   });
 
-  it('are made at the console only', async () => {
+  it('can be created only at the console', async () => {
     const body = { name: 'bob', role: 'viewer', password };
     const token = await logIn();
     expect(await code(node.call('admin', 'POST', '/admin/v1/operators', { body, token }))).toBe('NOT_FOUND');
@@ -41,13 +41,13 @@ describe('operators', () => {
     );
   });
 
-  it('are refused alike for a wrong name and a wrong password', async () => {
+  it('get the same error for a wrong name and a wrong password', async () => {
     const first = await node.call('admin', 'POST', '/admin/v1/login', { body: { ...wrong, name: 'nobody' } });
     const second = await node.call('admin', 'POST', '/admin/v1/login', { body: wrong });
     expect([first.status, first.body.code, first.body.detail]).toEqual([401, 'LOGIN_REFUSED', second.body.detail]);
   });
 
-  it('have at most the free number of passwords looked at, however many are sent at once', async () => {
+  it('get no more password checks than the free attempts, even in parallel', async () => {
     const answers = await Promise.all(
       Array.from({ length: 50 }, () => node.call('admin', 'POST', '/admin/v1/login', { body: wrong })),
     );
@@ -61,7 +61,7 @@ describe('operators', () => {
     expect((await node.call('admin', 'POST', '/admin/v1/login', right)).status).toBe(200);
   });
 
-  it('lock alike whether or not anybody has the name, and answer alike then', async () => {
+  it('are locked out with the same responses whether or not the name exists', async () => {
     const answersTo = async (name: string): Promise<unknown[]> => {
       const answers: unknown[] = [];
       const attempt = async (): Promise<void> => {
@@ -86,7 +86,7 @@ describe('operators', () => {
     expect(await answersTo('__proto__')).toEqual(known);
   });
 
-  it('have at most as many passwords of an unknown name looked at', async () => {
+  it('get the same limit on password checks for an unknown name', async () => {
     const body = { name: 'nobody', password };
     const answers = await Promise.all(
       Array.from({ length: 50 }, () => node.call('admin', 'POST', '/admin/v1/login', { body })),
@@ -94,7 +94,7 @@ describe('operators', () => {
     expect(answers.filter((answer) => answer.body.code === 'LOGIN_REFUSED')).toHaveLength(FREE_FAILURES);
   });
 
-  it('wait twice as long after every further failure, and not at all after a success', async () => {
+  it('are locked out twice as long after each further failure, until a login succeeds', async () => {
     const attempt = () => code(node.call('admin', 'POST', '/admin/v1/login', { body: wrong }));
     for (let i = 0; i < FREE_FAILURES; i++) expect(await attempt()).toBe('LOGIN_REFUSED');
     clock.time += 30_000;
@@ -106,7 +106,7 @@ describe('operators', () => {
     expect(await attempt()).toBe('LOGIN_REFUSED');
   });
 
-  it('do not wait for a clock that was set back to catch up', async () => {
+  it('are not locked out for longer when the clock is set back', async () => {
     const attempt = () => code(node.call('admin', 'POST', '/admin/v1/login', { body: wrong }));
     for (let i = 0; i < FREE_FAILURES; i++) expect(await attempt()).toBe('LOGIN_REFUSED');
     expect(await attempt()).toBe('LOGIN_LOCKED');
@@ -114,7 +114,7 @@ describe('operators', () => {
     await logIn();
   });
 
-  it('are refused without a login, with an unknown, expired, idle or revoked one', async () => {
+  it('are rejected with a missing, unknown, expired, idle or revoked login', async () => {
     expect(await code(node.call('admin', 'GET', '/admin/v1/me'))).toBe('UNAUTHENTICATED');
     expect(await code(me('A'.repeat(43)))).toBe('UNAUTHENTICATED');
     expect(await code(me('not base64url!'))).toBe('UNAUTHENTICATED');
@@ -155,14 +155,14 @@ describe('operators', () => {
     expect(await code(node.call('console', 'POST', '/admin/v1/operators/eve/reset', reset))).toBe('OPERATOR_NOT_FOUND');
   });
 
-  it('may do no more than their role', async () => {
+  it('are limited to the actions of their role', async () => {
     await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'vic', role: 'viewer', password } });
     const token = await logIn('vic');
     expect(await code(node.call('admin', 'GET', '/admin/v1/operators', { token }))).toBe('FORBIDDEN');
     expect(await code(node.call('admin', 'POST', '/admin/v1/operators/ann/disable', { token }))).toBe('FORBIDDEN');
   });
 
-  it('get another role from an admin, at once, but nobody their own: OPERATOR_OWN', async () => {
+  it('get a new role from an admin at once, and cannot change their own (OPERATOR_OWN)', async () => {
     await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'vic', role: 'viewer', password } });
     const [ann, vic] = [await logIn(), await logIn('vic')];
     const give = (name: string, role: string, token: string) =>
@@ -176,13 +176,13 @@ describe('operators', () => {
     const { body } = await node.call('admin', 'GET', '/admin/v1/audit', { token: ann });
     const [last] = body.entries.slice(-1);
     expect(last).toMatchObject({ who: 'ann', action: 'operator.role', subject: 'vic case-officer' });
-    // The console may do it to everybody: it is how a node comes back to an admin.
+    // The console may change anyone's role, so a node can always regain an admin.
     const console = await node.call('console', 'POST', '/admin/v1/operators/ann/role', { body: { role: 'viewer' } });
     expect(console.status).toBe(204);
     expect((await me(ann)).body.role).toBe('viewer');
   });
 
-  it('see and end their own logins, admins everybody’s', async () => {
+  it('list and revoke their own logins, and admins those of everyone', async () => {
     await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'vic', role: 'viewer', password } });
     const [ann, vic] = [await logIn(), await logIn('vic')];
     const list = async (token: string) =>
@@ -200,7 +200,7 @@ describe('operators', () => {
     expect(await code(me(vic))).toBe('UNAUTHENTICATED');
   });
 
-  it('leave a trail that tells the console from a login', async () => {
+  it('leave audit entries that distinguish the console from a login', async () => {
     const token = await logIn();
     const { body } = await node.call('admin', 'GET', '/admin/v1/audit', { token });
     expect(body.entries).toMatchObject([
@@ -210,7 +210,7 @@ describe('operators', () => {
     expect((await node.call('admin', 'GET', '/admin/v1/audit?after=1', { token })).body.entries).toHaveLength(1);
   });
 
-  it('leave neither password nor token in log or database', async () => {
+  it('have no password or token written to the log or the database', async () => {
     const token = await logIn();
     await me(token);
     expect(node.lines.join('')).not.toContain(token);

@@ -5,7 +5,7 @@ import { LoginsRepository } from './logins.repository.js';
 import { OperatorsRepository } from './operators.repository.js';
 import { PasskeysRepository } from './passkeys.repository.js';
 
-describeOnBothEngines('repositories of operators', (databases) => {
+describeOnBothEngines('operator repositories', (databases) => {
   const open = async () => {
     const database = await databases.open();
     const operators = new OperatorsRepository(database);
@@ -20,7 +20,7 @@ describeOnBothEngines('repositories of operators', (databases) => {
   };
   const login = { operator_name: 'ada', created_at: 10, expires_at: 100, by_cookie: 1, stepped_up_until: 0 };
 
-  it('list accounts by name, and the addresses of those who may vote', async () => {
+  it('list accounts by name, and the mail addresses of operators who may vote', async () => {
     const { database, operators } = await open();
     await database.write(async (tx) => {
       await operators.setMail(tx, 'ada', 'a@example.org');
@@ -33,7 +33,7 @@ describeOnBothEngines('repositories of operators', (databases) => {
     ]);
   });
 
-  it('count a look at a password once, and lift everything at a reset', async () => {
+  it('count a password attempt once, and clear failures, lockout and disabling on reset', async () => {
     const { database, operators } = await open();
     const counted = await database.write(async (tx) => [
       await operators.countAttempt(tx, 'ada', 0, 50),
@@ -48,14 +48,14 @@ describeOnBothEngines('repositories of operators', (databases) => {
     expect(await operators.find('ada')).toMatchObject(reset);
   });
 
-  it('refuse an account whose role is none', async () => {
+  it('reject a row with an unknown role', async () => {
     const { database, operators } = await open();
     await database.write((tx) => updateRows(tx, 'operators', { role: 'king' }, { name: 'ada' }));
     await expect(operators.find('ada')).rejects.toThrow('database column role');
     await expect(operators.list()).rejects.toThrow('database column role');
   });
 
-  it('find a login only while it lives', async () => {
+  it('find a login only until it expires, idles, is revoked or its operator is disabled', async () => {
     const { database, operators } = await open();
     const logins = new LoginsRepository(database);
     const token = Uint8Array.of(1);
@@ -79,7 +79,7 @@ describeOnBothEngines('repositories of operators', (databases) => {
     expect(await logins.isLive('b', 30, 10)).toBe(false);
   });
 
-  it('count passkeys of each operator and each use of one, and take a challenge once', async () => {
+  it('count passkeys per operator, record each use once, and consume a challenge once', async () => {
     const { database } = await open();
     const passkeys = new PasskeysRepository(database);
     const key = { id: 'k', operator_name: 'ada', label: 'x', public_key: Uint8Array.of(1), counter: 3, created_at: 1 };

@@ -20,7 +20,7 @@ describe('when operators change their own password', () => {
   });
   afterEach(() => node.stop());
 
-  it('takes the new one only, ends their other logins, and records it', async () => {
+  it('accepts only the new password, revokes their other logins, and audits the change', async () => {
     const other = (await logIn(password)).body.token as string;
     expect((await change(password)).status).toBe(204);
     expect([await meOf(token), await meOf(other)]).toEqual([200, 401]);
@@ -33,7 +33,7 @@ describe('when operators change their own password', () => {
     expect(node.lines.join('')).not.toContain(chosen);
   });
 
-  it('leaves the logins of others alone', async () => {
+  it('keeps the logins of other operators', async () => {
     await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'eva', role: 'admin', password } });
     const body = { name: 'eva', password };
     const eva = (await node.call('admin', 'POST', '/admin/v1/login', { body })).body.token as string;
@@ -41,19 +41,19 @@ describe('when operators change their own password', () => {
     expect(await meOf(eva)).toBe(200);
   });
 
-  it('takes one of two changes at once', async () => {
+  it('accepts only one of two concurrent changes', async () => {
     const both = await Promise.all([change(password), change(password, `${chosen}!`)]);
     expect(both.filter(({ status }) => status === 204)).toHaveLength(1);
   });
 
-  it('throws STEP_UP_REFUSED without the one in use, and LOGIN_LOCKED once it was guessed at too often', async () => {
+  it('throws STEP_UP_REFUSED for a wrong current password, and LOGIN_LOCKED after five', async () => {
     const codes: string[] = [];
     for (let look = 0; look < 6; look++) codes.push((await change(`guess ${look}`)).body.code as string);
     expect(codes).toEqual([...Array<string>(5).fill('STEP_UP_REFUSED'), 'LOGIN_LOCKED']);
     expect(await meOf(token)).toBe(200);
   });
 
-  it('throws BODY_INVALID for one that is too short', async () => {
+  it('throws BODY_INVALID for a password that is too short', async () => {
     expect((await change(password, 'short')).body.code).toBe('BODY_INVALID');
   });
 });

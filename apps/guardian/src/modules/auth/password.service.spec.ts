@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { hash } from 'argon2';
 import { PasswordService } from './password.service.js';
 
-test('passwords are kept under Argon2id at the cost of RFC 9106, and known again however they are composed', async () => {
+test('passwords are hashed with Argon2id at RFC 9106 cost, and verify in any Unicode composition', async () => {
   const passwords = new PasswordService();
   const stored = await passwords.hash('Zoe\u0308 17');
   expect(stored).toMatch(/^\$argon2id\$v=19\$m=65536,t=3,p=4\$/);

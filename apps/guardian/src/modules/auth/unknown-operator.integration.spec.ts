@@ -12,8 +12,8 @@ const repositoryOn = (database: Database): UnknownOperatorRepository =>
   );
 const COUNT = { n: 'integer' } as const;
 
-describeOnBothEngines('when names are tried that nobody has', (databases) => {
-  it('counts each look once', async () => {
+describeOnBothEngines('when logins use unknown operator names', (databases) => {
+  it('counts each attempt once', async () => {
     const database = await databases.open();
     const unknown = repositoryOn(database);
     await database.write(async (tx) => {
@@ -27,13 +27,13 @@ describeOnBothEngines('when names are tried that nobody has', (databases) => {
     });
   });
 
-  it('remembers so many, and forgets those that were tried least', async () => {
+  it('bounds the stored names, and evicts those with the fewest failures', async () => {
     const database = await databases.open();
     const unknown = repositoryOn(database);
     await database.write(async (tx) => {
       for (let failures = 0; failures < 5; failures++)
         await unknown.countAttempt(tx, 'tried until it locked', failures, 9);
-      // Many at once: what is tested is how the last ones find room.
+      // Inserted in bulk: only the eviction by the last names is under test.
       const names = Array.from({ length: MAX_UNKNOWN - 50 }, (_unused, at) => Buffer.from(`flood ${String(at)}`));
       for (let from = 0; from < names.length; from += 500) {
         const some = names.slice(from, from + 500);
