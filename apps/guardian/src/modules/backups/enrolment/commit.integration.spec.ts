@@ -40,7 +40,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
     const statusOf = async (sealed: SealedBackup) => (await node.find(sealed))?.status;
     const accept = (text: string) => node.statements.accept({ text }, 'client');
 
-    it('commits once, however often it is asked', async () => {
+    it('commits once for concurrent and repeated requests', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       const own = await node.staging.stage(stageOf(sealed));
       const commit = commitOf(node.federation, 'ada', sealed, { own, others: node.others });
@@ -59,7 +59,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
       expect((await node.statements.accept({ text: commit }, 'peer/2')).outcome).toBe('new');
       expect(await statusOf(sealed)).toBe('committed');
     });
-    it('takes a commit that a device signs again after a crash, and accuses nobody', async () => {
+    it('accepts a commit that a device re-signs after a crash, and records no equivocation', async () => {
       const { sealed } = await stageAndCommit('ada');
       expect((await accept(commitOf(node.federation, 'ada', sealed, { others: node.others }))).outcome).toBe('new');
       expect(await node.count('equivocations')).toBe(0);
@@ -73,7 +73,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
       });
       expect(await node.count('statements')).toBe(0);
     });
-    it('throws WRONG_SIGNER for the commit of another key', async () => {
+    it('throws WRONG_SIGNER for a commit signed by another key', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       await node.staging.stage(stageOf(sealed));
       const commit = commitOf(node.federation, 'thief', sealed, { others: node.others });
@@ -81,8 +81,8 @@ describeOnBothEngines('when versions are committed', (databases) => {
       expect(await statusOf(sealed)).toBe('staged');
     });
 
-    describe('and an older version is there', () => {
-      it('keeps it until the commit, then for 7 days', async () => {
+    describe('and an older version exists', () => {
+      it('keeps the older version until 7 days after the commit', async () => {
         const first = await stageAndCommit('ada');
         const second = await sealFor(node.federation, 'ada', { backupVersion: 2 });
         const own = await node.staging.stage(stageOf(second));
@@ -102,7 +102,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
         await expect(node.staging.stage(stageOf(first.sealed))).rejects.toMatchObject({ code: 'VERSION_TAKEN' });
       });
       it.each(['open', 'approved', 'vetoed', 'released'])(
-        'keeps it longer while a claim on it is %s',
+        'keeps the older version longer while a claim on it is %s',
         async (status) => {
           const first = await stageAndCommit('ada');
           await stageAndCommit('ada', 2);
@@ -135,18 +135,18 @@ describeOnBothEngines('when versions are committed', (databases) => {
       });
     });
 
-    describe('and an owner speaks of it', () => {
+    describe('and the owner signs statements about the backup', () => {
       const backupId = backupIdOf('ada');
-      const say = (type: 'policy' | 'check-in' | 'deletion', fields: object, owner = 'ada') =>
+      const submitAsOwner = (type: 'policy' | 'check-in' | 'deletion', fields: object, owner = 'ada') =>
         accept(ownerStatement(node.federation, owner, type, { backupId, ...fields }));
       const policy = (number: number, fields: object = {}, owner = 'ada') =>
-        say(
+        submitAsOwner(
           'policy',
           { number, paths: { recovery: { approvals: 4 } }, plan: null, parcelDigests: [], ...fields },
           owner,
         );
 
-      it('takes a newer policy, shares it, and throws POLICY_STALE for one that does not rise', async () => {
+      it('accepts and shares a newer policy, and throws POLICY_STALE unless the number increases', async () => {
         const { sealed } = await stageAndCommit('ada');
         await policy(2);
         expect(await node.find(sealed)).toMatchObject({ policy_number: 2 });
@@ -154,7 +154,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
         await expect(policy(2, { issuedAt: NOW + 1 })).rejects.toMatchObject({ code: 'POLICY_STALE' });
         await expect(policy(1, { issuedAt: NOW + 1 })).rejects.toMatchObject({ code: 'POLICY_STALE' });
       });
-      it('throws POLICY_TOO_HIGH for a number that leaves hardly any above it, from a peer too', async () => {
+      it('throws POLICY_TOO_HIGH for a policy number that jumps too far, also from a peer', async () => {
         const { sealed } = await stageAndCommit('ada');
         await expect(policy(1002)).rejects.toMatchObject({ code: 'POLICY_TOO_HIGH', extras: { latestPolicy: 1 } });
         const fields = { backupId, number: 1_000_000, paths: { recovery: {} }, plan: null, parcelDigests: [] };
@@ -163,7 +163,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect(await node.find(sealed)).toMatchObject({ policy_number: 1 });
         await policy(1001);
       });
-      it('keeps an older policy that a peer brings late, without going back to it', async () => {
+      it('stores an older policy that a peer delivers late, and keeps the newer one in force', async () => {
         const { sealed } = await stageAndCommit('ada');
         await policy(3);
         const fields = { backupId, number: 2, paths: { recovery: {} }, plan: null, parcelDigests: [] };
@@ -171,45 +171,45 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect((await node.statements.accept({ text: late }, 'peer/2')).outcome).toBe('new');
         expect(await node.find(sealed)).toMatchObject({ policy_number: 3 });
       });
-      it('throws for another key, an unknown backup, other paths and the future', async () => {
+      it('rejects a wrong key, an unknown backup, changed paths and a future timestamp', async () => {
         await stageAndCommit('ada');
         await expect(policy(2, {}, 'thief')).rejects.toMatchObject({ code: 'OWNER_KEY_REPLACED' });
         await expect(policy(2, { backupId: backupIdOf('bo') })).rejects.toMatchObject({ code: 'BACKUP_NOT_FOUND' });
         await expect(policy(2, { paths: { inheritance: DEFAULT_INHERITANCE } })).rejects.toMatchObject({
           code: 'POLICY_INVALID',
         });
-        await expect(say('check-in', { nonce: NONCE, issuedAt: NOW + 61_000 })).rejects.toMatchObject({
+        await expect(submitAsOwner('check-in', { nonce: NONCE, issuedAt: NOW + 61_000 })).rejects.toMatchObject({
           code: 'CLOCK_SKEW',
         });
-        await expect(say('deletion', { nonce: NONCE, backupId: backupIdOf('bo') })).rejects.toMatchObject({
+        await expect(submitAsOwner('deletion', { nonce: NONCE, backupId: backupIdOf('bo') })).rejects.toMatchObject({
           code: 'BACKUP_NOT_FOUND',
         });
       });
-      it('takes a check-in once', async () => {
+      it('stores a repeated check-in once', async () => {
         await stageAndCommit('ada');
-        expect((await say('check-in', { nonce: NONCE })).outcome).toBe('new');
-        expect((await say('check-in', { nonce: NONCE })).outcome).toBe('known');
+        expect((await submitAsOwner('check-in', { nonce: NONCE })).outcome).toBe('new');
+        expect((await submitAsOwner('check-in', { nonce: NONCE })).outcome).toBe('known');
       });
-      it('deletes after 7 days, and nothing of another owner', async () => {
+      it('deletes the backup 7 days after a deletion, and keeps other owners’ backups', async () => {
         const ada = await stageAndCommit('ada');
         const bo = await stageAndCommit('bo');
-        await say('deletion', { nonce: NONCE });
+        await submitAsOwner('deletion', { nonce: NONCE });
         await node.retirement.sweep(NOW + 7 * DAY - 1);
         expect(await statusOf(ada.sealed)).toBe('committed');
         await node.retirement.sweep(NOW + 7 * DAY);
         expect([await statusOf(ada.sealed), await statusOf(bo.sealed)]).toEqual(['deleted', 'committed']);
         expect(await node.count('payloads')).toBe(1);
       });
-      it('deletes nothing for a deletion that was signed before the commit, and tells an owner so', async () => {
+      it('ignores a deletion signed before the commit, and throws CLOCK_SKEW to a client', async () => {
         const ada = await stageAndCommit('ada');
         const text = ownerStatement(node.federation, 'ada', 'deletion', { backupId, nonce: NONCE, issuedAt: NOW - 1 });
         await expect(accept(text)).rejects.toMatchObject({ code: 'CLOCK_SKEW' });
         expect((await node.statements.accept({ text }, 'peer/2')).outcome).toBe('new');
         expect(await node.find(ada.sealed)).toMatchObject({ status: 'committed', delete_at: null });
       });
-      it('does not delete for a key that guardians have overridden', async () => {
+      it('ignores a deletion by an owner key that guardians have overridden', async () => {
         const ada = await stageAndCommit('ada');
-        await say('deletion', { nonce: NONCE });
+        await submitAsOwner('deletion', { nonce: NONCE });
         const row = { backup_id: backupId, owner_key: textOf(keyOf('ada')), effective_at: NOW + 6 * DAY };
         await node.db.write((tx) => insertRow(tx, 'owner_key_overrides', row));
         await node.retirement.sweep(NOW + 30 * DAY);
@@ -217,7 +217,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
       });
     });
 
-    it('drops staging after 30 days, and staging without a receipt after one', async () => {
+    it('drops a staged version after 30 days, or after one day if it has no receipt', async () => {
       const kept = await sealFor(node.federation, 'ada');
       const bare = await sealFor(node.federation, 'bo');
       await node.staging.stage(stageOf(kept));

@@ -53,10 +53,10 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       return commit;
     };
     const deliveryOf = (commit: string, index = 1) => ({ ...stageOf(sealed, undefined, index), commit });
-    /** As this node brings it to the one that was absent: what the owner may store here is said with it. */
-    const broughtOf = (commit: string) => ({ ...deliveryOf(commit, absent()), quotaBytes: 4 * 65_536 });
+    /** The delivery as this node sends it to the absent guardian, with the owner's quota. */
+    const expectedDeliveryOf = (commit: string) => ({ ...deliveryOf(commit, absent()), quotaBytes: 4 * 65_536 });
 
-    it('keeps the parcels of absent guardians, once', async () => {
+    it('stores an absent guardian’s parcel once', async () => {
       const commit = await commitWithoutLast();
       await node.commits.commit({ commit, absentParcels: parcelsFor([absent()]) });
       expect(
@@ -64,7 +64,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       ).toEqual([{ guardian_index: absent(), parcel: sealed.parcels.get(absent()) }]);
       expect(await node.count('outbox')).toBe(1);
     });
-    it('throws WRONG_SUBJECT for parcels that the owner did not name, whoever comes first', async () => {
+    it('throws WRONG_SUBJECT for parcels that the commit does not name', async () => {
       const own = await node.staging.stage(stageOf(sealed));
       const commit = commitOf(node.federation, 'ada', sealed, { own, others: node.others.slice(0, -1) });
       for (const absentParcels of [
@@ -79,7 +79,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       await node.commits.commit({ commit, absentParcels: parcelsFor([absent()]) });
       expect(await node.count('absent_parcels')).toBe(1);
     });
-    it('delivers, checks the receipt, and lets go of the parcel', async () => {
+    it('delivers the parcel, verifies the receipt, and deletes the parcel', async () => {
       const commit = await commitWithoutLast();
       let seen: unknown;
       node.peers.answer = async (index, path, content) => {
@@ -91,13 +91,13 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       expect(seen).toMatchObject({ index: absent(), path: '/peer/v1/parcel' });
       const { payload, ...head } = (seen as { content: DeliveryBody }).content;
       const delivered = { ...deliveryHead.parse(head), payload: Uint8Array.from(payload) };
-      expect(delivered).toEqual(broughtOf(commit));
+      expect(delivered).toEqual(expectedDeliveryOf(commit));
       expect(await node.count('absent_parcels')).toBe(0);
       expect(await node.count('statements', "type = 'receipt' AND signer_index = ? AND shared = 1", [absent()])).toBe(
         1,
       );
     });
-    it('tells what was said since, then delivers with the policy of the enrolment', async () => {
+    it('pushes newer statements first, then delivers with the enrolment’s policy', async () => {
       const commit = await commitWithoutLast();
       await eventually(async () => (await node.count('outbox', 'attempts = 1')) === 1);
       const { backupId } = sealed.manifest.body.header;
@@ -114,14 +114,14 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       node.clock.time += 60_000;
       node.outbox.wake();
       await eventually(async () => (await node.count('outbox')) === 0);
-      expect(seen.get('/peer/v1/parcel')).toEqual(broughtOf(commit));
+      expect(seen.get('/peer/v1/parcel')).toEqual(expectedDeliveryOf(commit));
       expect(seen.get('/peer/v1/push')).toEqual({ statements: [{ text: newer }] });
       expect([...seen.keys()].slice(-2)).toEqual(['/peer/v1/push', '/peer/v1/parcel']);
     });
     it.each([
       ['VERSION_TAKEN', 409],
       ['PARCEL_UNREADABLE', 422],
-    ])('tries again while the guardian is down or cannot take it yet, and gives up at %s', async (code, status) => {
+    ])('retries a delivery after temporary failures, and gives up on %s', async (code, status) => {
       const refusals = [
         new Error('down'),
         new PeerRejectedError('BODY_TOO_SLOW', 408),
@@ -145,25 +145,25 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       await eventually(async () => (await node.count('outbox')) === 0);
       expect(await node.count('absent_parcels')).toBe(0);
     });
-    it('keeps no parcel for itself', async () => {
+    it('does not store its own parcel for delivery', async () => {
       await node.staging.stage(stageOf(sealed));
       const commit = commitOf(node.federation, 'ada', sealed, { others: node.others });
       await node.commits.commit({ commit, absentParcels: [{ index: 1, parcel: sealed.parcels.get(1)! }] });
       expect(await node.count('absent_parcels')).toBe(0);
     });
-    it('does not believe the receipt of another guardian', async () => {
+    it('keeps the parcel when the receipt is signed by another guardian', async () => {
       await commitWithoutLast();
       node.peers.answer = async () => ({ receipt: receiptOf(node.federation, sealed, node.others[0]!) });
       await eventually(async () => (await node.count('outbox', 'attempts = 1')) === 1);
       expect(await node.count('absent_parcels')).toBe(1);
     });
-    it('lets go of a parcel that another holder delivered', async () => {
+    it('deletes a parcel that another guardian has delivered', async () => {
       await commitWithoutLast();
       await node.statements.accept({ text: receiptOf(node.federation, sealed, absent()) }, 'peer/2');
       expect(await node.count('absent_parcels')).toBe(0);
     });
 
-    it('stages and commits in one step what a peer brings, without a token', async () => {
+    it('stages and commits a peer’s delivery in one step, without an invite token', async () => {
       await node.stop();
       db = await databases.open();
       node = await buildNode(db, build({ openEnrolment: false }));
@@ -179,27 +179,27 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       expect(await node.staging.stage(stageOf(sealed))).toBe(receipts[0]);
     });
     it.each([
-      ['as much as elsewhere', 1_000_000, 1_000_000],
-      ['no less than any owner', 1024, 4 * 65_536],
-    ])('lets an owner that a peer brings store %s', async (_what, quotaBytes, quota) => {
+      ['the quota that the peer reports', 1_000_000, 1_000_000],
+      ['at least the default quota', 1024, 4 * 65_536],
+    ])('sets the quota of a delivered backup’s owner to %s', async (_what, quotaBytes, quota) => {
       const commit = commitOf(node.federation, 'ada', sealed, { others: node.others });
       await node.deliveries.take({ ...deliveryOf(commit), quotaBytes }, 2);
       expect(await findRow(node.db, 'owners', {})).toMatchObject({ quota_bytes: quota });
     });
-    it('takes a version of a later owner, whose commit shows that the others know that owner', async () => {
+    it('accepts a delivered version of a later owner key, which its commit proves', async () => {
       const taken = await sealFor(node.federation, 'bo', { origin: originOf('ada'), backupVersion: 2 });
       await expect(node.staging.stage(stageOf(taken))).rejects.toMatchObject({ code: 'OWNER_NOT_SHOWN' });
       const commit = commitOf(node.federation, 'bo', taken, { others: node.others });
       await node.deliveries.take({ ...stageOf(taken), commit }, 2);
       expect(await node.find(taken)).toMatchObject({ status: 'committed', owner_key: textOf(keyOf('bo')) });
     });
-    it('commits what was staged here when a peer brings it again', async () => {
+    it('commits a staged version when a peer delivers it', async () => {
       await node.staging.stage(stageOf(sealed));
       const commit = commitOf(node.federation, 'ada', sealed, { others: node.others });
       await node.deliveries.take(deliveryOf(commit), 2);
       expect(await node.find(sealed)).toMatchObject({ status: 'committed' });
     });
-    it('takes a delivered version with the policy of its enrolment, and goes on with the newer one', async () => {
+    it('accepts a delivery with its enrolment’s policy, and keeps the newer policy in force', async () => {
       await commitWithoutLast();
       const { backupId } = sealed.manifest.body.header;
       const fields = { backupId, number: 5, paths: { recovery: { approvals: 4 } }, plan: null, parcelDigests: [] };
@@ -209,7 +209,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       await node.deliveries.take({ ...stageOf(second), commit }, 2);
       expect(await node.find(second)).toMatchObject({ status: 'committed', policy_number: 5 });
     });
-    it('throws RECEIPT_INVALID, VERSION_STALE and DISK_FULL, and stores nothing then', async () => {
+    it('rejects a delivery with WRONG_SIGNER, DISK_FULL or VERSION_STALE, and stores nothing', async () => {
       const other = await sealFor(node.federation, 'bo');
       const foreign = commitOf(node.federation, 'bo', other, { others: node.others });
       await expect(node.deliveries.take(deliveryOf(foreign), 2)).rejects.toMatchObject({ code: 'WRONG_SIGNER' });
@@ -223,7 +223,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       expect(await node.count('backups')).toBe(1);
     });
 
-    it('tells the owner of every backup before it tells of a second version', async () => {
+    it('lists one version of each of an owner’s backups before any second version', async () => {
       const { backupId } = sealed.manifest.body.header;
       await node.deliveries.take(deliveryOf(commitOf(node.federation, 'ada', sealed, { others: node.others })), 2);
       const { manifest_id: _id, backup_id: _backup, ...like } = (await findRow(node.db, 'backups', {}))!;
@@ -242,7 +242,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       expect(first.map((row) => row.backup_id)).toContain(backupId);
       expect(first.filter((row) => row.status !== 'committed')).toEqual([]);
     });
-    it('proves to the owner what it holds, once per nonce', async () => {
+    it('proves possession of its shares in a check-up, once per nonce', async () => {
       await commitWithoutLast();
       const nonce = encodeBase64url(new Uint8Array(32).fill(3));
       const request = ownerStatement(node.federation, 'ada', 'check-up-request', { guardianIndex: 1, nonce });
@@ -258,7 +258,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
       expect(isHeld(context, body.backups[0]!.paths[0]!, epochPart)).toBe(true);
       await expect(node.checkUps.respond(request)).rejects.toMatchObject({ code: 'NONCE_USED' });
     });
-    it('tells nothing to a key that owns nothing, and refuses old, early and foreign requests', async () => {
+    it('reports nothing to a key without backups, and rejects stale or misaddressed check-ups', async () => {
       await commitWithoutLast();
       const nonce = encodeBase64url(new Uint8Array(32).fill(4));
       const ask = (owner: string, fields: object = {}) =>

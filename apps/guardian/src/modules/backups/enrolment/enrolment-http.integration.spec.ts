@@ -20,24 +20,24 @@ import { buildNode, type EnrolmentNode } from './enrolment-node.fixture.js';
 
 const NONCE = encodeBase64url(new Uint8Array(32).fill(5));
 
-describeOnBothEngines('the doors of enrolment', (databases) => {
+describeOnBothEngines('the enrolment routes', (databases) => {
   const [, movedEpoch] = EPOCHS[1]!;
   let node: EnrolmentNode;
   let sealed: SealedBackup;
-  let publicDoor: string;
-  let adminDoor: string;
+  let publicUrl: string;
+  let adminUrl: string;
   beforeEach(async () => {
     node = await buildNode(await databases.open(), movedEpoch());
     sealed = await sealFor(node.federation, 'ada');
     const ports = await node.listen();
-    publicDoor = `http://127.0.0.1:${ports.public}`;
-    adminDoor = `http://127.0.0.1:${ports.admin}`;
+    publicUrl = `http://127.0.0.1:${ports.public}`;
+    adminUrl = `http://127.0.0.1:${ports.admin}`;
   });
   afterEach(() => node.stop());
 
-  const post = (path: string, body: object, door = publicDoor) => {
+  const post = (path: string, body: object, baseUrl = publicUrl) => {
     const { type, bytes } = encodeBodyWhole(body);
-    return request(door)
+    return request(baseUrl)
       .post(path)
       .type(type)
       .send(type === FRAME_TYPE ? Buffer.from(bytes) : body);
@@ -48,13 +48,13 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
     return (body as { receipt: string }).receipt;
   };
 
-  it('stage a version and answer with a receipt, on the public door only', async () => {
+  it('stage a version and return a receipt, on the public listener only', async () => {
     const receipt = await stage();
     verifyReceipt(receipt, node.federation.membership, versionOf(sealed), { index: OWN });
     expect(await post('/v1/enrolments/stage', stageOf(sealed))).toMatchObject({ status: 200, body: { receipt } });
-    expect((await post('/v1/enrolments/stage', stageOf(sealed), adminDoor)).status).toBe(404);
+    expect((await post('/v1/enrolments/stage', stageOf(sealed), adminUrl)).status).toBe(404);
   });
-  it('refuse what is malformed with 400, and what does not verify with its code', async () => {
+  it('reject a malformed body with 400, and other failures with their error codes', async () => {
     const body = stageOf(sealed);
     expect((await post('/v1/enrolments/stage', { ...body, extra: 1 })).status).toBe(400);
     expect((await post('/v1/enrolments/stage', { ...body, manifest: undefined })).status).toBe(400);
@@ -64,14 +64,14 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
     node.disk.isFull = true;
     expect(await post('/v1/enrolments/stage', body)).toMatchObject(problem(507, 'DISK_FULL'));
   });
-  it('refuse for want of an invite or of room before a payload has come or anything is verified', async () => {
-    /** Announces 16 MiB and sends none of them; the statements are not signed by who they say. */
+  it('reject a missing invite or a full disk before reading the payload or verifying', async () => {
+    /** Announces a 16 MiB payload and sends none of it. The manifest's signature is forged. */
     const announce = (change: object = {}) => {
       const { payload: _, ...head } = stageOf(sealed);
       const json = `${JSON.stringify({ ...head, manifest: forged(head.manifest), parcel: 'AAAA', ...change })}\n`;
       return new Promise<unknown>((resolve, reject) => {
         const headers = { 'content-type': FRAME_TYPE, 'content-length': Buffer.byteLength(json) + 16 * 1024 * 1024 };
-        const sent = httpRequest(`${publicDoor}/v1/enrolments/stage`, { method: 'POST', headers }, (response) => {
+        const sent = httpRequest(`${publicUrl}/v1/enrolments/stage`, { method: 'POST', headers }, (response) => {
           response.once('data', (chunk: Buffer) => {
             sent.destroy();
             resolve((JSON.parse(chunk.toString()) as { code: unknown }).code);
@@ -86,7 +86,7 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
     const closed = await buildNode(await databases.open(), movedEpoch({ openEnrolment: false }));
     try {
       const { public: port } = await closed.listen();
-      publicDoor = `http://127.0.0.1:${port}`;
+      publicUrl = `http://127.0.0.1:${port}`;
       sealed = await sealFor(closed.federation, 'ada');
       expect(await announce()).toBe('INVITE_REQUIRED');
       const { invite } = stageOf(sealed, new Uint8Array(16));
@@ -95,14 +95,14 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
       await closed.stop();
     }
   });
-  it('answer the next request on a connection where a payload was not looked at', async () => {
+  it('serve the next request on a connection after an unread payload', async () => {
     node.disk.isFull = true;
     const agent = new Agent({ keepAlive: true, maxSockets: 1 });
     const { type, bytes } = encodeBodyWhole({ ...stageOf(sealed), payload: new Uint8Array(400_000) });
     for (let at = 0; at < 3; at++) {
       const answer = await new Promise<string>((resolve, reject) => {
         const options = { method: 'POST', agent, headers: { 'content-type': type, 'content-length': bytes.length } };
-        const sent = httpRequest(`${publicDoor}/v1/enrolments/stage`, options, (response) => {
+        const sent = httpRequest(`${publicUrl}/v1/enrolments/stage`, options, (response) => {
           let text = '';
           response.on('data', (chunk: Buffer) => (text += chunk.toString())).on('end', () => resolve(text));
         });
@@ -114,17 +114,17 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
     }
     agent.destroy();
   });
-  it('take no payload inside the JSON, nor one beside another content type', async () => {
+  it('reject a payload inside the JSON, and an oversized frame head', async () => {
     const { payload, ...head } = stageOf(sealed);
     const inside = { ...head, payload: encodeBase64url(payload) };
     expect(await post('/v1/enrolments/stage', inside)).toMatchObject(problem(415, 'CONTENT_TYPE_UNSUPPORTED'));
     const framed = Buffer.from(`${JSON.stringify(inside)}\n`);
-    const sent = request(publicDoor).post('/v1/enrolments/stage').type(FRAME_TYPE).send(framed);
+    const sent = request(publicUrl).post('/v1/enrolments/stage').type(FRAME_TYPE).send(framed);
     expect(await sent).toMatchObject(problem(400, 'BODY_INVALID'));
-    const endless = request(publicDoor).post('/v1/enrolments/stage').type(FRAME_TYPE).send(Buffer.alloc(600_000, 0x20));
+    const endless = request(publicUrl).post('/v1/enrolments/stage').type(FRAME_TYPE).send(Buffer.alloc(600_000, 0x20));
     expect(await endless).toMatchObject(problem(413, 'BODY_TOO_LARGE'));
   });
-  it('commit a staged version, whoever carries the commit', async () => {
+  it('commit a staged version without authenticating the sender', async () => {
     const commit = commitOf(node.federation, 'ada', sealed, { others: node.others });
     const early = await post('/v1/enrolments/commit', { commit, absentParcels: [] });
     expect(early).toMatchObject(problem(404, 'BACKUP_NOT_FOUND'));
@@ -135,7 +135,7 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
     const answer = await post('/v1/enrolments/commit', { commit, absentParcels: [] });
     expect(answer).toMatchObject({ status: 200, body: { status: 'committed' } });
   });
-  it('answer a check-up once', async () => {
+  it('respond to a check-up once per nonce', async () => {
     await stage();
     const fields = { guardianIndex: OWN, nonce: NONCE };
     const body = { request: ownerStatement(node.federation, 'ada', 'check-up-request', fields) };
@@ -146,7 +146,7 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
     expect(statements).toEqual([sealed.manifest.text, sealed.epochPart.text, sealed.policy.text]);
     expect(await post('/v1/owner/check-up', body)).toMatchObject(problem(409, 'NONCE_USED'));
   });
-  it('take a delivery from guardians only', async () => {
+  it('accept a delivery from guardians only', async () => {
     const path = '/peer/v1/parcel';
     const commit = commitOf(node.federation, 'ada', sealed, { others: node.others });
     const { type, bytes } = encodeBodyWhole({ ...stageOf(sealed), commit });
@@ -154,10 +154,10 @@ describeOnBothEngines('the doors of enrolment', (databases) => {
       const recipientKey = encodeBase64url(guardianAt(node.federation, OWN).signing.publicKey);
       const signed = { method: 'POST', path, recipientKey, body: bytes };
       const header = signPeerHeader(signed, index, key, node.clock.now(), new Uint8Array(16));
-      return request(publicDoor).post(path).set('content-type', type).set(PEER_HEADER, header).send(Buffer.from(bytes));
+      return request(publicUrl).post(path).set('content-type', type).set(PEER_HEADER, header).send(Buffer.from(bytes));
     };
     const [peer, other] = node.others as [number, number];
-    expect((await request(publicDoor).post(path).send({})).status).toBe(401);
+    expect((await request(publicUrl).post(path).send({})).status).toBe(401);
     const thief = guardianAt(node.federation, other).signing;
     expect(await deliverAs(peer, thief)).toMatchObject(problem(401, 'PEER_UNAUTHENTICATED'));
     const answer = await deliverAs(peer);

@@ -48,8 +48,8 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
   });
   afterEach(() => node.stop());
 
-  const commitIt = () => node.commits.commit({ commit, absentParcels: [] });
-  /** What a reshare leaves on the node's disk before anything is decided. */
+  const commitBackup = () => node.commits.commit({ commit, absentParcels: [] });
+  /** Stores the keys and shares that a reshare prepares before its commit. */
   const prepare = async (): Promise<void> => {
     await node.keepKeys(next.federation);
     const { membership, config } = next.federation;
@@ -71,8 +71,8 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     await node.stop();
     node = await startEnrolmentNode(db, federation);
   };
-  /** The epoch in which the node proves what it holds, or null when it proves nothing. */
-  const provenIn = async (owner = 'ada'): Promise<number | null> => {
+  /** The epoch whose shares the node proves in a check-up, or null if it proves none. */
+  const provenEpoch = async (owner = 'ada'): Promise<number | null> => {
     const nonce = nonceOf(String(Math.random()));
     const request = ownerStatement(next.federation.former!, owner, 'check-up-request', { guardianIndex: OWN, nonce });
     const { health, statements } = await node.checkUps.respond(request);
@@ -86,20 +86,20 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     return isHeld(context, backup.paths[0]!, epochPart) ? epochPart.epoch : null;
   };
 
-  it('proves what it held until then, and what was prepared from then on', async () => {
-    await commitIt();
-    expect(await provenIn()).toBe(1);
+  it('proves the old shares in check-ups until the move, and the new ones afterwards', async () => {
+    await commitBackup();
+    expect(await provenEpoch()).toBe(1);
     await prepare();
-    expect(await provenIn()).toBe(1);
+    expect(await provenEpoch()).toBe(1);
     const kept = await listRows(db, 'epoch_parts', { manifest_id: sealed.manifest.id }, { orderBy: 'epoch' });
     expect(kept.map(({ epoch }) => epoch)).toEqual([1, 2]);
     await node.get(EpochTransitionService).enter(next.federation.membership);
-    expect(await provenIn()).toBe(2);
+    expect(await provenEpoch()).toBe(2);
     await restart();
-    expect(await provenIn()).toBe(2);
+    expect(await provenEpoch()).toBe(2);
   });
-  it('gives guardians of the epoch before copies that they can check, before and after it has moved itself', async () => {
-    await commitIt();
+  it('serves copies that guardians of the previous epoch can verify, before and after the move', async () => {
+    await commitBackup();
     const { membership, config } = node.federation;
     const copies = node.get(BackupCopyService);
     const exchange = async () => {
@@ -114,14 +114,14 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     await node.get(EpochTransitionService).enter(next.federation.membership);
     expect(await exchange()).toEqual({ given: 2, taken: [sealed.epochPart.text] });
   });
-  it('proves nothing of a version that was not prepared', async () => {
-    await commitIt();
+  it('proves no possession of a version without new shares', async () => {
+    await commitBackup();
     await node.keepKeys(next.federation);
     await node.get(EpochTransitionService).enter(next.federation.membership);
-    expect(await provenIn()).toBeNull();
+    expect(await provenEpoch()).toBeNull();
   });
-  it('goes on when the keys of the former epoch are erased, and opens nothing of it any more', async () => {
-    await commitIt();
+  it('keeps working after the old epoch’s keys are erased, and cannot decrypt its shares', async () => {
+    await commitBackup();
     const parts = node.get(BackupPartRepository);
     const old = (await parts.find(db, sealed.manifest.id, 'recovery', 1))!;
     await move();
@@ -132,16 +132,16 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     expect(open).toThrow('node has no storage key of epoch 1');
     for (const again of [async () => undefined, () => restart()]) {
       await again();
-      expect(await provenIn()).toBe(2);
+      expect(await provenEpoch()).toBe(2);
     }
     const bo = await sealFor(next.federation, 'bo');
     const own = await node.staging.stage(stageOf(bo));
     const others = node.others.slice(0, -1);
     await node.commits.commit({ commit: commitOf(next.federation, 'bo', bo, { own, others }), absentParcels: [] });
     expect(await node.find(bo)).toMatchObject({ status: 'committed' });
-    expect(await provenIn('bo')).toBe(2);
+    expect(await provenEpoch('bo')).toBe(2);
   });
-  it('does not erase the epoch in force', async () => {
+  it('refuses to erase the current epoch', async () => {
     await move();
     await expect(node.get(EpochTransitionService).eraseEpoch(2)).rejects.toThrow('epoch 2 is not over');
     expect(node.keystore.epochs).toEqual([1, 2]);
@@ -153,7 +153,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     );
     expect((await node.get(FederationService).current()).current.epoch).toBe(2);
   });
-  it('goes on from one config to the next but one, when another that was agreed was aborted', async () => {
+  it('skips the epoch of an agreed config that was aborted', async () => {
     const service = () => node.get(FederationService).current();
     const aborted = agreeConfig(node.federation, { now: NOW, seed: 'aborted' }).config;
     await db.write((tx) => node.get(ConfigRepository).insertAgreed(tx, aborted, NOW));
@@ -165,14 +165,14 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     await restart(later);
     expect(await service()).toMatchObject({ current: { epoch: 3 }, agreed: null });
   });
-  it('encrypts lookup ids anew before it erases the key that opens them', async () => {
+  it('re-encrypts lookup ids before it erases their key', async () => {
     for (const owner of ['bo', 'cy']) await node.staging.stage(stageOf(await sealFor(node.federation, owner)));
     await move();
     expect(await node.count('backups', 'lookup_epoch = 1')).toBe(3);
     await node.get(EpochTransitionService).eraseEpoch(1);
     expect(await node.count('backups', 'lookup_epoch = 2')).toBe(3);
   });
-  it('signs checkpoints with the key in force, not with one that is prepared', async () => {
+  it('signs checkpoints with the current key, not with a prepared one', async () => {
     const signerOf = async (owner: string) => {
       await node.staging.stage(stageOf(await sealFor(node.federation, owner)));
       await node.get(LogService).integrate();
@@ -190,24 +190,24 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     expect(await signerOf('di')).toBe(2);
   });
 
-  describe('and what was signed before comes after', () => {
-    it('takes a commit and receipts, each in the config of its own epoch', async () => {
+  describe('and statements of the old epoch arrive afterwards', () => {
+    it('accepts a commit and receipts, each under the config of its own epoch', async () => {
       await move();
-      await commitIt();
+      await commitBackup();
       expect(await node.find(sealed)).toMatchObject({ status: 'committed' });
       const { former } = next.federation;
       const receipt = receiptOf(former!, sealed, 2);
       expect((await node.statements.accept({ text: receipt }, 'peer/3')).outcome).toBe('new');
       expect(await node.count('statements', 'signer_index = 2 AND config_id = ?', [former!.config.id])).toBe(1);
     });
-    it('throws BACKUP_NOT_FOUND for a receipt of an epoch that it has no part of', async () => {
+    it('throws BACKUP_NOT_FOUND for a receipt of an epoch for which it has no epoch part', async () => {
       await node.keepKeys(next.federation);
       await node.get(EpochTransitionService).enter(next.federation.membership);
       const text = receiptOf(next.federation, sealed, 3);
       await expect(node.statements.accept({ text }, 'peer/3')).rejects.toMatchObject({ code: 'BACKUP_NOT_FOUND' });
     });
-    it('takes what the owner says, whatever its epoch', async () => {
-      await commitIt();
+    it('accepts owner statements of either epoch', async () => {
+      await commitBackup();
       await move();
       const { backupId } = sealed.manifest.body.header;
       for (const federation of [next.federation.former!, next.federation]) {
@@ -223,7 +223,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
       }
       expect(await node.find(sealed)).toMatchObject({ policy_number: 3 });
     });
-    it('throws EPOCH_OVER for an invite by a key of then, and for the end of one that was made before', async () => {
+    it('throws EPOCH_OVER for an invite or a revocation signed with an old epoch’s key', async () => {
       const { former } = next.federation;
       const inviteOf = (name: string) => ({
         inviteId: encodeBase64url(sha256(utf8(name)).subarray(0, 16)),
@@ -251,16 +251,16 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
       const late = await sealFor(next.federation.former!, 'bo');
       await expect(node.staging.stage(stageOf(late))).rejects.toMatchObject({ code: 'WRONG_EPOCH' });
     });
-    it('throws WRONG_EPOCH for what an owner signs in an epoch that has not begun', async () => {
-      await commitIt();
+    it('throws WRONG_EPOCH for an owner statement of a future epoch', async () => {
+      await commitBackup();
       const { backupId } = sealed.manifest.body.header;
       const text = ownerStatement(next.federation, 'ada', 'check-in', { backupId, nonce: nonceOf('a') });
       await expect(node.statements.accept({ text }, 'client')).rejects.toMatchObject({ code: 'WRONG_EPOCH' });
     });
   });
 
-  it('drops the parts of all epochs with a version', async () => {
-    await commitIt();
+  it('deletes the shares of all epochs together with a version', async () => {
+    await commitBackup();
     await move();
     const { backupId } = sealed.manifest.body.header;
     const text = ownerStatement(next.federation, 'ada', 'deletion', { backupId, nonce: nonceOf('a') });
@@ -269,16 +269,16 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     expect(await node.retirement.sweep(NOW + 7 * DAY)).toBe(1);
     for (const table of ['backup_parts', 'epoch_parts', 'payloads']) expect(await node.count(table)).toBe(0);
   });
-  it('throws FEDERATION_MOVED when it is a guardian no more', async () => {
-    await commitIt();
+  it('throws FEDERATION_MOVED once it has left the federation', async () => {
+    await commitBackup();
     const without = nextEpoch(node.federation, { leaving: [OWN], joining: 1, now: NOW });
     await node.get(EpochTransitionService).enter(without.membership);
-    await expect(provenIn()).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
+    await expect(provenEpoch()).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
     const late = stageOf(await sealFor(without, 'bo'), undefined, 2);
     await expect(node.staging.stage(late)).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
   });
-  it('keeps nothing but the key by which others know it when it has left and erases the rest', async () => {
-    await commitIt();
+  it('erases its backups and all keys but its signing key after it has left', async () => {
+    await commitBackup();
     const without = nextEpoch(node.federation, { leaving: [OWN], joining: 1, now: NOW });
     await node.get(EpochTransitionService).enter(without.membership);
     const held = () => Promise.all(['backup_parts', 'payloads', 'backups'].map((table) => node.count(table)));
@@ -295,7 +295,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
       await again();
       const service = node.get(FederationService);
       expect(service.ownPosition(await service.current())).toMatchObject({ index: OWN, epoch: 1 });
-      await expect(provenIn()).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
+      await expect(provenEpoch()).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
     }
   });
 });

@@ -32,7 +32,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
     });
     afterEach(() => node.stop());
 
-    /** The invite on a node that asks for one. */
+    /** Restarts the node with closed enrolment and one invite. */
     const inviteOnly = async (changes: object = {}) => {
       await node.stop();
       node = await buildNode(await databases.open(), build({ openEnrolment: false }));
@@ -43,7 +43,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       );
     };
 
-    it('answers with a receipt that verifies, and stores everything', async () => {
+    it('returns a receipt that verifies, and stores the whole version', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       const receipt = await node.staging.stage(stageOf(sealed));
       const verified = verifyReceipt(receipt, node.federation.membership, versionOf(sealed), { index: 1 });
@@ -58,7 +58,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer', invite_id: 'text?' } });
       expect(owner).toEqual({ used_bytes: sealed.payload.length + 177, invite_id: null });
     });
-    it('keeps nothing secret in the clear', async () => {
+    it('does not store the lookup id in plaintext', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       await node.staging.stage(stageOf(sealed));
       const row = await findRow(node.db, 'backups', {});
@@ -67,7 +67,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(Buffer.from(row!.lookup_tag).equals(lookup)).toBe(false);
       for (const bytes of [row!.lookup_sealed, part!.sealed]) expect(Buffer.from(bytes).includes(lookup)).toBe(false);
     });
-    it('gives one receipt for 50 parallel stagings of one version, and the same one later', async () => {
+    it('returns the same receipt for 50 parallel stagings of one version and a later retry', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       const receipts = await Promise.all(Array.from({ length: 50 }, () => node.staging.stage(stageOf(sealed))));
       expect(new Set(receipts).size).toBe(1);
@@ -78,7 +78,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer' } });
       expect(owner!.used_bytes).toBe(sealed.payload.length + 177);
     });
-    it('throws VERSION_TAKEN for other content under a number that was used', async () => {
+    it('throws VERSION_TAKEN for different content under a used version number', async () => {
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada')));
       const other = await sealFor(node.federation, 'ada', { issuedAt: NOW + 1 });
       await expect(node.staging.stage(stageOf(other))).rejects.toMatchObject({
@@ -96,7 +96,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       await expect(stage(2, 1002)).rejects.toMatchObject({ code: 'POLICY_TOO_HIGH', extras: { latestPolicy: 1 } });
       await stage(1001, 1001);
     });
-    it('throws VERSION_STALE below the latest version, and POLICY_STALE for a policy that does not rise', async () => {
+    it('throws VERSION_STALE for an older version, and POLICY_STALE for an old policy number', async () => {
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada', { backupVersion: 3 })));
       const lower = await sealFor(node.federation, 'ada', { backupVersion: 2 });
       await expect(node.staging.stage(stageOf(lower))).rejects.toMatchObject({
@@ -119,7 +119,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       const theirs = await sealFor(node.federation, 'thief', { origin: originOf('ada'), backupVersion: 2 });
       await expect(node.staging.stage(stageOf(theirs))).rejects.toMatchObject({ code: 'OWNER_KEY_REPLACED' });
     });
-    it('throws OWNER_NOT_SHOWN when a later owner brings a backup that is not known here, until q guardians have stored it', async () => {
+    it('throws OWNER_NOT_SHOWN for a later owner’s unknown backup without q receipts', async () => {
       const { federation, others } = node;
       const taken = await sealFor(federation, 'bo', { origin: originOf('ada'), backupVersion: 2 });
       const receipts = others.map((index) => receiptOf(federation, taken, index));
@@ -136,7 +136,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       await staged(receipts.slice(0, needed));
       expect(await node.find(taken)).toMatchObject({ status: 'staged' });
     });
-    it('throws OWNER_KEY_OVERRIDDEN once guardians have taken the rights from a key', async () => {
+    it('throws OWNER_KEY_OVERRIDDEN once an override takes effect', async () => {
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada')));
       const row = { backup_id: backupIdOf('ada'), owner_key: textOf(keyOf('ada')), effective_at: NOW + 10 };
       await node.db.write((tx) => insertRow(tx, 'owner_key_overrides', row));
@@ -147,7 +147,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       await expect(node.staging.stage(stageOf(third))).rejects.toMatchObject({ code: 'OWNER_KEY_OVERRIDDEN' });
     });
     it.each([0, 1, 40])(
-      'throws BACKUPS_TOO_MANY above 32 backups of one owner key under one identity, whether %d others are there or not',
+      'throws BACKUPS_TOO_MANY above 32 backups per owner key and identity, beside %d of other owners',
       async (others) => {
         const lookupId = parseLookupId(sha256(utf8('victim')));
         const plant = (at: number) =>
@@ -158,7 +158,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
         await expect(node.staging.stage(stageOf(await plant(32)))).rejects.toMatchObject({ code: 'BACKUPS_TOO_MANY' });
         const next = { lookupId, origin: originOf('planter', '0'), backupVersion: 2 };
         await node.staging.stage(stageOf(await sealFor(node.federation, 'planter', next)));
-        // Nor by the way round: enrolled under another identity first.
+        // The limit also applies to a backup that was first enrolled under another identity.
         const elsewhere = { origin: originOf('planter', 'elsewhere') };
         await node.staging.stage(stageOf(await sealFor(node.federation, 'planter', elsewhere)));
         const moved = await sealFor(node.federation, 'planter', { ...elsewhere, lookupId, backupVersion: 2 });
@@ -169,7 +169,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       const version = (backupVersion: number) => sealFor(node.federation, 'ada', { backupVersion });
       for (let at = 1; at <= 8; at++) await node.staging.stage(stageOf(await version(at)));
       await expect(node.staging.stage(stageOf(await version(9)))).rejects.toMatchObject({ code: 'VERSIONS_TOO_MANY' });
-      // A recovery installs another key, which has room of its own.
+      // A recovery installs another owner key, which has its own limit.
       await node.db.write((tx) => tx.execute('UPDATE backups SET owner_key = ?', [textOf(keyOf('bo'))]));
       const { origin } = (await version(8)).manifest.body.header;
       await node.staging.stage(stageOf(await sealFor(node.federation, 'bo', { origin, backupVersion: 9 })));
@@ -185,7 +185,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(await node.count('statements')).toBe(0);
     });
 
-    it('throws DISK_FULL for new work only', async () => {
+    it('throws DISK_FULL for a new version, but not for a repeated one', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       const receipt = await node.staging.stage(stageOf(sealed));
       node.disk.isFull = true;
@@ -196,7 +196,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       await node.staging.stage(stageOf(next));
     });
 
-    it('sets room on the disk aside for what it has verified, and for nothing that is only said', async () => {
+    it('reserves disk space only after it has verified the request', async () => {
       const asked = jest.spyOn(node.get(DiskCapacityService), 'assertCapacity');
       const sealed = await sealFor(node.federation, 'ada');
       await expect(node.staging.stage({ ...stageOf(sealed), parcel: 'AAAA' })).rejects.toMatchObject({ status: 422 });
@@ -205,7 +205,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(asked.mock.lastCall![0]).toBeGreaterThan(sealed.payload.length);
     });
 
-    it('throws INVITE_REQUIRED and INVITE_UNKNOWN without a good token', async () => {
+    it('throws INVITE_REQUIRED without a token, and INVITE_UNKNOWN for a wrong one', async () => {
       await inviteOnly();
       const sealed = await sealFor(node.federation, 'ada');
       await expect(node.staging.stage(stageOf(sealed))).rejects.toMatchObject({ code: 'INVITE_REQUIRED' });
@@ -223,7 +223,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       });
       expect(await node.count('owners')).toBe(0);
     });
-    it('throws SIGNATURE_INVALID for a token that another owner key has shown to a guardian', async () => {
+    it('throws SIGNATURE_INVALID for an invite proof replayed by another owner key', async () => {
       await inviteOnly();
       const { invite } = stageOf(await sealFor(node.federation, 'ada'), TOKEN);
       const thief = { ...stageOf(await sealFor(node.federation, 'thief')), invite: invite! };
@@ -232,7 +232,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(row).toEqual({ used: 0 });
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada'), TOKEN));
     });
-    it('lets one of 50 owner keys have the last use of an invite', async () => {
+    it('gives the last use of an invite to one of 50 concurrent owner keys', async () => {
       await inviteOnly();
       const sealed = await Promise.all(Array.from({ length: 50 }, (_, at) => sealFor(node.federation, `owner ${at}`)));
       const results = await Promise.allSettled(sealed.map((each) => node.staging.stage(stageOf(each, TOKEN))));
@@ -243,7 +243,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       expect(invite).toEqual({ used: 1 });
       expect(await node.count('owners')).toBe(1);
     });
-    it('lets an admitted owner key go on, without token and after the invite has ended', async () => {
+    it('lets an admitted owner key stage without a token, even after the invite has expired', async () => {
       await inviteOnly();
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada'), TOKEN));
       node.clock.time += 5000;
@@ -251,7 +251,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       await node.staging.stage(stageOf(await sealFor(node.federation, 'ada', { origin: originOf('ada', 'second') })));
       expect(await node.count('owners')).toBe(1);
     });
-    it('takes a version of an owner whose other one takes the last use of the invite meanwhile', async () => {
+    it('accepts a version while the same owner’s other request takes the invite’s last use', async () => {
       await inviteOnly();
       const [one, other] = await Promise.all(
         ['one', 'other'].map((name) => sealFor(node.federation, 'ada', { origin: originOf('ada', name) })),
@@ -267,7 +267,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       await node.staging.stage(stageOf(other!, TOKEN));
       expect(await node.count('backups')).toBe(2);
     });
-    it('throws QUOTA_EXCEEDED, however many try at once', async () => {
+    it('throws QUOTA_EXCEEDED at the quota, also for concurrent requests', async () => {
       const one = await sealFor(node.federation, 'ada');
       const bytes = one.payload.length + 177;
       await inviteOnly({ quota_bytes: 3 * bytes });
@@ -280,7 +280,7 @@ describeOnBothEngines('when versions are staged', (databases) => {
       const [owner] = await listRows(node.db, 'owners', {}, { shape: { used_bytes: 'integer' } });
       expect(owner).toEqual({ used_bytes: 3 * bytes });
     });
-    it('keeps the receipts that others sign apart from its own', async () => {
+    it('signs a receipt whose id differs from that of another guardian’s receipt', async () => {
       const sealed = await sealFor(node.federation, 'ada');
       const receipt = await node.staging.stage(stageOf(sealed));
       expect(parseEnvelopeOf(receipt, 'receipt').id).not.toBe(

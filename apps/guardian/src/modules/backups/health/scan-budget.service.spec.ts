@@ -16,7 +16,7 @@ describe('scans that peers cause', () => {
     expect(events).toEqual(['a begins', 'a ends', 'b begins', 'b ends']);
   });
 
-  it('go on for a peer after one has failed', async () => {
+  it('continue for a peer after one has failed', async () => {
     const budget = new ScanBudgetService();
     await expect(budget.run(2, () => Promise.reject(new Error('disk')))).rejects.toThrow('disk');
     expect(await budget.run(2, () => Promise.resolve('next'))).toBe('next');

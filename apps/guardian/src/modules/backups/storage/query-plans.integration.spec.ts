@@ -11,18 +11,18 @@ import { PlanKeyRepository } from '../policies/plan-key.repository.js';
 import { StoredVersionRepository } from './stored-version.repository.js';
 
 const keys = new PlanKeyRepository();
-/** Each with what it is given where a million backups are gone through. */
+/** The queries that page through all backups, with sample arguments. */
 const PAGED: readonly [string, (backups: BackupRepository, reader: Reads) => Promise<unknown>][] = [
-  ['versions with parts', (_, reader) => new StoredVersionRepository().pageIds(reader, ['committed'], 'm', 200)],
+  ['versions with shares', (_, reader) => new StoredVersionRepository().pageIds(reader, ['committed'], 'm', 200)],
   ['owners', (backups, reader) => backups.listOwners(reader, 'm', 200)],
   ['lookup ids of earlier epochs', (backups, reader) => backups.listLookupsBefore(reader, 2, 100)],
-  ['keys of plans of earlier epochs', (_, reader) => keys.listSealedBefore(reader, 2, 100)],
-  ['policies after a place', (_, reader) => keys.pagePolicies(reader, 5, 100)],
+  ['plan keys of earlier epochs', (_, reader) => keys.listSealedBefore(reader, 2, 100)],
+  ['policies after a cursor', (_, reader) => keys.pagePolicies(reader, 5, 100)],
   ['a count of committed versions', (backups, reader) => backups.countCommitted(reader, 5)],
 ];
 
 describe('when a node holds a million backups', () => {
-  it.each(PAGED)('finds %s by an index, without sorting all that there are', async (_, ask) => {
+  it.each(PAGED)('finds %s by an index, without a sort', async (_, ask) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardkeep-plans-'));
     const location = { provider: 'sqlite', path: join(folder, 'guardian.db') } as const;
     await migrate(location);
