@@ -3,7 +3,7 @@ import { startTestFederation, type NodeFederation } from '../../testing/test-fed
 
 const password = 'correct horse battery';
 
-describe('when a case is given to an operator', () => {
+describe('when a case is assigned to an operator', () => {
   let federation: NodeFederation;
   let path: string;
   beforeAll(async () => {
@@ -20,7 +20,7 @@ describe('when a case is given to an operator', () => {
   const ask = (method: string, at: string, body?: object) => federation.nodes[0]!.admin(method, at, body);
   const assign = (operator: string | null, at = path) => ask('PUT', `${at}/assignee`, { operator });
 
-  it('offers those who may decide, and shows whose it is on this node alone', async () => {
+  it('lists the operators who may vote, and shows and clears the assignee', async () => {
     expect(await ask('GET', '/officers')).toEqual({ officers: ['ann', 'bob'] });
     await assign('Ann');
     expect(await ask('GET', path)).toMatchObject({ assignedTo: 'ann' });
@@ -29,11 +29,11 @@ describe('when a case is given to an operator', () => {
     expect(await ask('GET', path)).toMatchObject({ assignedTo: null });
   });
 
-  it.each(['vic', 'cid', 'nobody'])('throws OPERATOR_NOT_FOUND for %s, who may not decide', async (name) => {
+  it.each(['vic', 'cid', 'nobody'])('throws OPERATOR_NOT_FOUND for %s, who may not vote', async (name) => {
     await expect(assign(name)).rejects.toThrow('OPERATOR_NOT_FOUND');
   });
 
-  it('throws CLAIM_NOT_FOUND for a case that is not here', async () => {
+  it('throws CLAIM_NOT_FOUND for an unknown case', async () => {
     await expect(assign('ann', `/cases/${'A'.repeat(43)}`)).rejects.toThrow('CLAIM_NOT_FOUND');
   });
 });

@@ -7,7 +7,7 @@ import { listRows } from '../../testing/tables.js';
 
 const MONTH = 30 * 86_400_000;
 
-describeOnBothEngines('when operators note something on a case', (databases) => {
+describeOnBothEngines('when operators add notes to a case', (databases) => {
   let node: RecoveryNode;
   let claimId: string;
   beforeEach(async () => {
@@ -18,7 +18,7 @@ describeOnBothEngines('when operators note something on a case', (databases) => 
 
   const textsOf = async () => (await node.cases.get(claimId)).notes.map(({ text }) => text);
 
-  it('shows it in the case and in the list, and stores no readable text', async () => {
+  it('shows notes in the case and in the list, and stores them encrypted', async () => {
     expect((await node.cases.get(claimId)).lastNote).toBeNull();
     await node.notes.add(claimId, 'has called\nfrom Zürich', OPERATOR);
     node.clock.time += 1;
@@ -39,7 +39,7 @@ describeOnBothEngines('when operators note something on a case', (databases) => 
     expect(await node.count('statements')).toBe(1);
   });
 
-  it('throws NOTES_FULL until one is removed', async () => {
+  it('throws NOTES_FULL at the limit, until a note is removed', async () => {
     const add = () => node.notes.add(claimId, 'busy', OPERATOR);
     for (let i = 0; i < CASE_NOTES.most; i++) await add();
     expect(await codeOf(add)).toBe('NOTES_FULL');
@@ -48,7 +48,7 @@ describeOnBothEngines('when operators note something on a case', (databases) => 
     expect(await codeOf(add)).toBe('ok');
   });
 
-  it('takes none once the case is closed, and forgets them a month later', async () => {
+  it('rejects notes on a closed case, and erases existing ones a month later', async () => {
     await node.notes.add(claimId, 'sounds unlike the owner', OPERATOR);
     for (const index of node.closing) await node.voteAs(index, claimId, 'reject');
     expect(await codeOf(() => node.notes.add(claimId, 'too late', OPERATOR))).toBe('CLAIM_CLOSED');
@@ -60,7 +60,7 @@ describeOnBothEngines('when operators note something on a case', (databases) => 
     expect(await textsOf()).toEqual([]);
   });
 
-  it('can be read when the keys of the epoch in which it was written are gone', async () => {
+  it('keeps a note readable after its epoch’s keys are erased', async () => {
     await node.notes.add(claimId, 'will call again', OPERATOR);
     await node.moveOn();
     await node.moves.eraseEpoch(1);

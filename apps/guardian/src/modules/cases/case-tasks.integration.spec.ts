@@ -9,7 +9,7 @@ import { CaseProgressService } from './case-progress.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { ClaimCountsRepository } from './claim-counts.repository.js';
 
-describeOnBothEngines('when work waits for a guardian', (databases) => {
+describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
   let node: RecoveryNode;
   let heirs: ReturnType<typeof heirsOn>;
   beforeEach(async () => {
@@ -72,7 +72,7 @@ describeOnBothEngines('when work waits for a guardian', (databases) => {
     expect(await seen(built)).toBe('ready');
   });
 
-  it('asks for no vote on heirs whom the owner has stopped, unless another backup remains', async () => {
+  it('asks for no vote on a vetoed inheritance claim, unless another backup remains', async () => {
     const [first, second] = [await node.enrol('ada', undefined, { heirs: ASKS }), await node.enrol('namesake')];
     const built = await heirs.claim();
     await heirs.admitAs(node.others[0]!, built);

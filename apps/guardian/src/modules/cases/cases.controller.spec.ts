@@ -2,8 +2,8 @@ import 'reflect-metadata';
 import { describe, expect, it } from '@jest/globals';
 import { CasesController } from './cases.controller.js';
 
-describe('evidence as a file', () => {
-  it('is sent as it is, with nothing in it able to act', async () => {
+describe('an evidence download', () => {
+  it('is sent unchanged, as an attachment with headers that block active content', async () => {
     const script = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>');
     const evidence = { read: async () => ({ mediaType: 'image/png', content: script }) };
     const sent: { headers: Record<string, string>; body: Buffer | undefined } = { headers: {}, body: undefined };

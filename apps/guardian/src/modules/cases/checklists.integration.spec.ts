@@ -9,7 +9,7 @@ const listener = { host: '127.0.0.1', port: 0 };
 const FILE = { name: 'One', publicUrl: 'http://127.0.0.1:1', public: listener, admin: listener };
 const SOURCE = { name: 'Service public', url: 'https://www.service-public.fr/' };
 
-describe('when operators keep lists of offices of their own', () => {
+describe('when operators add their own checklists', () => {
   let folder: string;
   let own: ChecklistsService;
   beforeEach(async () => {
@@ -23,11 +23,11 @@ describe('when operators keep lists of offices of their own', () => {
     await writeFile(join(folder, 'checklists', name), typeof content === 'string' ? content : JSON.stringify(content));
   };
 
-  it('has none without a folder', async () => {
+  it('returns none if the folder is missing', async () => {
     expect(await own.read()).toEqual({ checklists: {} });
   });
 
-  it('reads them by country, in one language or in each, and leaves other files alone', async () => {
+  it('reads them by country, with or without translations, and ignores other files', async () => {
     const french = { lines: [{ text: 'Appelez la mairie.', source: SOURCE }] };
     const both = { lines: [{ text: { en: 'Ring the town hall.', es: 'Llame al ayuntamiento.' }, source: SOURCE }] };
     await write('fr.json', `\uFEFF${JSON.stringify(french)}`);
@@ -47,7 +47,7 @@ describe('when operators keep lists of offices of their own', () => {
       'lines[0].source.url must be an https',
     ],
     ['fr.json', { lines: [{ text: { en: 'x' }, source: SOURCE }] }, 'lines[0].text must be a text, or one for each'],
-  ])('throws CHECKLIST_INVALID with the file and the fault for %s holding %j', async (...[name, content, fault]) => {
+  ])('throws CHECKLIST_INVALID and names the fault for %s containing %j', async (...[name, content, fault]) => {
     await write(name, content);
     const message = expect.stringContaining(fault);
     await expect(own.read()).rejects.toMatchObject({ code: 'CHECKLIST_INVALID', detail: message });

@@ -8,7 +8,7 @@ import { ASKS, DAY } from '../../testing/heirs.fixture.js';
 
 const UNKNOWN = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
 
-describeOnBothEngines('when guardians look at whom they have been told to be dead', (databases) => {
+describeOnBothEngines('when operators list death notices', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let backupId: string;
@@ -22,7 +22,7 @@ describeOnBothEngines('when guardians look at whom they have been told to be dea
     const shown = async () => (await node.deathViews.list()).notices;
     const checkIn = () => node.sayAs('ada', 'check-in', { backupId, nonce: encodeBase64url(systemRng.bytes(32)) });
 
-    it('looks the same whether or not the person has left anything, until an owner answers', async () => {
+    it('shows the same whether or not the person has a backup, until the owner checks in', async () => {
       expect(await shown()).toEqual([]);
       const toldAt = node.clock.now();
       for (const identity of [IDENTITY, UNKNOWN]) await node.deaths.publish({ identity, contact: '+41 44' }, OPERATOR);
@@ -47,7 +47,7 @@ describeOnBothEngines('when guardians look at whom they have been told to be dea
       );
     });
 
-    it('shows what others have heard, by their names, the newest first, and what it cannot read without a name', async () => {
+    it('lists peers’ notices newest first, and an undecryptable one without an identity', async () => {
       const [one, two] = node.others as [number, number];
       const { config } = node;
       const heard = { config, guardian: one, identity: UNKNOWN, contact: '', now: node.clock.now() };

@@ -4,7 +4,7 @@ import { describeOnBothEngines } from '../../testing/databases.js';
 import { ASKS, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
-describeOnBothEngines('when operators look at claims of heirs', (databases) => {
+describeOnBothEngines('when operators list inheritance claims', (databases) => {
   let node: RecoveryNode;
   let heirs: ReturnType<typeof heirsOn>;
   let built: BuiltClaim;
@@ -20,22 +20,22 @@ describeOnBothEngines('when operators look at claims of heirs', (databases) => {
     return { waiting, unadmitted, shown: cases.map(({ needsVote, isUnadmitted }) => ({ needsVote, isUnadmitted })) };
   };
 
-  it('needs no vote before a guardian has let them in, and then one of everybody', async () => {
+  it('needs a vote only after some guardian has admitted the claim', async () => {
     expect(await inbox()).toEqual({ waiting: 0, unadmitted: 1, shown: [{ needsVote: false, isUnadmitted: true }] });
     await heirs.admitAs(node.others[0]!, built);
     expect(await inbox()).toEqual({ waiting: 1, unadmitted: 0, shown: [{ needsVote: true, isUnadmitted: false }] });
   });
 
-  it('needs a vote at once where somebody asks for their own', async () => {
+  it('needs a vote at once for a recovery claim', async () => {
     await node.openClaim();
     expect(await inbox()).toMatchObject({ waiting: 1, unadmitted: 1 });
   });
 
-  it('says why heirs wait twice as long', async () => {
+  it('shows why the waiting period is doubled', async () => {
     const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
     await heirs.certify(built, sealed);
     const { backups } = await node.cases.get(built.claim.id);
-    // Nobody has told the owner; the backup was made a moment ago.
+    // The owner has not been notified, and the backup is new.
     expect(backups[0]?.heirs).toMatchObject({ isDoubled: true, missing: 'DELAY_NOT_OVER' });
     expect(backups[0]?.heirs?.doubledBy).toContain('owner-not-told');
   });
