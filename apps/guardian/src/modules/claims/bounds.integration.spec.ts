@@ -7,7 +7,7 @@ import { guessesOf, otherAlpha } from '../release/attempts/guesses.fixture.js';
 import { codeOf, EPOCHS } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
-describeOnBothEngines('when one guardian floods a node with what it signs', (databases) => {
+describeOnBothEngines('when one guardian floods a node with statements', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -29,20 +29,20 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
       }
       return codes;
     };
-    const taken = (codes: readonly string[]): number => codes.filter((code) => code === 'ok').length;
-    /** Comes to one less than the most that is taken. */
-    const comeClose = async (type: GuardianType, most: number, fields: object): Promise<void> => {
+    const countAccepted = (codes: readonly string[]): number => codes.filter((code) => code === 'ok').length;
+    /** Fills the store to one statement below the bound. */
+    const fillToOneBelow = async (type: GuardianType, most: number, fields: object): Promise<void> => {
       const { text } = node.signAs(flooder, type, fields);
       await node.statements.accept({ text }, `peer/${flooder}`);
       await node.fillUp(text, most - 1);
     };
 
-    it('keeps two of its votes that contradict each other as the proof, and one row of it', async () => {
+    it('keeps two conflicting votes as proof of equivocation, and rejects further ones', async () => {
       const { config } = node;
       const vote = { claimId: built.claim.id, configId: config.id, method: 'video', documents: ['passport'] };
       const approvals = await codesOf('vote', 5, () => ({ ...vote, decision: 'approve' }));
       expect(approvals).toEqual(['ok', 'ok', ...Array<string>(3).fill('STATEMENTS_CONFLICT')]);
-      // It may still change its mind, and everybody hears of it.
+      // The guardian may still retract its approval with a rejection.
       const rejections = await codesOf('vote', 3, () => ({ ...vote, decision: 'reject' }));
       expect(rejections).toEqual(['ok', 'ok', 'STATEMENTS_CONFLICT']);
       expect(await node.count('statements', "type = 'vote'")).toBe(4);
@@ -50,7 +50,7 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
       expect(await node.cases.get(built.claim.id)).toMatchObject({ approvals: 0, rejections: 1 });
     });
 
-    it('keeps two of its tickets on one number, and none on what is not here', async () => {
+    it('keeps two tickets for one attempt number, and none for an unknown claim or backup', async () => {
       const tickets = await codesOf('ticket', 4, () => attempt(1, otherAlpha()));
       expect(tickets).toEqual(['ok', 'ok', 'STATEMENTS_CONFLICT', 'STATEMENTS_CONFLICT']);
       const nothing = sealed.policy.id;
@@ -61,7 +61,7 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
       expect(await node.count('equivocations')).toBe(1);
     });
 
-    it('takes no release of what is not here', async () => {
+    it('rejects a release for an unknown claim or backup', async () => {
       const release = { claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' };
       const fields = { ...release, requestId: sealed.policy.id, certificate: [sealed.policy.id] };
       const rest = { ...fields, sealedDigest: attempt(1).alphaDigest };
@@ -96,8 +96,8 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
           sealedDigest: attempt(at + 1).alphaDigest,
         }),
       ],
-    ])('takes no more of type %s than %i on one subject', async (type, most, fields) => {
-      await comeClose(type, most, fields(0));
+    ])('limits %s statements to %i per subject', async (type, most, fields) => {
+      await fillToOneBelow(type, most, fields(0));
       const codes = await codesOf(type, 3, (at) => fields(at + 1));
       expect(codes).toEqual(['ok', 'STATEMENTS_TOO_MANY', 'STATEMENTS_TOO_MANY']);
       expect(await node.count('statements', `type = '${type}'`)).toBe(most);
@@ -106,7 +106,7 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
     it.each<[GuardianType, number]>([
       ['override', 64],
       ['release', 256],
-    ])('takes no more of type %s than %i on one backup, however many claims it makes up', async (type, most) => {
+    ])('limits %s statements to %i per backup, across claims', async (type, most) => {
       const { backupId } = sealed.manifest.body.header;
       const fields = (claimId: string) => ({
         claimId,
@@ -120,12 +120,12 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
               sealedDigest: attempt(1).alphaDigest,
             }),
       });
-      await comeClose(type, most, fields(built.claim.id));
+      await fillToOneBelow(type, most, fields(built.claim.id));
       const other = await node.openClaim();
       expect(await codesOf(type, 2, () => fields(other.claim.id))).toEqual(['ok', 'STATEMENTS_TOO_MANY']);
     });
 
-    it('counts what is offered at once', async () => {
+    it('enforces the limit on concurrent statements', async () => {
       const limits = Array.from({ length: 80 }, (_each, at) => at);
       const codes = await Promise.all(
         limits.map((at) => {
@@ -138,7 +138,7 @@ describeOnBothEngines('when one guardian floods a node with what it signs', (dat
           return codeOf(() => node.takeAs(flooder, 'unlock', fields));
         }),
       );
-      expect(taken(codes)).toBe(64);
+      expect(countAccepted(codes)).toBe(64);
       expect(new Set(codes)).toEqual(new Set(['ok', 'STATEMENTS_TOO_MANY']));
     });
   });

@@ -29,7 +29,7 @@ import { ConfigRepository } from '../membership/config.repository.js';
 const APPROVE: VoteRequest = { decision: 'approve', identity: IDENTITY, method: 'in-person', documents: ['passport'] };
 const REJECT: VoteRequest = { decision: 'reject', method: 'video', documents: [] };
 
-describeOnBothEngines('when the federation moves to its next epoch under a claim', (databases) => {
+describeOnBothEngines('when the epoch changes during a claim', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let built: BuiltClaim;
@@ -71,8 +71,8 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     method: 'in-person',
     documents: ['passport'],
   });
-  /** Has the claimant name a document that a guardian has asked for. */
-  const bringEvidence = async () => {
+  /** Submits an evidence list for one document, and admits the claim. */
+  const listEvidence = async () => {
     const piece = sealEvidence({ mediaType: 'application/pdf', bytes: new Uint8Array(2000) }, systemRng);
     const { claim, session } = built;
     const about = { config: node.config, claimId: claim.id, sessionKey: session.signing, now: node.clock.now() };
@@ -87,7 +87,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     return verifyEpochPart(newPart, manifest, membership).paths.get('recovery')!;
   };
 
-  it('has guardians approve anew after a theft', async () => {
+  it('requires new approvals after a reshare for theft', async () => {
     await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
     await node.approve(built.claim.id);
     expect(await statusOf()).toBe('approved');
@@ -99,34 +99,34 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await statusOf()).toBe('approved');
   });
 
-  it('vouches for rejections after a theft too', async () => {
+  it('still vouches for rejections after a reshare for theft', async () => {
     await node.votes.vote(built.claim.id, REJECT, OPERATOR);
     await node.moveTo({ ...moveOf(node.federation), afterTheft: true }, sealed);
     expect(await node.count('statements', "type = 'vouch'")).toBe(1);
   });
 
-  it('leaves reached what was reached: certificate, delay and rejection', async () => {
+  it('keeps a certificate and its delay, and still lets rejections close the claim', async () => {
     await node.approve(built.claim.id);
     const { approvedAt } = await node.cases.get(built.claim.id);
     await moveOn();
     expect(node.quorum).toHaveLength(4);
     expect(await node.cases.get(built.claim.id)).toMatchObject({ status: 'approved', approvedAt, approvalsNeeded: 3 });
     expect(await codeOf(() => ask(attempt(1)))).toBe('ok');
-    // Who approved then and is a guardian still may take it back; enough rejections close the claim.
+    // A staying guardian may retract its old approval; enough rejections close the claim.
     await node.voteAs(3, built.claim.id, 'reject');
     expect(await statusOf()).toBe('open');
     for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');
     expect(await statusOf()).toBe('rejected');
   });
 
-  it('leaves a claim closed that was rejected', async () => {
+  it('keeps a rejected claim closed', async () => {
     for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');
     await moveOn();
     for (const index of node.quorum) await node.voteAs(index, built.claim.id);
     expect(await statusOf()).toBe('rejected');
   });
 
-  it('counts votes of what was half reached only once their signers vouch for them', async () => {
+  it('counts old-epoch votes short of a quorum only once their signers vouch for them', async () => {
     const votes = new Map<number, string>();
     for (const index of [2, 3]) votes.set(index, (await node.voteAs(index, built.claim.id)).id);
     await moveOn();
@@ -147,7 +147,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await codeOf(() => ask(attempt(1)))).toBe('ok');
   });
 
-  it('counts overrides only beside approvals of the same epoch', async () => {
+  it('counts overrides only with approvals of the same epoch', async () => {
     const { backupId } = sealed.manifest.body.header;
     const about = { claimId: built.claim.id, backupId, ownerKey: textOf(keyOf('ada')) };
     for (const index of [3, 4, 5]) await node.takeAs(index, 'override', about);
@@ -159,7 +159,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.count('owner_key_overrides')).toBe(1);
   });
 
-  it('takes nothing new that counts by keys of an epoch that is over, and what carries counters', async () => {
+  it('rejects new old-epoch votes, overrides, unlocks and admissions, but not tickets or releases', async () => {
     await moveOn();
     const { backupId } = sealed.manifest.body.header;
     const about = { claimId: built.claim.id, backupId, ownerKey: textOf(keyOf('ada')) };
@@ -169,7 +169,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await codeOf(() => node.takeAs(3, 'unlock', unlock, former))).toBe('EPOCH_OVER');
     expect(await codeOf(() => node.takeAs(3, 'admission', { claimId: built.claim.id }, former))).toBe('EPOCH_OVER');
     expect(await node.count('statements', "type IN ('vote', 'override', 'unlock', 'admission')")).toBe(0);
-    // A quorum of then, which this node has not heard of before: the number is spent for ever.
+    // A quorum's old-epoch tickets that arrive late still use up the attempt number.
     const spent = { ...attempt(4), configId: former.config.id };
     for (const index of [2, 3, 4]) await node.takeAs(index, 'ticket', spent, former);
     await node.approve(built.claim.id);
@@ -179,7 +179,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await codeOf(() => node.takeAs(2, 'release', fields, former))).toBe('ok');
   });
 
-  it('takes no list of documents from a claimant who sealed their keys to the guardians of then', async () => {
+  it('rejects an evidence list sealed to the old epoch from a client, but not from a peer', async () => {
     const { claim, session } = built;
     const about = { config: node.config, claimId: claim.id, sessionKey: session.signing, now: node.clock.now() };
     const documents = [sealEvidence({ mediaType: 'application/pdf', bytes: new Uint8Array(2000) }, systemRng)];
@@ -191,7 +191,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await codeOf(() => node.statements.accept(carried, 'peer/3'))).toBe('ok');
   });
 
-  it('opens no claim in an epoch that is over, and keeps those that peers bring', async () => {
+  it('rejects a claim of the old epoch from a client, but not from a peer', async () => {
     const late = await node.buildClaim({ ...IDENTITY, surname: 'Late' });
     await moveOn();
     const carried = { claim: late.claim.text, parcels: [...late.parcels] };
@@ -200,7 +200,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.identityChecked(late.claim.id)).toBe('matches');
   });
 
-  it('takes a claim that nobody here can open any more for one that differs, and goes on checking others', async () => {
+  it('marks a claim’s identity as differing if its key is erased, and still checks other claims', async () => {
     const late = await node.buildClaim({ ...IDENTITY, surname: 'Late' });
     await moveOn();
     await node.moves.eraseEpoch(1);
@@ -213,7 +213,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.identityChecked(next.claim.id)).toBe('matches');
   });
 
-  it('goes on counting, and tickets the same guess again in the new config, once for 50 that ask', async () => {
+  it('keeps the guess counter, and reissues one ticket in the new config for 50 requests', async () => {
     await node.approve(built.claim.id);
     const request = node.signAsClaimant(built, 'attempt-request', attempt(2));
     const before = await node.tickets.issue(request);
@@ -231,13 +231,13 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(new Set(codes)).toEqual(new Set(['ATTEMPT_TAKEN']));
     const counter = await node.counters.read(node.db, sealed.manifest.id, 'recovery', 10);
     expect(counter).toMatchObject({ last: 2, lastAttempt: attempt(2) });
-    // A ticket of then that comes back late does not lead the counter back.
+    // An old-epoch ticket that arrives late does not revert the counter.
     await node.db.write((tx) => deleteRows(tx, 'statements', { text: before }));
     await node.statements.accept({ text: before }, 'peer/3');
     expect(await ask(attempt(2))).toBe(texts[0]);
   });
 
-  it('gives its own renewed ticket again after its database was put back', async () => {
+  it('returns the same reissued ticket after a database rollback', async () => {
     await node.approve(built.claim.id);
     const before = await ask(attempt(2));
     await moveOn();
@@ -251,7 +251,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await ask(attempt(2))).toBe(renewed);
   });
 
-  it('evaluates under its new part, for tickets of the new config alone', async () => {
+  it('evaluates with its new share, and only for tickets of the new config', async () => {
     await node.approve(built.claim.id);
     const old = ticketsOf(attempt(1));
     await moveOn();
@@ -264,7 +264,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(verifyGuardianEvaluation(text, expected).guardian).toBe(1);
   });
 
-  it('shows and releases the backup under its new parts, without the keys of then', async () => {
+  it('lists and releases the backup with its new shares after the old keys are erased', async () => {
     const claimKey = await node.claimKeyOf(sealed);
     await node.approve(built.claim.id);
     await moveOn();
@@ -283,11 +283,11 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     const expected = { ...wanted, membership: node.membership, index: 1, requestId: request.id };
     const proven = { ...expected, shardDigest: shardDigests.get(1)!, commitments: release };
     const parts = await openReleasedParts(released, proven, built.session.sealing);
-    // The certificate of then is what it was released on.
+    // The release cites the old epoch's certificate.
     expect(parts.statement.body.certificate).toHaveLength(3);
   });
 
-  it('releases nothing of an epoch that is over by the time it records the release', async () => {
+  it('throws EPOCH_OVER if the epoch ends before the release is recorded', async () => {
     const claimKey = await node.claimKeyOf(sealed);
     await node.approve(built.claim.id);
     node.meanwhile(moveOn);
@@ -300,7 +300,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.count('releases')).toBe(0);
   });
 
-  it('believes releases by t guardians of one epoch, not of two together', async () => {
+  it('counts t releases only if they are of the same epoch', async () => {
     const claimKey = await node.claimKeyOf(sealed);
     const { id } = built.claim;
     const about = { claimId: id, manifestId: sealed.manifest.id, path: 'recovery' } as const;
@@ -319,8 +319,8 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await codeOf(() => node.statements.accept({ text }, 'client'))).toBe('ok');
   });
 
-  /** Has the node move after a flow has encrypted something, and before the unit that stores it. */
-  const moveOnceEncrypted = () => {
+  /** Changes the epoch between the next encryption and the write that stores its result. */
+  const moveAfterNextEncryption = () => {
     const { db, keystore } = node;
     const encrypt = keystore.encryptAtRest.bind(keystore);
     const write = db.write.bind(db);
@@ -335,8 +335,8 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     };
   };
 
-  it('stores no identity under the key of an epoch that ended while it was looked at', async () => {
-    moveOnceEncrypted();
+  it('stores an identity under the new epoch’s key if the epoch ends during the check', async () => {
+    moveAfterNextEncryption();
     const late = await node.openClaim({ ...IDENTITY, surname: 'Late' });
     expect(node.config.epoch).toBe(2);
     expect(await node.count('claims', 'identity_epoch = 2')).toBe(1);
@@ -345,13 +345,13 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
   });
 
   it('throws EPOCH_OVER for a version that it encrypted before it moved', async () => {
-    moveOnceEncrypted();
+    moveAfterNextEncryption();
     expect(await codeOf(() => node.enrol('bo'))).toBe('EPOCH_OVER');
     expect(await node.count('backups', 'lookup_epoch > 0')).toBe(1);
   });
 
   it('throws EPOCH_OVER for a note that it encrypted before it moved', async () => {
-    moveOnceEncrypted();
+    moveAfterNextEncryption();
     const add = () => node.notes.add(built.claim.id, 'has called', OPERATOR);
     expect(await codeOf(add)).toBe('EPOCH_OVER');
     expect(await codeOf(add)).toBe('ok');
@@ -360,8 +360,8 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
 
   it('throws EPOCH_OVER for evidence that it encrypted before it moved', async () => {
     const { id } = built.claim;
-    const piece = await bringEvidence();
-    moveOnceEncrypted();
+    const piece = await listEvidence();
+    moveAfterNextEncryption();
     const add = () => node.intakeOfEvidence.add(id, piece.item.digest, heldPayload(piece.ciphertext));
     expect(await codeOf(add)).toBe('EPOCH_OVER');
     expect(await node.count('evidence', 'content IS NOT NULL')).toBe(0);
@@ -370,16 +370,16 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
   });
 
   it('throws IDENTITY_UNREADABLE for evidence whose key was sealed to a key that is gone', async () => {
-    const piece = await bringEvidence();
+    const piece = await listEvidence();
     await moveOn();
     await node.moves.eraseEpoch(1);
     const add = () => node.intakeOfEvidence.add(built.claim.id, piece.item.digest, heldPayload(piece.ciphertext));
     expect(await codeOf(add)).toBe('IDENTITY_UNREADABLE');
   });
 
-  it('shows no identity and no evidence any more once it has left and erased its keys', async () => {
+  it('shows no identity or evidence once it has left and erased its keys', async () => {
     const { id } = built.claim;
-    const piece = await bringEvidence();
+    const piece = await listEvidence();
     await node.intakeOfEvidence.add(id, piece.item.digest, heldPayload(piece.ciphertext));
     await node.moves.enter(nextEpoch(former, { leaving: [1], joining: 1 }).membership);
     expect((await node.cases.get(id)).identity).toMatchObject(IDENTITY);
@@ -391,7 +391,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await codeOf(add)).toBe('FEDERATION_MOVED');
   });
 
-  it('keeps identities readable when the keys of then are erased', async () => {
+  it('keeps identities readable after the old keys are erased', async () => {
     await moveOn();
     expect(await node.count('claims', 'identity_epoch = 1')).toBe(1);
     await node.moves.eraseEpoch(1);
@@ -403,7 +403,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.identityChecked(later.claim.id)).toBe('matches');
   });
 
-  it('keeps a limit that guardians of then agreed on', async () => {
+  it('keeps a guess limit that the old epoch’s quorum raised', async () => {
     const fields = { manifestId: sealed.manifest.id, path: 'recovery', limit: 15 };
     for (const index of [2, 3, 4]) await node.takeAs(index, 'unlock', fields);
     await moveOn();
@@ -415,7 +415,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.counters.read(node.db, sealed.manifest.id, 'recovery', 10)).toMatchObject({ limit: 20 });
   });
 
-  it('vouches for its own approval, so that a claim keeps it, and gives the same vote when asked again', async () => {
+  it('vouches for its own approval, which keeps counting, and signs no second vote', async () => {
     const own = await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
     await moveOn();
     expect(await node.cases.get(built.claim.id)).toMatchObject({ ownDecision: 'approve', approvals: 1 });
@@ -426,7 +426,7 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await statusOf()).toBe('approved');
   });
 
-  it('vouches for its rejection, not for the approval that this took back', async () => {
+  it('vouches for its rejection, not for the approval that the rejection replaced', async () => {
     await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
     await node.votes.vote(built.claim.id, REJECT, OPERATOR);
     await moveOn();
@@ -436,19 +436,19 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await statusOf()).toBe('open');
   });
 
-  it('vouches for nothing on a claim that is final', async () => {
+  it('does not vouch for votes on a closed claim', async () => {
     await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
     for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');
     await moveOn();
     expect(await node.count('statements', "type = 'vouch'")).toBe(0);
   });
 
-  it('vouches only once it acts; until then its own vote of then does not count, and it may vote again', async () => {
+  it('vouches only once it is ready; until then its old vote does not count and it may vote again', async () => {
     const before = await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
     node.gate.isOpen = false;
     await moveOn();
     expect((await node.cases.get(built.claim.id)).ownDecision).toBeNull();
-    // What the move has set off must find the gate closed.
+    // The vouching that the move triggered must run while the gate is still closed.
     await sleep(10);
     node.gate.isOpen = true;
     const after = await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
@@ -460,13 +460,13 @@ describeOnBothEngines('when the federation moves to its next epoch under a claim
     expect(await node.count('equivocations')).toBe(0);
   });
 
-  it('goes on with what was said in an epoch that guardians went back from', async () => {
+  it('keeps serving claims after the federation reverts to the previous epoch', async () => {
     await node.approve(built.claim.id);
     await moveOn();
     const { id: undone } = node.config;
     const later = await node.openClaim();
     await node.voteAs(3, later.claim.id);
-    await bringEvidence();
+    await listEvidence();
     expect(await codeOf(() => ask(attempt(1)))).toBe('ok');
     await node.db.write(async (tx) => {
       await node.get(ConfigRepository).markAgreed(tx, undone);

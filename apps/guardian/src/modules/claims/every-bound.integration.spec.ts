@@ -22,10 +22,10 @@ const MONTH = 30 * DAY;
 const FLOODER = 2;
 const random = (length = 32): never => encodeBase64url(systemRng.bytes(length)) as never;
 
-/** Makes the statement of that number, signed at the node's time. */
-type Say = (at: number) => string;
+/** Signs the statement with that sequence number, at the node's time. */
+type SignNth = (at: number) => string;
 
-describeOnBothEngines('when somebody says as much as a node takes of one type', (databases) => {
+describeOnBothEngines('when a signer reaches the bound of a statement type', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let built: BuiltClaim;
@@ -37,20 +37,20 @@ describeOnBothEngines('when somebody says as much as a node takes of one type', 
   afterEach(() => node.stop());
 
   const accept = (text: string): Promise<string> => codeOf(() => node.statements.accept({ text }, 'peer/2'));
-  /** Comes to the last that is taken; gives its code, and that of the one after it. */
-  const reach = async (say: Say, most: number): Promise<readonly string[]> => {
-    const first = say(0);
+  /** Returns the result codes of the last statement within the bound and the first beyond it. */
+  const codesAtBound = async (signNth: SignNth, most: number): Promise<readonly string[]> => {
+    const first = signNth(0);
     expect(await accept(first)).toBe('ok');
     await node.fillUp(first, most - 1);
     const codes: string[] = [];
     for (const at of [1, 2]) {
       node.clock.time += 1;
-      codes.push(await accept(say(at)));
+      codes.push(await accept(signNth(at)));
     }
     return codes;
   };
   const as =
-    (type: GuardianType, fields: (at: number) => object): Say =>
+    (type: GuardianType, fields: (at: number) => object): SignNth =>
     (at) =>
       node.signAs(FLOODER, type, fields(at)).text;
 
@@ -62,19 +62,19 @@ describeOnBothEngines('when somebody says as much as a node takes of one type', 
     const expiresAt = node.clock.now() + 2 * MONTH;
     return { inviteId, tokenKey: random(), uses: 1, expiresAt, quotaBytes: 1024 * 1024 };
   };
-  const announce: Say = () => {
+  const announce: SignNth = () => {
     const { signing } = guardianAt(node.federation, FLOODER);
     return announceUrls(signing, ['http://127.0.0.1:2'], node.clock.now()).text;
   };
-  /** To a node that answers none, since those that were acknowledged are not counted. */
-  const claimInstance = (): Say => {
+  /** Closes the gate so that the node acknowledges none: acknowledged claims are not counted. */
+  const claimInstance = (): SignNth => {
     node.gate.isOpen = false;
     return as('instance-claim', (at) => ({ next: at + 2, nextKey: random() }));
   };
   const about = () => ({ claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' as const });
   const keys = async () => ({ session: built.session.signing, claimKey: await node.claimKeyOf(sealed) });
 
-  it.each<[type: string, most: number, begin: () => Say | Promise<Say>]>([
+  it.each<[type: string, most: number, begin: () => SignNth | Promise<SignNth>]>([
     ['winding-down', 2, () => as('winding-down', () => ({ configId: node.config.id }))],
     [
       'federation-terms',
@@ -129,17 +129,17 @@ describeOnBothEngines('when somebody says as much as a node takes of one type', 
         };
       },
     ],
-  ])('takes no more of type %s than %i', async (_type, most, begin) => {
-    // The last one speaks of something else where two on one thing are all that is kept: it is counted before it is read.
-    expect(await reach(await begin(), most)).toEqual(['ok', 'STATEMENTS_TOO_MANY']);
+  ])('limits %s statements to %i', async (_type, most, begin) => {
+    // The last statement has another subject if only two are kept per subject: the bound is checked first.
+    expect(await codesAtBound(await begin(), most)).toEqual(['ok', 'STATEMENTS_TOO_MANY']);
   });
 
-  it('takes no more than 2 receipts for a version', async () => {
-    const say = as('receipt', () => ({ ...versionOf(sealed), policyId: sealed.policy.id }));
-    expect(await reach(say, 2)).toEqual(['ok', 'STATEMENTS_CONFLICT']);
+  it('limits receipts to 2 per version', async () => {
+    const signNth = as('receipt', () => ({ ...versionOf(sealed), policyId: sealed.policy.id }));
+    expect(await codesAtBound(signNth, 2)).toEqual(['ok', 'STATEMENTS_CONFLICT']);
   });
 
-  it.each<[type: string, most: number, within: number, begin: () => Promise<Say>]>([
+  it.each<[type: string, most: number, within: number, begin: () => Promise<SignNth>]>([
     ['invite', 1000, MONTH, async () => as('invite', () => invite())],
     [
       'invite-revocation',
@@ -151,7 +151,7 @@ describeOnBothEngines('when somebody says as much as a node takes of one type', 
         return as('invite-revocation', () => ({ inviteId: known.inviteId }));
       },
     ],
-    // Of claims that are not here: they would have no place without it.
+    // Admissions of unknown claims are stored too, because such a claim may need one to be accepted.
     ['admission', 1000, MONTH, async () => as('admission', () => ({ claimId: random() }))],
     ['url-announcement', 16, HOUR, async () => announce],
     ['instance-claim', 16, DAY, async () => claimInstance()],
@@ -169,25 +169,25 @@ describeOnBothEngines('when somebody says as much as a node takes of one type', 
         return as('instance-acknowledgement', (at) => fields[at < 2 ? 0 : 1]!);
       },
     ],
-  ])('takes no more of type %s than %i within %i ms, and then again', async (_type, most, within, begin) => {
-    const say = await begin();
-    expect(await reach(say, most)).toEqual(['ok', 'STATEMENTS_TOO_FAST']);
+  ])('limits %s statements to %i within %i ms, and accepts more afterwards', async (_type, most, within, begin) => {
+    const signNth = await begin();
+    expect(await codesAtBound(signNth, most)).toEqual(['ok', 'STATEMENTS_TOO_FAST']);
     node.clock.time += within;
-    expect(await accept(say(3))).toBe('ok');
+    expect(await accept(signNth(3))).toBe('ok');
   });
 
-  it('does not count claims to be a new instance that somebody has acknowledged', async () => {
-    const say = claimInstance();
+  it('does not count acknowledged instance claims against the bound', async () => {
+    const signNth = claimInstance();
     const fields = { next: 2, nextKey: random() };
     const { id: claimId, text } = node.signAs(FLOODER, 'instance-claim', fields);
     expect(await accept(text)).toBe('ok');
     await node.fillUp(text, 16);
-    expect(await accept(say(1))).toBe('STATEMENTS_TOO_FAST');
+    expect(await accept(signNth(1))).toBe('STATEMENTS_TOO_FAST');
     await node.takeAs(3, 'instance-acknowledgement', { ...fields, claimId, guardianIndex: FLOODER });
-    expect(await accept(say(1))).toBe('ok');
+    expect(await accept(signNth(1))).toBe('ok');
   });
 
-  it('takes no more than 1,000 announcements of urls in all', async () => {
+  it('limits URL announcements to 1,000 in total', async () => {
     const first = announce(0);
     expect(await accept(first)).toBe('ok');
     await node.fillUp(first, 999);

@@ -8,7 +8,7 @@ import { OWN } from '../../testing/node-under-test.js';
 import { eventually } from '../../testing/test-federation.js';
 import { RelayController } from '../replication/relay/relay.controller.js';
 
-/** It has the keys of then until they are erased, and no right to use them. */
+/** A departed guardian holds the old keys until they are erased, but must not use them. */
 describeOnBothEngines('when a guardian has left', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
@@ -24,7 +24,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     return next;
   };
 
-  it('opens neither papers that it has not looked at yet nor the contact of an owner', async () => {
+  it('decrypts neither an unchecked claim’s identity nor an owner’s contact', async () => {
     await node.approve(built.claim.id);
     await node.identityCheck.onApplicationShutdown();
     const late = await node.buildClaim({ ...IDENTITY, surname: 'Late' });
@@ -38,7 +38,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     expect(await contacts()).toEqual([null]);
   });
 
-  it('compares nobody’s papers with a claim any more', async () => {
+  it('stops checking the identities of claims', async () => {
     const { claim, parcels } = await claimOf(await leave(), IDENTITY, node.clock.now());
     await node.statements.accept({ text: claim.text, parcels: [...parcels] }, 'peer/2');
     const begun = jest.spyOn(node.federationService, 'find');
@@ -48,7 +48,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     expect(await node.standing.getClaim(claim.id)).toMatchObject({ identity_status: 'pending' });
   });
 
-  it('throws FEDERATION_MOVED to a claimant who asks how a claim stands', async () => {
+  it('throws FEDERATION_MOVED for a claim query', async () => {
     await leave();
     const query = node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: built.claim.id });
     expect(await codeOf(() => node.queries.query(query))).toBe('FEDERATION_MOVED');
@@ -78,7 +78,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     });
   });
 
-  it('shows a claimant nothing of a backup whose part of this epoch has not come', async () => {
+  it('hides from a claimant a backup that has no epoch part for the current epoch', async () => {
     await node.moveOn();
     await node.approve(built.claim.id);
     const { id: claimId } = built.claim;

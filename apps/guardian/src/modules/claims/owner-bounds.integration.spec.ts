@@ -8,7 +8,7 @@ import { findRow } from '../../testing/tables.js';
 
 const WEEK = 7 * 86_400_000;
 
-describeOnBothEngines('when an owner floods a node with what it signs', (databases) => {
+describeOnBothEngines('when an owner floods a node with statements', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let sealed: SealedBackup;
@@ -31,8 +31,8 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
         }),
       );
 
-    it('takes 16 policies of one backup in 7 days, and 256 in all', async () => {
-      // The one that came with the backup is among them.
+    it('limits policies per backup to 16 in 7 days, and 256 in total', async () => {
+      // The enrolment's policy counts as the first.
       for (let number = 2; number <= 16; number++) expect(await policy(number)).toBe('ok');
       expect(await policy(17)).toBe('STATEMENTS_TOO_FAST');
       node.clock.time += WEEK + 1;
@@ -43,7 +43,7 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       expect(await node.count('statements', "type = 'policy'")).toBe(256);
     });
 
-    it('keeps what came too fast from a peer, and takes it when there is room', async () => {
+    it('parks a peer’s policy that exceeds the rate limit, and accepts it later', async () => {
       for (let number = 2; number <= 16; number++) expect(await policy(number)).toBe('ok');
       const fields = { backupId, number: 17, paths: { recovery: { delaySeconds: 99 } }, plan: null, parcelDigests: [] };
       const text = node.signAsOwner('ada', 'policy', fields);
@@ -54,15 +54,15 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       expect(await node.count('parked_statements')).toBe(0);
     });
 
-    it('keeps what a peer brings while the quota is full or its clock is ahead, and takes it afterwards', async () => {
+    it('parks a peer’s statements that exceed the quota or are future-dated, and accepts them later', async () => {
       const setQuota = (to: string) => node.db.write((tx) => tx.execute(`UPDATE owners SET quota_bytes = ${to}`));
-      const bring = (text: string) => node.intake.take({ text }, node.others[0]!);
+      const sendFromPeer = (text: string) => node.intake.take({ text }, node.others[0]!);
       const fields = { backupId, number: 2, paths: { recovery: { delaySeconds: 99 } }, plan: null, parcelDigests: [] };
       await setQuota('used_bytes');
-      expect(await bring(node.signAsOwner('ada', 'policy', fields))).toMatchObject({ code: 'PARKED' });
+      expect(await sendFromPeer(node.signAsOwner('ada', 'policy', fields))).toMatchObject({ code: 'PARKED' });
       await setQuota('used_bytes + 10000');
       const early = { backupId, nonce: built.claim.id, issuedAt: node.clock.time + 120_000 };
-      expect(await bring(node.signAsOwner('ada', 'check-in', early))).toMatchObject({ code: 'PARKED' });
+      expect(await sendFromPeer(node.signAsOwner('ada', 'check-in', early))).toMatchObject({ code: 'PARKED' });
       node.clock.time += 60_000;
       await node.parked.retryFor({ backup_id: backupId });
       expect(await node.count('statements', "type = 'check-in' OR (type = 'policy' AND shared = 1)")).toBe(2);
@@ -78,7 +78,7 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       expect(await node.count('statements', "type = 'policy'")).toBe(2);
     });
 
-    it('hears no veto on a backup that is not under the claim', async () => {
+    it('rejects a veto for a backup that the claim does not cover', async () => {
       const other = (await node.enrol('mallory', undefined, { lookup: 'somebody else' })).manifest.body.header;
       const veto = (claimId: string) => {
         node.clock.time += 1;
@@ -86,7 +86,7 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       };
       expect(await veto(built.claim.id)).toBe('BACKUP_NOT_CLAIMED');
       expect(await node.count('statements', "type = 'veto'")).toBe(0);
-      // Whose claim it is may not be known yet.
+      // While the identity check is pending, the node cannot tell which backups the claim covers.
       await node.identityCheck.onApplicationShutdown();
       const { claim, parcels } = await node.buildClaim();
       await node.claims.open({ claim: claim.text, parcels: [...parcels] });
@@ -98,7 +98,7 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       expect(await codeOf(() => node.sayAs('ada', 'veto', { claimId: claim.id, backupId }))).toBe('ok');
     });
 
-    it('keeps no more than 4 vetoes of one owner on a backup under a claim, and hears them on another', async () => {
+    it('limits an owner’s vetoes to 4 per backup and claim', async () => {
       const veto = (on: BackupId) => {
         node.clock.time += 1;
         return codeOf(() => node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId: on }));
@@ -110,27 +110,27 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       expect(await veto(manifest.body.header.backupId)).toBe('ok');
     });
 
-    it('takes one check-in a minute and 64 in a month, and 16 deletions', async () => {
-      const say = (type: 'check-in' | 'deletion') =>
+    it('limits check-ins to one a minute and 64 a month, and deletions to 16', async () => {
+      const submitAsOwner = (type: 'check-in' | 'deletion') =>
         codeOf(() => node.sayAs('ada', type, { backupId, nonce: built.claim.id }));
       for (let at = 0; at < 64; at++) {
-        expect(await say('check-in')).toBe('ok');
+        expect(await submitAsOwner('check-in')).toBe('ok');
         node.clock.time += 59_999;
-        expect(await say('check-in')).toBe('STATEMENTS_TOO_FAST');
+        expect(await submitAsOwner('check-in')).toBe('STATEMENTS_TOO_FAST');
         node.clock.time += 2;
       }
-      expect(await say('check-in')).toBe('STATEMENTS_TOO_FAST');
+      expect(await submitAsOwner('check-in')).toBe('STATEMENTS_TOO_FAST');
       node.clock.time += 30 * 86_400_000;
-      expect(await say('check-in')).toBe('ok');
+      expect(await submitAsOwner('check-in')).toBe('ok');
       const deletions: string[] = [];
       for (let at = 0; at < 17; at++) {
         node.clock.time += 1;
-        deletions.push(await say('deletion'));
+        deletions.push(await submitAsOwner('deletion'));
       }
       expect(deletions.slice(15)).toEqual(['ok', 'STATEMENTS_TOO_MANY']);
     });
 
-    it('charges check-ins to the quota of the owner, and refuses none for it', async () => {
+    it('charges check-ins to the owner’s quota, but accepts them when it is full', async () => {
       await node.db.write((tx) => tx.execute('UPDATE owners SET quota_bytes = used_bytes'));
       const used = async () => (await findRow(node.db, 'owners', { owner_key: textOf(keyOf('ada')) }))!.used_bytes;
       const before = await used();
@@ -138,7 +138,7 @@ describeOnBothEngines('when an owner floods a node with what it signs', (databas
       expect(await used()).toBeGreaterThan(before);
     });
 
-    it('reads the policies of one person for that person’s backup only', async () => {
+    it('applies an owner’s policy only to that owner’s backup', async () => {
       await node.enrol('mallory', { delaySeconds: 3600 * 86_400 });
       await node.approve(built.claim.id);
       const { backups } = await node.standing.get(node.db, built.claim.id);

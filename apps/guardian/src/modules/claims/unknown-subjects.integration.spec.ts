@@ -5,7 +5,7 @@ import { codeOf, IDENTITY, keyOf, OPERATOR, sealFor, textOf } from '../../testin
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 
-describeOnBothEngines('when somebody speaks of what a node does not know', (databases) => {
+describeOnBothEngines('when a statement refers to something unknown', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let built: BuiltClaim;
@@ -14,10 +14,10 @@ describeOnBothEngines('when somebody speaks of what a node does not know', (data
   });
   afterEach(() => node.stop());
 
-  /** An id of something else: nothing that is asked for here has it. */
+  /** A well-formed id that matches no claim or document. */
   const unknown = () => node.config.id;
 
-  it('throws BACKUP_NOT_FOUND for a veto, an override and a release request on a backup that is not here', async () => {
+  it('throws BACKUP_NOT_FOUND for a veto, an override or a release request on an unknown backup', async () => {
     const { id: claimId } = built.claim;
     const { manifest } = await sealFor(node.federation, 'bo', undefined, {});
     const about = { claimId, backupId: manifest.body.header.backupId };
@@ -39,13 +39,13 @@ describeOnBothEngines('when somebody speaks of what a node does not know', (data
     expect(await node.count('statements', "type = 'override'")).toBe(0);
   });
 
-  it('throws CLAIM_NOT_FOUND for a vouch and for documents on a claim that is not here', async () => {
+  it('throws CLAIM_NOT_FOUND for a vouch or evidence on an unknown claim', async () => {
     const { id: voteId } = await node.voteAs(2, built.claim.id);
     expect(await codeOf(() => node.takeAs(2, 'vouch', { claimId: unknown(), voteId }))).toBe('CLAIM_NOT_FOUND');
     expect(await codeOf(() => node.evidence.open(unknown(), unknown()))).toBe('CLAIM_NOT_FOUND');
   });
 
-  it('gives more guesses only at backups that are claimed, and on the path of the claim', async () => {
+  it('unlocks only claimed backups, and only on the claim’s path', async () => {
     await node.approve(built.claim.id);
     const other = await node.enrol('bo', undefined, { lookup: 'somebody else' });
     const unlock = (manifestId: string, path: 'recovery' | 'inheritance') =>
@@ -56,18 +56,18 @@ describeOnBothEngines('when somebody speaks of what a node does not know', (data
     expect(await unlock(sealed.manifest.id, 'recovery')).toBe('ok');
   });
 
-  it('throws WRONG_EPOCH for a query of an epoch that has not begun', async () => {
+  it('throws WRONG_EPOCH for a query of a future epoch', async () => {
     const { id: claimId } = built.claim;
     const text = node.signAsClaimant(built, 'claim-query', { claimId, nonce: claimId, epoch: node.config.epoch + 1 });
     expect(await codeOf(() => node.queries.query(text))).toBe('WRONG_EPOCH');
   });
 
-  it('throws CLAIM_INVALID for a claim that a peer brings without the parcel of every guardian', async () => {
+  it('throws CLAIM_INVALID for a peer’s claim that lacks a guardian’s parcel', async () => {
     const { claim, parcels } = await node.buildClaim({ ...IDENTITY, surname: 'Other' });
-    const bring = (some: typeof parcels) =>
+    const sendFromPeer = (some: typeof parcels) =>
       codeOf(() => node.statements.accept({ text: claim.text, parcels: [...some] }, 'peer/2'));
-    expect(await bring(parcels.slice(1))).toBe('CLAIM_INVALID');
+    expect(await sendFromPeer(parcels.slice(1))).toBe('CLAIM_INVALID');
     expect(await node.count('claims')).toBe(1);
-    expect(await bring(parcels)).toBe('ok');
+    expect(await sendFromPeer(parcels)).toBe('ok');
   });
 });

@@ -19,7 +19,7 @@ const MONTH = 30 * 86_400_000;
 const BYTES = new Uint8Array(2000).fill(7);
 const seal = (bytes = BYTES): SealedEvidence => sealEvidence({ mediaType: 'application/pdf', bytes }, systemRng);
 
-describeOnBothEngines('when claimants bring evidence', (databases) => {
+describeOnBothEngines('when claimants upload evidence', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -39,14 +39,14 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
         documents,
         now: node.clock.now(),
       });
-    const name = async (...documents: SealedEvidence[]) => {
+    const submitList = async (...documents: SealedEvidence[]) => {
       const { evidence, parcels } = await listOf(documents);
       return codeOf(() => node.intakeOfEvidence.name({ evidence: evidence.text, parcels: [...parcels] }));
     };
     const add = (digest = piece.item.digest, content = piece.ciphertext) =>
       codeOf(() => node.intakeOfEvidence.add(built.claim.id, digest, heldPayload(content)));
     const admitAs = (index: number, claimId = built.claim.id) => node.takeAs(index, 'admission', { claimId });
-    /** As if so many bytes of a claim were here. */
+    /** Inserts an evidence row that counts as `size` bytes. */
     const store = (claimId: string, size: number) =>
       node.db.write((tx) =>
         insertRow(tx, 'evidence', {
@@ -58,10 +58,10 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
         }),
       );
 
-    it('stores not one byte before a guardian has admitted the claim, and shows it to operators then', async () => {
+    it('stores files only after a guardian has admitted the claim, then shows them to operators', async () => {
       const { id } = built.claim;
       expect(await add()).toBe('EVIDENCE_NOT_FOUND');
-      expect(await name(piece)).toBe('ok');
+      expect(await submitList(piece)).toBe('ok');
       expect(await add()).toBe('ADMISSION_NEEDED');
       expect(await node.count('evidence', 'content IS NOT NULL')).toBe(0);
       expect(await node.cases.get(id)).toMatchObject({
@@ -86,15 +86,15 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await add()).toBe('CLAIM_CLOSED');
     });
 
-    it('takes an approval, a code, or an operator who asks for documents as an admission', async () => {
-      await name(piece);
+    it('counts an approval, an admission code or an operator’s request as an admission', async () => {
+      await submitList(piece);
       await node.voteAs(node.others[0]!, built.claim.id, 'reject');
       expect(await add()).toBe('ADMISSION_NEEDED');
       await node.voteAs(node.others[1]!, built.claim.id);
       expect(await add()).toBe('ok');
 
       built = await node.openClaim({ ...IDENTITY, surname: 'Byhand' });
-      await name(piece);
+      await submitList(piece);
       await node.admissions.admit(built.claim.id, OPERATOR);
       node.clock.time += 1;
       await node.admissions.admit(built.claim.id, OPERATOR);
@@ -105,14 +105,14 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       const { code } = await node.admission.createCode(OPERATOR);
       await node.claims.open({ claim: coded.claim.text, parcels: [...coded.parcels], admissionCode: code });
       built = coded;
-      await name(piece);
+      await submitList(piece);
       expect(await add()).toBe('ok');
     });
 
-    it('admits a claim that came without the code before, and none that is closed', async () => {
+    it('admits an open claim that is resent with a code, and never a closed claim', async () => {
       const { code } = await node.admission.createCode(OPERATOR);
       const { claim, parcels } = built;
-      await name(piece);
+      await submitList(piece);
       const openAgain = (admissionCode: string) =>
         node.claims.open({ claim: claim.text, parcels: [...parcels], admissionCode });
       await openAgain('guessed');
@@ -125,19 +125,23 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await codeOf(() => node.admissions.admit(piece.item.digest as never, OPERATOR))).toBe('CLAIM_NOT_FOUND');
     });
 
-    it('lets a stranger name evidence twice, and ten files in all', async () => {
+    it('allows two evidence lists before admission, and ten files in total', async () => {
       const pieces = Array.from({ length: LIMITS.evidenceFiles }, () => seal());
       const [first, second, ...rest] = pieces as [SealedEvidence, SealedEvidence, ...SealedEvidence[]];
-      expect([await name(first), await name(second), await name(...rest)]).toEqual(['ok', 'ok', 'ADMISSION_NEEDED']);
+      expect([await submitList(first), await submitList(second), await submitList(...rest)]).toEqual([
+        'ok',
+        'ok',
+        'ADMISSION_NEEDED',
+      ]);
       await admitAs(node.others[0]!);
-      expect(await name(...rest)).toBe('ok');
-      expect(await name(seal())).toBe('EVIDENCE_TOO_MUCH');
+      expect(await submitList(...rest)).toBe('ok');
+      expect(await submitList(seal())).toBe('EVIDENCE_TOO_MUCH');
     });
 
-    it('takes what a peer brings before the admission once that has come', async () => {
+    it('parks a peer’s evidence list until the claim is admitted', async () => {
       const pieces = [seal(), seal(), piece];
-      await name(pieces[0]!);
-      await name(pieces[1]!);
+      await submitList(pieces[0]!);
+      await submitList(pieces[1]!);
       const { evidence, parcels } = await listOf([piece]);
       const carried = { text: evidence.text, parcels: [...parcels] };
       const peer = node.others[0]!;
@@ -152,10 +156,10 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await add()).toBe('ok');
     });
 
-    it('receives no file that it has no room for, and needs none for one that is here', async () => {
+    it('does not read a file before admission, and needs no quota for a stored file', async () => {
       const read = jest.fn(() => Promise.resolve(piece.ciphertext));
       const send = () => codeOf(() => node.intakeOfEvidence.add(built.claim.id, piece.item.digest, { read }));
-      await name(piece);
+      await submitList(piece);
       expect(await send()).toBe('ADMISSION_NEEDED');
       expect(read).not.toHaveBeenCalled();
       await node.admissions.admit(built.claim.id, OPERATOR);
@@ -165,15 +169,15 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await send()).toBe('ok');
     });
 
-    it('throws EVIDENCE_DIGEST_MISMATCH for a file that is larger than it was said to be', async () => {
-      await name({ ...piece, item: { ...piece.item, size: 1 } });
+    it('throws EVIDENCE_DIGEST_MISMATCH for a file larger than its declared size', async () => {
+      await submitList({ ...piece, item: { ...piece.item, size: 1 } });
       await admitAs(node.others[0]!);
       expect(await add()).toBe('EVIDENCE_DIGEST_MISMATCH');
     });
 
-    it('refuses a file whose key it was not given', async () => {
+    it('throws IDENTITY_UNREADABLE for a file whose key is not in its parcel', async () => {
       const [own, other] = [await listOf([piece]), await listOf([seal()])];
-      // Sealed to the right guardian, and the keys of other documents.
+      // The parcels are sealed to the right guardian, but hold the keys of other documents.
       const crossed = { ...own.evidence.body, parcelDigests: other.evidence.body.parcelDigests };
       const text = node.signAsClaimant(built, 'evidence', crossed);
       await node.intakeOfEvidence.name({ evidence: text, parcels: [...other.parcels] });
@@ -181,8 +185,8 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await add()).toBe('IDENTITY_UNREADABLE');
     });
 
-    it('keeps half of its room for whom it has admitted itself', async () => {
-      await name(piece);
+    it('reserves half of the evidence quota for claims that it admitted itself', async () => {
+      await submitList(piece);
       const crowd = await node.openClaim({ ...IDENTITY, surname: 'Crowd' });
       await admitAs(node.others[0]!);
       await store(crowd.claim.id, 1024 * MIB);
@@ -191,8 +195,8 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await add()).toBe('ok');
     });
 
-    it('keeps no more than it has room for, and forgets what it needs no longer', async () => {
-      await name(piece);
+    it('throws EVIDENCE_FULL at the quota, and erases files 90 days after a claim closes', async () => {
+      await submitList(piece);
       const other = await node.openClaim({ ...IDENTITY, surname: 'Other' });
       await node.admissions.admit(built.claim.id, OPERATOR);
       await store(other.claim.id, 1024 * MIB);
@@ -207,9 +211,9 @@ describeOnBothEngines('when claimants bring evidence', (databases) => {
       expect(await node.count('evidence', 'content IS NOT NULL')).toBe(0);
     });
 
-    it('opens it still when the federation has moved and the old keys are gone', async () => {
+    it('still decrypts evidence after an epoch change and the erasure of the old keys', async () => {
       const { epoch } = node.config;
-      await name(piece);
+      await submitList(piece);
       await admitAs(node.others[0]!);
       await add();
       await node.moveOn();

@@ -7,8 +7,8 @@ import { eventually } from '../../../testing/test-federation.js';
 import { codeOf, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 
-/** Otherwise a moment without memory would shut a claimant out for good. */
-describeOnBothEngines('when a node itself fails at what a claimant sealed to it', (databases) => {
+/** Otherwise a transient out-of-memory error would lock a claimant out permanently. */
+describeOnBothEngines('when a node fails internally on a claimant’s sealed data', (databases) => {
   let node: RecoveryNode;
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
@@ -22,7 +22,7 @@ describeOnBothEngines('when a node itself fails at what a claimant sealed to it'
   it.each([
     ['opening', () => jest.spyOn(node.keystore, 'sealingKeyPair').mockImplementationOnce(fail)],
     ['comparing', () => jest.spyOn(node.identities, 'compare').mockImplementationOnce(fail)],
-  ] as const)('looks at a claim again after %s its identity', async (_, failOnce) => {
+  ] as const)('checks a claim again after a failure in %s its identity', async (_, failOnce) => {
     const failing = failOnce();
     const { claim, parcels } = await node.buildClaim();
     await node.claims.open({ claim: claim.text, parcels: [...parcels] });
@@ -35,7 +35,7 @@ describeOnBothEngines('when a node itself fails at what a claimant sealed to it'
     await revived.onApplicationShutdown();
   });
 
-  it('does not say of a file that its key was not sealed to this guardian', async () => {
+  it('does not report the failure as an unreadable evidence key', async () => {
     const { claim, session } = await node.openClaim();
     const piece = sealEvidence({ mediaType: 'application/pdf', bytes: new Uint8Array(2000) }, systemRng);
     const about = { config: node.config, claimId: claim.id, sessionKey: session.signing, now: node.clock.now() };

@@ -6,7 +6,7 @@ import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { findRow, insertRow, updateRows } from '../../../testing/tables.js';
 import { eventually } from '../../../testing/test-federation.js';
 
-describeOnBothEngines('when somebody fills a node with claims', (databases) => {
+describeOnBothEngines('when a node is flooded with claims', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -16,7 +16,7 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
     });
     afterEach(() => node.stop());
 
-    /** As many live claims of an origin, like the one that is open. */
+    /** `fill` inserts live copies of the open claim under the given origin. */
     let filled = 0;
     const fill = async (many: number, origin: string, identityStatus = 'matches') => {
       await node.db.write(async (tx) => {
@@ -39,28 +39,28 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       });
     };
     const bodyOf = ({ claim, parcels }: BuiltClaim) => ({ claim: claim.text, parcels: [...parcels] });
-    const another = (surname: string) => node.buildClaim({ ...IDENTITY, surname });
-    const bring = async (peer: number, surname: string, how: { relayed?: true } = {}) => {
-      const { claim, parcels } = await another(surname);
+    const claimFor = (surname: string) => node.buildClaim({ ...IDENTITY, surname });
+    const sendFromPeer = async (peer: number, surname: string, how: { relayed?: true } = {}) => {
+      const { claim, parcels } = await claimFor(surname);
       return node.intake.take({ text: claim.text, parcels: [...parcels], ...how }, peer);
     };
     const open = async (surname: string, admissionCode?: string, address?: string) => {
-      const body = bodyOf(await another(surname));
+      const body = bodyOf(await claimFor(surname));
       return codeOf(() => node.claims.open(admissionCode === undefined ? body : { ...body, admissionCode }, address));
     };
 
-    it('keeps the room of strangers, of codes and of each peer apart', async () => {
+    it('keeps separate quotas for anonymous clients, admission codes and each peer', async () => {
       await fill(999, 'client');
       expect(await open('Second')).toBe('CLAIMS_FULL');
       const { code } = await node.admission.createCode(OPERATOR);
       expect(await open('Third', code)).toBe('ok');
       const [one = 0, two = 0] = node.others;
       await fill(1000, `peer/${String(one)}`);
-      expect(await bring(one, 'Fourth')).toMatchObject({ code: 'PARKED' });
-      expect(await bring(two, 'Fourth')).toMatchObject({ accepted: true });
+      expect(await sendFromPeer(one, 'Fourth')).toMatchObject({ code: 'PARKED' });
+      expect(await sendFromPeer(two, 'Fourth')).toMatchObject({ accepted: true });
     });
 
-    it('counts a minute by the time that passes, whatever its clock does', async () => {
+    it('measures the per-minute limit in monotonic time, not by the wall clock', async () => {
       const passed = jest.spyOn(performance, 'now');
       try {
         passed.mockReturnValue(1_000_000);
@@ -74,19 +74,19 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       }
     });
 
-    it('keeps what a peer relays apart from what reached it first', async () => {
+    it('keeps separate quotas for a peer’s relayed and direct claims', async () => {
       const [one = 0, two = 0] = node.others;
       await fill(1000, `relay/${String(one)}`);
-      expect(await bring(one, 'Second', { relayed: true })).toMatchObject({ code: 'PARKED' });
-      expect(await bring(one, 'Third')).toMatchObject({ accepted: true });
-      // Whom it was brought to first says it too, and is heard.
-      expect(await bring(two, 'Second')).toMatchObject({ accepted: true });
+      expect(await sendFromPeer(one, 'Second', { relayed: true })).toMatchObject({ code: 'PARKED' });
+      expect(await sendFromPeer(one, 'Third')).toMatchObject({ accepted: true });
+      // The same claim is accepted from the peer that received it directly.
+      expect(await sendFromPeer(two, 'Second')).toMatchObject({ accepted: true });
     });
 
     const unreadable = (origin: string) =>
       node.count('claims', `status = 'open' AND identity_status = 'differs' AND origin = '${origin}'`);
 
-    it('closes what it cannot open, the oldest first, for what strangers bring next', async () => {
+    it('expires the oldest undecryptable claim to make room for a new anonymous one', async () => {
       await fill(250, 'client', 'differs');
       await fill(998, 'client');
       const oldest = `${built.claim.id}/${String(filled - 998 - 250)}`;
@@ -96,45 +96,45 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       expect(await open('Third')).toBe('CLAIMS_FULL');
     });
 
-    it('lets a peer bring no more than 250 an hour that it cannot open', async () => {
+    it('limits each peer to 250 undecryptable claims an hour', async () => {
       const [one = 0, two = 0] = node.others;
       const origin = `peer/${String(one)}`;
       await fill(249, origin, 'differs');
-      expect(await bring(one, 'Second')).toMatchObject({ accepted: true });
+      expect(await sendFromPeer(one, 'Second')).toMatchObject({ accepted: true });
       await fill(1, origin, 'differs');
-      expect(await bring(one, 'Third')).toMatchObject({ code: 'PARKED' });
-      expect(await bring(two, 'Third')).toMatchObject({ accepted: true });
+      expect(await sendFromPeer(one, 'Third')).toMatchObject({ code: 'PARKED' });
+      expect(await sendFromPeer(two, 'Third')).toMatchObject({ accepted: true });
       node.clock.time += 3_600_000;
-      expect(await bring(one, 'Fourth')).toMatchObject({ accepted: true });
+      expect(await sendFromPeer(one, 'Fourth')).toMatchObject({ accepted: true });
       expect(await unreadable(origin)).toBe(249);
     });
 
-    it('counts no practice of its own operators', async () => {
+    it('exempts its own operators’ practice claims from the quota', async () => {
       await fill(1000, 'self');
-      const { claim, parcels } = await another('Practice');
+      const { claim, parcels } = await claimFor('Practice');
       expect(await codeOf(() => node.statements.publish(claim, [...parcels]))).toBe('ok');
     });
 
-    it('has a place for what another guardian has admitted, also when it hears of that later', async () => {
+    it('has a separate quota for claims that a peer admitted, even if the admission comes later', async () => {
       const [one = 0, two = 0] = node.others;
       await fill(1000, `peer/${String(one)}`);
       await fill(999, 'client');
-      const { claim } = await another('Second');
-      expect(await bring(one, 'Second')).toMatchObject({ code: 'PARKED' });
+      const { claim } = await claimFor('Second');
+      expect(await sendFromPeer(one, 'Second')).toMatchObject({ code: 'PARKED' });
       expect(await open('Second')).toBe('CLAIMS_FULL');
       await node.takeAs(one, 'admission', { claimId: claim.id });
       await eventually(async () => (await node.claimRows.find(node.db, claim.id)) !== null);
       expect(await node.standing.getClaim(claim.id)).toMatchObject({ origin: `admitted/${String(one)}` });
 
       await fill(999, `admitted/${String(one)}`);
-      const { claim: third } = await another('Third');
+      const { claim: third } = await claimFor('Third');
       await node.takeAs(one, 'admission', { claimId: third.id });
       expect(await open('Third')).toBe('CLAIMS_FULL');
       await node.takeAs(two, 'admission', { claimId: third.id });
       expect(await open('Third')).toBe('ok');
     });
 
-    it('gives each network a share, however many addresses somebody has there', async () => {
+    it('limits claims per network, however many addresses it uses', async () => {
       const admitted = async (addressOf: (at: number) => string): Promise<number> => {
         const seen: string[] = [];
         for (let at = 0; at < 45; at++) seen.push(await codeOf(() => node.admission.admit(undefined, addressOf(at))));
@@ -144,7 +144,7 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       expect(await codeOf(() => node.admission.admit(undefined, '2001:db8:2:0::/64'))).toBe('ok');
     });
 
-    it('gives each address a share of the room of strangers, and asks no address of a code', async () => {
+    it('limits anonymous claims per address, and exempts those with an admission code', async () => {
       const seen: string[] = [];
       for (let at = 0; at < 21; at++) seen.push(await codeOf(() => node.admission.admit(undefined, '203.0.113.9')));
       expect(seen.filter((code) => code !== 'ok')).toEqual(['RATE_LIMITED']);
@@ -154,10 +154,10 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       expect(await open('Third', undefined, '203.0.113.10')).toBe('ok');
     });
 
-    it('takes no claim of a peer for younger than its own clock says', async () => {
+    it('dates a peer’s future-dated claim by its own clock', async () => {
       const now = node.clock.time;
       node.clock.time += 400 * 86_400_000;
-      const { claim, parcels } = await another('Later');
+      const { claim, parcels } = await claimFor('Later');
       node.clock.time = now;
       const [one = 0] = node.others;
       expect(await node.intake.take({ text: claim.text, parcels: [...parcels] }, one)).toMatchObject({
@@ -167,7 +167,7 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       expect([openedAt, expiresAt]).toEqual([now, now + 30 * 86_400_000]);
     });
 
-    it('looks in turn at what each of them brings, however old it says it is', async () => {
+    it('checks pending identities round-robin by origin, regardless of claim age', async () => {
       await node.identityCheck.onApplicationShutdown();
       const [one = 0] = node.others;
       await fill(3, `peer/${String(one)}`, 'pending');
@@ -186,9 +186,9 @@ describeOnBothEngines('when somebody fills a node with claims', (databases) => {
       expect(served).toEqual(['client', flooder, 'client', flooder, flooder]);
     });
 
-    it('looks for room before it verifies anything', async () => {
+    it('checks the quota before it verifies a claim', async () => {
       await fill(999, 'client');
-      const body = bodyOf(await another('Second'));
+      const body = bodyOf(await claimFor('Second'));
       expect(await codeOf(() => node.claims.open({ ...body, parcels: [] }))).toBe('CLAIMS_FULL');
       const [one = 0] = node.others;
       await fill(1000, `peer/${String(one)}`);

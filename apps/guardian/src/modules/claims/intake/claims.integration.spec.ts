@@ -17,14 +17,14 @@ describeOnBothEngines('when claims are opened', (databases) => {
     const bodyOf = (built: BuiltClaim) => ({ claim: built.claim.text, parcels: [...built.parcels] });
     const statusOf = async (claimId: string) => (await node.standing.getClaim(claimId)).status;
 
-    it('answers the same whether or not there is a backup, and again to the same claim', async () => {
+    it('accepts a claim without a matching backup, and stores a repeated claim once', async () => {
       const built = await node.buildClaim();
       expect(await node.claims.open(bodyOf(built))).toBe(built.claim.id);
       expect(await node.claims.open(bodyOf(built))).toBe(built.claim.id);
       expect(await node.count('claims')).toBe(1);
     });
 
-    it('finds out in the background whether the sealed identity gives the digest', async () => {
+    it('checks in the background that the sealed identity matches the digest', async () => {
       const built = await node.openClaim();
       expect(await node.identityChecked(built.claim.id)).toBe('matches');
       const liar = await node.buildClaim({ ...IDENTITY, surname: 'Lowe' });
@@ -34,7 +34,7 @@ describeOnBothEngines('when claims are opened', (databases) => {
       expect(await node.count('claims', "identity_status = 'matches' AND identity_sealed IS NOT NULL")).toBe(2);
     });
 
-    it('goes on with what waited when the node stopped', async () => {
+    it('resumes pending identity checks after a restart', async () => {
       const built = await node.buildClaim();
       await node.identityCheck.onApplicationShutdown();
       await node.claims.open(bodyOf(built));
@@ -45,7 +45,7 @@ describeOnBothEngines('when claims are opened', (databases) => {
       await revived.onApplicationShutdown();
     });
 
-    it('refuses a clock that is off, parcels of others and a crowd', async () => {
+    it('rejects clock skew, missing parcels, a bad signature and claims over the rate limit', async () => {
       const built = await node.buildClaim();
       node.clock.time += 61_000;
       expect(await codeOf(() => node.claims.open(bodyOf(built)))).toBe('CLOCK_SKEW');
@@ -63,21 +63,21 @@ describeOnBothEngines('when claims are opened', (databases) => {
       const spoilt = { ...bodyOf(built), claim: altered, admissionCode: code };
       expect(await codeOf(() => node.claims.open(spoilt))).toBe('SIGNATURE_INVALID');
       expect(await codeOf(() => node.claims.open({ ...bodyOf(built), admissionCode: code }))).toBe('ok');
-      // Whose answer got lost may ask again; nobody else gets in with the same code.
+      // A retry of the same claim succeeds; another claim cannot reuse the code.
       expect(await codeOf(() => node.claims.open({ ...bodyOf(built), admissionCode: code }))).toBe('ok');
       const someoneElse = await node.buildClaim({ ...IDENTITY, surname: 'Else' });
       const other = { ...bodyOf(someoneElse), admissionCode: code };
       expect(await codeOf(() => node.claims.open(other))).toBe('CLAIMS_FULL');
     });
 
-    it('lets one of 50 in with one code', async () => {
+    it('admits one of 50 concurrent claims with the same admission code', async () => {
       const { code } = await node.admission.createCode(OPERATOR);
       for (let at = 0; at < 60; at++) await node.admission.admit(undefined);
       const codes = await Promise.all(Array.from({ length: 50 }, () => codeOf(() => node.admission.admit(code))));
       expect(codes.filter((each) => each === 'ok')).toHaveLength(1);
     });
 
-    it('closes what has expired', async () => {
+    it('expires a claim after 30 days', async () => {
       const { claim } = await node.openClaim();
       node.clock.time += MONTH;
       await node.sweeper.sweep();

@@ -15,7 +15,7 @@ describeOnBothEngines('when the disk of a node is full', (databases) => {
   });
   afterEach(() => node.stop());
 
-  it('throws DISK_FULL for claims, for lists of documents and for files, and takes them once there is room', async () => {
+  it('throws DISK_FULL for claims, evidence lists and files, and accepts them once there is space', async () => {
     const { claim, session } = built;
     const other = await node.buildClaim({ ...IDENTITY, surname: 'Other' });
     const piece = sealEvidence({ mediaType: 'application/pdf', bytes: new Uint8Array(2000) }, systemRng);
@@ -24,10 +24,10 @@ describeOnBothEngines('when the disk of a node is full', (databases) => {
     const open = () => node.claims.open({ claim: other.claim.text, parcels: [...other.parcels] });
     const name = () => node.intakeOfEvidence.name({ evidence: evidence.text, parcels: [...parcels] });
     const add = () => node.intakeOfEvidence.add(claim.id, piece.item.digest, heldPayload(piece.ciphertext));
-    // Whoever asks again, since the answer got lost, needs no room.
+    // A retry of a stored claim needs no disk space.
     node.disk.isFull = true;
     expect(await codeOf(() => node.claims.open({ claim: claim.text, parcels: [...built.parcels] }))).toBe('ok');
-    // Documents are welcome until the claim is over, so also once it is approved.
+    // Evidence is accepted until the claim ends, so also after its approval.
     await node.approve(claim.id);
     for (const act of [open, name, add]) {
       node.disk.isFull = true;

@@ -7,7 +7,7 @@ import { codeOf, IDENTITY } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { requireReleasable } from '../../release/release-decision.js';
 
-describeOnBothEngines('when guardians practise', (databases) => {
+describeOnBothEngines('when a claim is for practice', (databases) => {
   let node: RecoveryNode;
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
@@ -20,7 +20,7 @@ describeOnBothEngines('when guardians practise', (databases) => {
     return buildClaim(input, systemRng);
   };
 
-  it('throws CLAIM_IS_PRACTICE before anything is released, though the identity has a backup and all approve', async () => {
+  it('throws CLAIM_IS_PRACTICE on release, even with a matching backup and a certificate', async () => {
     const sealed = await node.enrol();
     const { claim, parcels } = await build();
     await node.statements.accept({ text: claim.text, parcels: [...parcels] }, 'peer/2');
@@ -36,12 +36,12 @@ describeOnBothEngines('when guardians practise', (databases) => {
     const standing = await node.standing.get(node.db, claim.id);
     const release = () => requireReleasable(standing, sealed.manifest.id, node.clock.now());
     expect(await codeOf(release)).toBe('CLAIM_IS_PRACTICE');
-    // Nor is it seen among the claims on that identity.
+    // The practice claim is not listed among earlier claims on that identity.
     const real = await node.openClaim();
     expect((await node.cases.get(real.claim.id)).earlierClaims).toEqual([]);
   });
 
-  it('throws PRACTICE_REFUSED when somebody else brings such a claim', async () => {
+  it('throws PRACTICE_REFUSED for a practice claim from a client', async () => {
     const { claim, parcels } = await build();
     const open = () => node.claims.open({ claim: claim.text, parcels: [...parcels] });
     expect(await codeOf(open)).toBe('PRACTICE_REFUSED');
@@ -56,7 +56,7 @@ describe('when an admin opens a practice claim', () => {
   });
   afterAll(() => federation.stop());
 
-  it('is seen and voted on by all guardians, and walks through the approval', async () => {
+  it('reaches all guardians, and is approved by a quorum of their votes', async () => {
     const [first, second, third] = federation.nodes;
     const identity = { surname: 'Practice', givenNames: 'Paula', dateOfBirth: '1990-01-01' };
     const { claimId, words } = await first!.admin('POST', '/practice', { identity });

@@ -25,7 +25,7 @@ describeOnBothEngines('when a claimant withdraws a claim', (databases) => {
     const take = (text: string, origin: 'client' | 'peer/2' = 'client') =>
       codeOf(() => node.statements.accept({ text }, origin));
 
-    it('closes it for good, tells the claimant so, and counts no guess', async () => {
+    it('closes the claim permanently, reports it as withdrawn, and counts no guess', async () => {
       await node.approve(built.claim.id);
       expect(await take(withdrawal())).toBe('ok');
       expect(await codeOf(() => ask(attempt(1)))).toBe('CLAIM_WITHDRAWN');
@@ -47,20 +47,20 @@ describeOnBothEngines('when a claimant withdraws a claim', (databases) => {
       expect(await lastCounted()).toBe(0);
     });
 
-    it('takes it from nobody but the session key of the claim', async () => {
+    it('accepts a withdrawal only from the claim’s session key', async () => {
       const stranger = await node.openClaim({ ...IDENTITY, surname: 'Stranger' });
       expect(await take(withdrawal(stranger))).toBe('WRONG_SIGNER');
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('open');
       expect(await take(withdrawal(built, node.config.id as never))).toBe('CLAIM_NOT_FOUND');
     });
 
-    it('leaves a claim as it ended', async () => {
+    it('keeps the status of an already rejected claim', async () => {
       for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');
       expect(await take(withdrawal())).toBe('ok');
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('rejected');
     });
 
-    it('keeps its place until it would have expired, so that nobody opens more claims by withdrawing them', async () => {
+    it('counts the claim against the quota until it would have expired', async () => {
       const share = async () => (await node.claimRows.shareOf(node.db, 'client', node.clock.time)).others;
       const before = await share();
       expect(await take(withdrawal())).toBe('ok');

@@ -7,7 +7,7 @@ import { ASKS, DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
 
-describeOnBothEngines('when what guardians know of people is no longer needed', (databases) => {
+describeOnBothEngines('when personal data is no longer needed', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -25,8 +25,8 @@ describeOnBothEngines('when what guardians know of people is no longer needed', 
       const text = node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id });
       return node.statements.accept({ text }, 'client');
     };
-    const carried = (type: string) => node.count('statements', `type = '${type}' AND attachments IS NOT NULL`);
-    /** Whether the leaves still give the root that this node has signed last. */
+    const countWithParcels = (type: string) => node.count('statements', `type = '${type}' AND attachments IS NOT NULL`);
+    /** Checks that the log's leaves still hash to the root of the latest checkpoint. */
     const verifyLog = async () => {
       const [last] = await listRows(node.db, 'checkpoints', {}, { orderBy: 'size desc', limit: 1 });
       const leaves = await node.statementRows.listLeavesBetween(node.db, 0, last!.size);
@@ -40,19 +40,19 @@ describeOnBothEngines('when what guardians know of people is no longer needed', 
       await node.identityChecked(built.claim.id);
       await node.statements.accept(heirs.signJoin(built).carried, 'client');
       await withdraw(built);
-      const known = async () => [
-        await carried('claim'),
-        await carried('join'),
+      const storedCounts = async () => [
+        await countWithParcels('claim'),
+        await countWithParcels('join'),
         await node.count('claims', 'identity_sealed IS NOT NULL'),
         await node.count('claim_names'),
         // The admission and the end, for the owner and for the claimant.
         await node.count('notices'),
       ];
       await later(90 * DAY);
-      expect(await known()).toEqual([1, 1, 1, 1, 4]);
+      expect(await storedCounts()).toEqual([1, 1, 1, 1, 4]);
       await later(1);
-      expect(await known()).toEqual([0, 0, 0, 0, 0]);
-      // A guardian who was away says something of it: nobody is told anew.
+      expect(await storedCounts()).toEqual([0, 0, 0, 0, 0]);
+      // A late vote triggers no new notification.
       await heirs.approveAs(node.others[0]!, built);
       expect(await node.count('notices')).toBe(0);
       const shown = await node.cases.get(built.claim.id);
@@ -60,29 +60,29 @@ describeOnBothEngines('when what guardians know of people is no longer needed', 
       await verifyLog();
     });
 
-    it('keeps them for a year after a release, and as long as another backup can be had', async () => {
+    it('keeps a claim’s personal data for a year after a release, and until the claim expires', async () => {
       const built = await heirs.claim();
       const release = { status: 'released', approvedAt: 1, expiresAt: node.clock.time + 400 * DAY } as const;
       await node.db.write((tx) => node.claimRows.move(tx, built.claim.id, 'open', release, node.clock.time));
       await later(365 * DAY + 1);
-      expect(await carried('claim')).toBe(1);
+      expect(await countWithParcels('claim')).toBe(1);
       await later(35 * DAY);
-      expect(await carried('claim')).toBe(0);
+      expect(await countWithParcels('claim')).toBe(0);
     });
 
-    it('keeps who it was as long as the same heir goes on', async () => {
+    it('keeps a claim’s identity while a claim that continues it is open', async () => {
       const first = await heirs.claim();
       const second = await heirs.claim(HEIR, { continues: first.claim.id });
       await heirs.admitAs(node.others[0]!, second);
       await withdraw(first);
       await later(100 * DAY);
-      expect(await carried('claim')).toBe(2);
+      expect(await countWithParcels('claim')).toBe(2);
       await withdraw(second);
       await later(1);
-      expect(await carried('claim')).toBe(1);
+      expect(await countWithParcels('claim')).toBe(1);
     });
 
-    it('goes on where it was when the node dies in between', async () => {
+    it('resumes an erasure that a crash interrupted', async () => {
       for (let opened = 0; opened < 60; opened += 1) await heirs.openAny();
       await later(14 * DAY + 1);
       const drop = node.statementRows.dropAttachments.bind(node.statementRows);
@@ -92,13 +92,13 @@ describeOnBothEngines('when what guardians know of people is no longer needed', 
         return dropped > 55 ? Promise.reject(new Error('killed')) : drop(...about);
       });
       await expect(later(90 * DAY + 1)).rejects.toThrow('killed');
-      expect([await carried('claim'), await node.count('claims', 'erased_at IS NULL')]).toEqual([10, 10]);
+      expect([await countWithParcels('claim'), await node.count('claims', 'erased_at IS NULL')]).toEqual([10, 10]);
       dying.mockRestore();
       await later(1);
-      expect([await carried('claim'), await node.count('claims', 'erased_at IS NULL')]).toEqual([0, 0]);
+      expect([await countWithParcels('claim'), await node.count('claims', 'erased_at IS NULL')]).toEqual([0, 0]);
     });
 
-    it('erases a plan 90 days after another took its place, unless heirs whom a quorum approves still wait', async () => {
+    it('erases a replaced plan after 90 days, unless a certified inheritance claim is waiting', async () => {
       const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
       const { backupId } = sealed.manifest.body.header;
       const again = { backupId, number: 2, paths: sealed.policy.body.paths, plan: null, parcelDigests: [] };
@@ -106,32 +106,32 @@ describeOnBothEngines('when what guardians know of people is no longer needed', 
       const built = await heirs.claim();
       await heirs.certify(built, sealed);
       await later(90 * DAY + 1);
-      expect(await carried('policy')).toBe(1);
+      expect(await countWithParcels('policy')).toBe(1);
       await withdraw(built);
       await later(90 * DAY + 1);
-      expect(await carried('policy')).toBe(0);
+      expect(await countWithParcels('policy')).toBe(0);
     });
 
-    it('keeps the plan that is in force, and drops it with the backup', async () => {
+    it('keeps the current plan, and erases it with the backup', async () => {
       const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
       await later(400 * DAY);
-      expect(await carried('policy')).toBe(1);
+      expect(await countWithParcels('policy')).toBe(1);
       const now = node.clock.time;
       await node.db.write((tx) => node.retirement.retire(tx, manifest.id, 'committed', 'deleted', now));
-      expect(await carried('policy')).toBe(0);
+      expect(await countWithParcels('policy')).toBe(0);
     });
 
-    it('forgets who was said to have died', async () => {
+    it('erases a death notice after 90 days', async () => {
       await node.deaths.publish({ identity: HEIR, contact: '' }, OPERATOR);
-      const known = async () => [
-        await carried('death-notice'),
+      const storedCounts = async () => [
+        await countWithParcels('death-notice'),
         await node.count('death_notices'),
         await node.count('notices'),
       ];
       await later(90 * DAY);
-      expect(await known()).toEqual([1, 1, 1]);
+      expect(await storedCounts()).toEqual([1, 1, 1]);
       await later(1);
-      expect(await known()).toEqual([0, 0, 0]);
+      expect(await storedCounts()).toEqual([0, 0, 0]);
     });
   });
 });

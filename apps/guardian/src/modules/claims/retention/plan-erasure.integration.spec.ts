@@ -16,7 +16,7 @@ const PLAN = {
   instruction: 'call my sister first',
 };
 
-describeOnBothEngines('when the epoch is over in which an owner told guardians something', (databases) => {
+describeOnBothEngines('when the epoch in which a plan was sealed ends', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   beforeEach(async () => {
@@ -31,14 +31,14 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     await node.moveOn(...backups);
     await node.moves.eraseEpoch(node.config.epoch - 1);
   };
-  /** The owner says nothing any more. */
+  /** Replaces the policy with one that has no plan. */
   const replace = () => {
     const { backupId } = sealed.manifest.body.header;
     const { paths } = sealed.policy.body;
     return node.sayAs('ada', 'policy', { backupId, number: 2, paths, plan: null, parcelDigests: [] });
   };
 
-  it('judges a claim of heirs by it', async () => {
+  it('still shows the plan for an inheritance claim', async () => {
     const heirs = heirsOn(node);
     const built: BuiltClaim = await heirs.claim();
     await heirs.certify(built, sealed);
@@ -54,7 +54,7 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect(after?.heirs).toMatchObject({ named, facts, instruction });
   });
 
-  it('keeps it through one epoch after the other, beside what was said in between', async () => {
+  it('keeps plans of different epochs readable through further epochs', async () => {
     await moveAndErase();
     const later = await node.enrol('bo', undefined, { plan: { facts: 'born in Wil' } });
     expect(await node.count('plan_keys')).toBe(1);
@@ -63,7 +63,7 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect([await factsOf(sealed), await factsOf(later)]).toEqual([PLAN.facts, 'born in Wil']);
   });
 
-  it('keeps one that a thief of the owner key has just replaced, until it is erased', async () => {
+  it('keeps a replaced plan readable until its erasure after 90 days', async () => {
     await replace();
     await moveAndErase();
     expect(await factsOf(sealed)).toBe(PLAN.facts);
@@ -72,7 +72,7 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect([await factsOf(sealed), await node.count('plan_keys')]).toEqual([undefined, 0]);
   });
 
-  it('throws EPOCH_OVER for one that an owner has sealed to guardians of then, and takes it from a guardian', async () => {
+  it('throws EPOCH_OVER for a client’s plan sealed to the old epoch, but accepts a peer’s', async () => {
     const { federation } = node;
     const { backupId } = sealed.manifest.body.header;
     const { membership } = federation;
@@ -85,14 +85,14 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect(await codeOf(() => node.statements.accept(carried, 'peer/2'))).toBe('ok');
   });
 
-  it('drops its key with the backup', async () => {
+  it('deletes the plan key with the backup', async () => {
     await moveAndErase();
     const { id } = sealed.manifest;
     await node.db.write((tx) => node.retirement.retire(tx, id, 'committed', 'deleted', node.clock.now()));
     expect([await factsOf(sealed), await node.count('plan_keys')]).toEqual([undefined, 0]);
   });
 
-  it('goes on without those that do not open', async () => {
+  it('skips a plan that does not decrypt, and keeps the others', async () => {
     const parcels = JSON.stringify([{ index: 1, sealed: 'AAAA' }]);
     await node.db.write((tx) => updateRows(tx, 'statements', { attachments: parcels }, { id: sealed.policy.id }));
     await node.enrol('bo');
@@ -100,7 +100,7 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect([await factsOf(sealed), await node.count('plan_keys')]).toEqual([undefined, 1]);
   });
 
-  it('does not bring back a key that is erased while it is opened', async () => {
+  it('does not restore a plan key that is deleted during re-encryption', async () => {
     await node.moveOn();
     const { keystore } = node;
     const sealingKeyPair = keystore.sealingKeyPair.bind(keystore);
@@ -115,12 +115,12 @@ describeOnBothEngines('when the epoch is over in which an owner told guardians s
     expect(await node.count('plan_keys')).toBe(0);
   });
 
-  it('gives its key to a guardian that came later, who takes no other', async () => {
+  it('seals the plan key to a newcomer, who rejects a forged key', async () => {
     await moveAndErase();
     const later = generateSealingKeyPair(systemRng);
     const recipient = encodeBase64url(later.publicKey);
     const copy = (await keys().sealFor(sealed.policy.id, recipient))!;
-    // As if this node were the one that came.
+    // From here on this node plays the newcomer.
     await node.db.write((tx) => deleteRows(tx, 'plan_keys', {}));
     expect(await factsOf(sealed)).toBeUndefined();
     expect(await keys().sealFor(sealed.policy.id, recipient)).toBeNull();

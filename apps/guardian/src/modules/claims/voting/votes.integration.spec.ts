@@ -34,7 +34,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       return node.queries.query(text);
     };
 
-    it('tells papers of another from a name that the machine-readable line cuts', async () => {
+    it('distinguishes a truncated machine-readable name from a mismatching one', async () => {
       const long = { surname: 'Bennelong Wooloomooloo Warrandyte Warnambool', givenNames: 'Dingo Potoroo' };
       const { dateOfBirth } = IDENTITY;
       const { claim } = await node.openClaim({ ...long, dateOfBirth });
@@ -50,7 +50,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await codeOf(() => node.votes.vote(claim.id, full, OPERATOR))).toBe('ok');
     });
 
-    it('compares the papers, not the claim with itself', async () => {
+    it('approves only if the identity typed from the documents matches the claim', async () => {
       const other = { ...APPROVE, identity: { ...IDENTITY, givenNames: 'Ada' } };
       expect(await codeOf(() => node.votes.vote(claimId, other, OPERATOR))).toBe('IDENTITY_MISMATCH');
       const odd = { ...APPROVE, identity: { ...IDENTITY, surname: '李' } };
@@ -60,7 +60,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await node.count('audit_entries', "action = 'case.approve' AND who = 'olga'")).toBe(1);
     });
 
-    it('signs one vote for 50 parallel ones, and no approval after a rejection', async () => {
+    it('signs one vote for 50 parallel requests, and no approval after a rejection', async () => {
       const approvals = await Promise.all([1, 2, 3].map(() => node.votes.vote(claimId, APPROVE, OPERATOR)));
       expect(new Set(approvals).size).toBe(1);
       expect(await node.count('statements', "type = 'vote'")).toBe(1);
@@ -73,7 +73,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(view).toMatchObject({ approvals: 0, rejections: 1, ownDecision: 'reject' });
     });
 
-    it('lets a guardian that met nobody say why not, and take a mistaken approval back, for everybody to read', async () => {
+    it('lets a guardian retract an approval with a reason that operators and the claimant see', async () => {
       const reason = { kind: 'mistake', text: 'Mixed up two cases' } as const;
       await node.votes.vote(claimId, APPROVE, OPERATOR);
       await node.votes.vote(claimId, { decision: 'reject', reason, documents: [] }, OPERATOR);
@@ -87,14 +87,14 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(answered).toEqual([undefined, reason]);
     });
 
-    it('refuses an approval after only a rejection with VOTE_AFTER_REJECT, and any before it acts', async () => {
+    it('throws VOTE_AFTER_REJECT after a rejection, and NOT_ACTING before the node is ready', async () => {
       await node.votes.vote(claimId, REJECT, OPERATOR);
       expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('VOTE_AFTER_REJECT');
       node.gate.isOpen = false;
       expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('NOT_ACTING');
     });
 
-    it('keeps both votes of a guardian that votes twice, and shows them', async () => {
+    it('keeps both votes of an equivocating guardian, and shows the equivocation', async () => {
       const [index = 0] = node.others;
       await node.voteAs(index, claimId);
       node.clock.time += 5;
@@ -106,18 +106,18 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(view.equivocations).toHaveLength(1);
     });
 
-    it('refuses votes on claims that it does not know with CLAIM_NOT_FOUND', async () => {
+    it('throws CLAIM_NOT_FOUND for a vote on an unknown claim', async () => {
       expect(await codeOf(() => node.voteAs(node.others[0]!, node.config.id))).toBe('CLAIM_NOT_FOUND');
       expect(await codeOf(() => node.cases.get(node.config.id))).toBe('CLAIM_NOT_FOUND');
     });
 
-    it('closes at n − q + 1 rejections, for good', async () => {
+    it('closes a claim permanently at n − q + 1 rejections', async () => {
       for (const index of node.closing) await node.voteAs(index, claimId, 'reject');
       expect(await query()).toMatchObject({ status: 'rejected', backups: [] });
       expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('CLAIM_CLOSED');
     });
 
-    it('tells the claimant of backups only after certificate and delay', async () => {
+    it('shows backups to the claimant only after the certificate and the delay', async () => {
       await node.enrol();
       for (const index of node.fewer) await node.voteAs(index, claimId);
       expect(await query()).toMatchObject({
@@ -136,7 +136,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await query()).toMatchObject({ status: 'open', backups: [] });
     });
 
-    it('looks up no backup for a claimant before the certificate, and tells nothing of a veto', async () => {
+    it('looks up no backup and reveals no veto to a claimant before the certificate', async () => {
       const { manifest } = await node.enrol();
       const { backupId } = manifest.body.header;
       await node.sayAs('ada', 'veto', { claimId, backupId });
@@ -156,7 +156,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await query()).toMatchObject({ status: 'vetoed' });
     });
 
-    it('warns owners of a claim from the first approval on, and tells a planter nothing before', async () => {
+    it('shows a claim to every owner under the identity, but only from the first approval', async () => {
       const ids: string[] = [];
       for (const owner of ['ada', 'planter']) {
         const { manifest } = await node.enrol(owner);
@@ -168,13 +168,13 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await node.claimsShownTo('ada')).toEqual([]);
       await node.voteAs(node.others[1]!, claimId);
       expect(await node.claimsShownTo('ada')).toEqual([{ claimId, backupId: ids[0], approvals: 1 }]);
-      // The node cannot tell which of the two is the person; that much it does say.
+      // The node cannot tell which owner is the real person, so it shows the claim to both.
       expect(await node.claimsShownTo('planter')).toEqual([{ claimId, backupId: ids[1], approvals: 1 }]);
       await node.voteAs(node.others[1]!, claimId, 'reject');
       expect(await node.claimsShownTo('ada')).toEqual([{ claimId, backupId: ids[0], approvals: 0 }]);
     });
 
-    it('looks once at each claim that somebody has voted on, however many backups were planted there', async () => {
+    it('evaluates each claim with a vote once, however many backups share the identity', async () => {
       for (let at = 0; at < 4; at++)
         await node.enrol('planter', undefined, { origin: originOf(keyOf('planter'), String(at)) });
       for (let at = 0; at < 3; at++) {
@@ -190,7 +190,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(judge.mock.calls.flatMap(([, claims]) => claims)).toMatchObject([{ claim_id: claimId }]);
     });
 
-    it('shows what most guardians approve, though one of them approves a hundred others', async () => {
+    it('shows an owner the most-approved claim although one guardian approves 100 others', async () => {
       const { manifest } = await node.enrol();
       for (const index of node.others.slice(0, 2)) await node.voteAs(index, claimId);
       const like = (await findRow(node.db, 'claims', { claim_id: claimId }))!;
@@ -207,7 +207,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await node.claimsShownTo('ada')).toEqual([{ claimId, backupId, approvals: 2 }]);
     });
 
-    it('shows the claim that is about to be released, though as many guardians have voted on a hundred later ones', async () => {
+    it('shows an owner the oldest certified claim although 100 later ones have as many votes', async () => {
       const { manifest } = await node.enrol();
       const like = (await findRow(node.db, 'claims', { claim_id: claimId }))!;
       for (const index of node.quorum) await node.voteAs(index, claimId);
@@ -247,7 +247,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(listed.filter(({ owner_key }) => owner_key !== 'planter')).toHaveLength(1);
     });
 
-    it('does not tell by the end of a claim that there is a backup before the delay is over', async () => {
+    it('does not reveal a backup through the claim’s expiry before the delay ends', async () => {
       await node.enrol('ada', { delaySeconds: 3600 * 86_400 });
       await node.approve(claimId, 0);
       const delayEndsAt = node.clock.time + DELAY;
@@ -261,13 +261,13 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect((await query()).expiresAt).toBeGreaterThan(delayEndsAt + MONTH);
     });
 
-    it('answers queries only to the session key', async () => {
+    it('accepts queries only from the session key', async () => {
       const thief = { ...built, session: { ...built.session, signing: keyOf('thief') } };
       const text = node.signAsClaimant(thief, 'claim-query', { claimId, nonce: claimId });
       expect(await codeOf(() => node.queries.query(text))).toBe('WRONG_SIGNER');
     });
 
-    it('answers a query only while it is fresh', async () => {
+    it('throws CLOCK_SKEW for a query dated more than a minute off', async () => {
       const text = node.signAsClaimant(built, 'claim-query', { claimId, nonce: claimId });
       node.clock.time += 60_000;
       expect(await codeOf(() => node.queries.query(text))).toBe('ok');
@@ -277,9 +277,9 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await codeOf(() => node.queries.query(text))).toBe('CLOCK_SKEW');
     });
 
-    it('shows operators the identity, the words, the backups and the timeline', async () => {
+    it('shows operators the identity, the verification words, the backups and the timeline', async () => {
       const sealed = await node.enrol();
-      // Whoever gave it might have planted the backup.
+      // The contact is hidden: it could come from an attacker who planted the backup.
       expect((await node.cases.get(claimId)).backups).toMatchObject([{ contact: null }]);
       await node.votes.vote(claimId, APPROVE, OPERATOR);
       const view = await node.cases.get(claimId);
@@ -308,7 +308,7 @@ describeOnBothEngines('when guardians vote', (databases) => {
       expect(await node.cases.list({ status: 'closed', limit: 10 })).toMatchObject({ cases: [], counts, waiting: 0 });
     });
 
-    it('are listed page by page without leaving one out, though all were opened at the same moment', async () => {
+    it('pages through cases that were opened at the same time without skipping one', async () => {
       const ids = [claimId];
       for (const surname of ['Abegg', 'Bodmer']) ids.push((await node.openClaim({ ...IDENTITY, surname })).claim.id);
       const seen: string[] = [];
