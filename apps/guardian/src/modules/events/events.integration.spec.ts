@@ -8,7 +8,7 @@ import { MAX_STREAMS } from './event-stream.service.js';
 
 const password = 'correct horse battery';
 
-describe('events', () => {
+describe('server-sent events', () => {
   let node: TestNode;
   let token: string;
   const open: ClientRequest[] = [];
@@ -49,10 +49,10 @@ describe('events', () => {
     await node.stop();
   });
 
-  it('tell a page what to ask for again, and end with its login', async () => {
+  it('name only the kind of data that changed, and end at logout', async () => {
     const stream = await watch();
     await eventually(() => stream.text.includes('data: {"kind":"cases"}'));
-    // The place from which it watches on is read from the database first.
+    // The stream first reads its starting position from the database.
     await new Promise((resolve) => setTimeout(resolve, 300));
     await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'bob', role: 'viewer', password } });
     await eventually(() => stream.text.includes('data: {"kind":"operators"}'));
@@ -62,12 +62,12 @@ describe('events', () => {
     expect(stream.text).toContain('event: end\n');
   });
 
-  it('tell of evidence, which leaves no statement', async () => {
+  it('announce an evidence upload, which creates no statement', async () => {
     const stream = await watch();
     const told = () => stream.text.split('data: {"kind":"cases"}').length - 1;
     await eventually(() => told() === 1);
     await new Promise((resolve) => setTimeout(resolve, 300));
-    // As another process of this guardian takes it in.
+    // Simulates an upload through another process of this guardian.
     const settings = node.running.app.get(SettingsRepository, { strict: false });
     await node.running.app
       .get(Database, { strict: false })
@@ -76,7 +76,7 @@ describe('events', () => {
     expect(told()).toBe(2);
   });
 
-  it('throw EVENTS_FULL when too many pages watch', async () => {
+  it('throw EVENTS_FULL when too many streams are open', async () => {
     const streams = await Promise.all(Array.from({ length: MAX_STREAMS }, watch));
     expect(streams.every(({ status }) => status === 200)).toBe(true);
     const refused = await watch();
