@@ -22,7 +22,7 @@ const rulesOf = async (node: FederationNode): Promise<{ name: string; policies: 
   (await node.admin('GET', '/federation')).config;
 const proposalsOn = async (node: FederationNode): Promise<TermsProposalView[]> =>
   (await node.admin('GET', '/federation/terms')).proposals;
-/** Signs the present policies under a name, and whatever else is given. */
+/** Signs terms with the current policies, the given name and any overriding fields. */
 const sign = async (node: FederationNode, name: string, fields: object = {}) => {
   const { policies } = await rulesOf(node);
   return node.call('console', 'POST', '/admin/v1/federation/terms', { body: { name, policies, ...fields } });
@@ -32,8 +32,8 @@ const inForce = async (name: string) => {
   for (const node of federation.nodes) await eventually(async () => (await rulesOf(node)).name === name);
 };
 
-describe('when a guardian proposes another name and other policies', () => {
-  it('shows them to the others, and takes them once q have signed the same', async () => {
+describe('when a guardian proposes new terms (name and policies)', () => {
+  it('shows the proposal to peers, and applies it once q guardians have signed it', async () => {
     const { policies } = await rulesOf(first);
     const slower = { ...policies, recoveryDelaySeconds: 7200 };
     const { body } = await sign(first, 'Harbour mint', { policies: slower });
@@ -50,7 +50,7 @@ describe('when a guardian proposes another name and other policies', () => {
     expect(parseInvite(code).federationName).toBe('Harbour mint');
   });
 
-  it('records who signed, and signs the same once, however often it is asked', async () => {
+  it('signs and audits the same terms once for concurrent requests', async () => {
     const again = () => sign(first, 'Pier mint', { number: 2 });
     const answers = await Promise.all([again(), again()]);
     expect(answers.map(({ status }) => status)).toEqual([200, 200]);
@@ -63,7 +63,7 @@ describe('when a guardian proposes another name and other policies', () => {
 });
 
 describe('when two guardians propose at the same time', () => {
-  it('throws TERMS_RIVAL_SIGNED for the second of one number, which can be proposed again', async () => {
+  it('throws TERMS_RIVAL_SIGNED for a rival with the same number, which can be proposed again', async () => {
     await sign(first, 'Quay mint', { number: 7 });
     await sign(second, 'Lock mint', { number: 7 });
     await eventually(async () => (await proposalsOn(second)).filter(({ number }) => number === 7).length === 2);
@@ -73,14 +73,14 @@ describe('when two guardians propose at the same time', () => {
     expect(anew?.number).toBe(3);
   });
 
-  it('throws TERMS_OUTDATED for what another change has overtaken', async () => {
+  it('throws TERMS_OUTDATED for a proposal below the number in force', async () => {
     await sign(third, 'Lock mint', { number: 7 });
     await inForce('Lock mint');
     expect(await codeOf(sign(first, 'Quay mint', { number: 3 }))).toBe('TERMS_OUTDATED');
     expect(await proposalsOn(first)).toEqual([]);
   });
 
-  it('throws BODY_INVALID for policies that no federation can have', async () => {
+  it('throws BODY_INVALID for invalid policies', async () => {
     const { policies } = await rulesOf(first);
     expect(await codeOf(sign(first, 'Test', { policies: { ...policies, payloadBytes: 1 } }))).toBe('BODY_INVALID');
   });

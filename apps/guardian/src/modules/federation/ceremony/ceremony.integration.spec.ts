@@ -71,7 +71,7 @@ describe('when all guardians sign', () => {
     expect(abandoned.body.code).toBe('ALREADY_SEALED');
   });
 
-  it('seals a node that was down meanwhile, and one whose database is from before', async () => {
+  it('seals a node that was down, and one whose database was rolled back', async () => {
     federation = await startTestNodes(3);
     const { nodes } = federation;
     const [first, second, third] = nodes as [FederationNode, FederationNode, FederationNode];
@@ -111,7 +111,7 @@ describe('when preflight does not pass', () => {
     const [shown] = await proposalsOf(first, true);
     expect([shown.preflight.passed, shown.fingerprint.length, shown.missing]).toEqual([false, 12, [2, 3]]);
     await third.start();
-    // What was found bad is not looked at again at once.
+    // A failed preflight is not repeated immediately.
     await eventually(async () => (await sign(second, configId)).status === 200);
   });
 
@@ -128,7 +128,7 @@ describe('when preflight does not pass', () => {
 });
 
 describe('when configs conflict', () => {
-  it('lists both and throws ALREADY_SIGNED for the second, until the first is given up', async () => {
+  it('lists both and throws ALREADY_SIGNED for the second, until one is abandoned', async () => {
     federation = await startTestNodes(3);
     const [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
     const one = await propose([first, second, third], 'One');
@@ -150,7 +150,7 @@ describe('when configs conflict', () => {
     for (const node of federation.nodes) await eventually(() => isActing(node));
   });
 
-  it('signs only one of two that are signed at the same moment', async () => {
+  it('signs only one of two configs under concurrent requests', async () => {
     federation = await startTestNodes(3);
     const [first, second, third] = federation.nodes as [FederationNode, FederationNode, FederationNode];
     const both = [await propose([first, second, third], 'One'), await propose([second, first, third], 'Two')];
@@ -163,7 +163,7 @@ describe('when configs conflict', () => {
   });
 });
 
-describe('when strangers call the ceremony', () => {
+describe('when unauthenticated callers use the ceremony routes', () => {
   const stranger = (name: string) => {
     const key = generateSigningKeyPair(systemRng);
     const publicKey = encodeBase64url(key.publicKey);
@@ -191,7 +191,7 @@ describe('when strangers call the ceremony', () => {
     proposeConfig({ name, cards, recoverThreshold: 2, approvalThreshold: 2, policies, issuedAt: 1 }, key).statement
       .text;
 
-  it('keeps few configs, and only those that name it', async () => {
+  it('stores at most 16 proposed configs, and only those that include its card', async () => {
     federation = await startTestNodes(1);
     const node = federation.nodes[0]!;
     const own = parseCardBundle((await cardsOf([node]))[0]!);
@@ -227,10 +227,10 @@ describe('when strangers call the ceremony', () => {
   });
 });
 
-describe('when a node is named in the browser', () => {
+describe('when a node is renamed in the admin app', () => {
   const named = (name: string, port: number) => ({ name, contact: 'call 1234', urls: [`http://127.0.0.1:${port}`] });
 
-  it('makes a new card, until a config with it is signed', async () => {
+  it('issues a new card, until it has signed a config with its card', async () => {
     federation = await startTestNodes(3);
     const [first, second] = federation.nodes as [FederationNode, FederationNode, FederationNode];
     const old = await first.admin('GET', '/card');

@@ -19,21 +19,21 @@ describeOnBothEngines('when a thief of a share file claims one generation after 
 
   const claim = (next: number) =>
     node.takeAs(STOLEN, 'instance-claim', { next, nextKey: encodeBase64url(systemRng.bytes(32)) });
-  /** The highest that this node has acknowledged. */
+  /** The highest generation that this node has acknowledged. */
   const acknowledged = async (): Promise<number> => {
     await node.get(AcknowledgementWorker).acknowledge();
     const known = await node.get(MembershipRepository).acknowledged(node.db);
     return Math.max(0, ...known.map(({ generation }) => generation));
   };
 
-  it('acknowledges none that would leave no number to its operator', async () => {
+  it('does not acknowledge a generation so high that the operator could not exceed it', async () => {
     await claim(Number.MAX_SAFE_INTEGER);
     expect(await acknowledged()).toBe(0);
     await claim(2);
     expect(await acknowledged()).toBe(2);
   });
 
-  it('acknowledges 8 in a day, and the highest of the others when it is over', async () => {
+  it('acknowledges 8 generations a day, and the highest pending one the next day', async () => {
     for (let next = 2; next <= 9; next++) {
       await claim(next);
       expect(await acknowledged()).toBe(next);
@@ -44,7 +44,7 @@ describeOnBothEngines('when a thief of a share file claims one generation after 
     expect(await acknowledged()).toBe(11);
   });
 
-  it('acknowledges none while it does not act itself, unless the former machine is said to be destroyed', async () => {
+  it('acknowledges none while it is not ready, unless the claim declares the old machine destroyed', async () => {
     node.gate.isOpen = false;
     await claim(2);
     expect(await acknowledged()).toBe(0);

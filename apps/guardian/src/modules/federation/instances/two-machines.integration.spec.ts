@@ -18,7 +18,7 @@ import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { OwnInstanceWorker } from './own-instance.worker.js';
 
-describe('when two machines are restored from one share file and claim one number', () => {
+describe('when two machines restored from one share file claim the same generation', () => {
   let federation: NodeFederation;
   let second: FederationNode;
   let third: FederationNode;
@@ -41,7 +41,7 @@ describe('when two machines are restored from one share file and claim one numbe
     const folder = join(first.folder, '..', 'twice');
     await mkdir(folder);
     ({ file } = await backUpNode(await loadConfig({ folder: first.folder }), folder, null));
-    // A thief of the file has claimed the highest number that there is.
+    // A thief of the share file has claimed the highest possible generation.
     const fields = { next: Number.MAX_SAFE_INTEGER, nextKey: encodeBase64url(systemRng.bytes(32)) };
     const { text } = await first.get(FederationService).sign('instance-claim', fields as never);
     for (const node of [second, third]) await node.get(StatementService).accept({ text }, 'client');
@@ -56,9 +56,9 @@ describe('when two machines are restored from one share file and claim one numbe
 
   const claimOf = async (machine: FederationNode) => (await machine.admin('GET', '/federation')).putBack;
 
-  it('lets neither act, says so on both, and goes on with the one whose operator claims the next number', async () => {
+  it('reports the split on both, and activates only the one that claims the next generation', async () => {
     const [one, other] = machines as [FederationNode, FederationNode];
-    // Each of the others hears of one of them first, and acknowledges no second one.
+    // Each peer sees a different machine's claim first, and acknowledges only that one.
     await third.stop();
     await one.start();
     await eventually(async () => (await claimOf(one)).acknowledged.join() === '2');
@@ -83,7 +83,7 @@ describe('when two machines are restored from one share file and claim one numbe
     expect(await isActing(other)).toBe(false);
   });
 
-  it('leaves the place to it when a third is switched on that was restored before, until that is restored again', async () => {
+  it('supersedes a third machine from an earlier restore, until that one is restored again', async () => {
     const [one] = machines as [FederationNode];
     await forgotten.start();
     const membership = await forgotten.get(FederationService).current();

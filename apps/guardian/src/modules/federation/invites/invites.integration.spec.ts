@@ -26,7 +26,7 @@ const statusOn = async (node: FederationNode, inviteId: string): Promise<string 
 const revoke = (node: FederationNode, inviteId: string) =>
   node.call('console', 'POST', `/admin/v1/invites/${inviteId}/revoke`);
 
-describe('when an invite is made', () => {
+describe('when an invite is created', () => {
   it('names the federation and all guardians in its code, and keeps only the public key of its token', async () => {
     const made = await first.admin('POST', '/invites', { uses: 3, expiresInSeconds: 3600, quotaBytes: 2 ** 25 });
     const invite = parseInvite(made.code);
@@ -40,7 +40,7 @@ describe('when an invite is made', () => {
     expect(JSON.stringify(await first.admin('GET', '/log'))).not.toContain(encodeBase64url(invite.enrolmentToken!));
   });
 
-  it('keeps whom it is for on this node, outside of code and statement', async () => {
+  it('keeps the label on this node, out of the code and the statement', async () => {
     const label = 'for Anna Petrovna';
     const { inviteId, code } = await first.admin('POST', '/invites', { label });
     const labelOn = async (node: FederationNode) =>
@@ -52,7 +52,7 @@ describe('when an invite is made', () => {
     expect(JSON.stringify(await first.admin('GET', '/log'))).not.toContain(label);
   });
 
-  it('refuses numbers out of bounds, and a label that is no short line', async () => {
+  it('rejects out-of-range numbers, and an empty, multi-line or overlong label', async () => {
     const labels = ['', 'for\nAnna', 'a'.repeat(81)].map((label) => ({ label }));
     for (const body of [{ uses: 0 }, { expiresInSeconds: 1 }, { quotaBytes: 1 }, ...labels]) {
       const answer = await first.call('console', 'POST', '/admin/v1/invites', { body });
@@ -61,8 +61,8 @@ describe('when an invite is made', () => {
   });
 });
 
-describe('when an invite allows less than one backup may have', () => {
-  it('throws INVITE_QUOTA_SMALL and says the least, which it takes', async () => {
+describe('when an invite’s quota is below the payload limit', () => {
+  it('throws INVITE_QUOTA_SMALL with the minimum, and accepts that minimum', async () => {
     const { payloadBytes } = (await first.admin('GET', '/federation')).config.policies;
     const make = (quotaBytes: number) => first.call('console', 'POST', '/admin/v1/invites', { body: { quotaBytes } });
     const refused = await make(payloadBytes - 1);
@@ -73,7 +73,7 @@ describe('when an invite allows less than one backup may have', () => {
 });
 
 describe('when invites are listed', () => {
-  it('gives as many as are asked for, and page by page all of them', async () => {
+  it('pages through all invites within the requested limit', async () => {
     for (let made = 0; made < 3; made++) await first.admin('POST', '/invites', {});
     const { invites: all } = await first.admin('GET', '/invites');
     const paged: unknown[] = [];
@@ -89,7 +89,7 @@ describe('when invites are listed', () => {
     expect(paged).toEqual(all);
   });
 
-  it('throws PARAMETER_INVALID for more than a page, and for what it does not know', async () => {
+  it('throws PARAMETER_INVALID for an out-of-range limit or an unknown parameter', async () => {
     for (const query of ['limit=501', 'limit=0', 'page=2']) {
       const answer = await first.call('console', 'GET', `/admin/v1/invites?${query}`);
       expect(answer.body.code).toBe('PARAMETER_INVALID');
@@ -98,7 +98,7 @@ describe('when invites are listed', () => {
 });
 
 describe('when an invite is revoked', () => {
-  it('ends on all nodes, whoever revokes it', async () => {
+  it('revokes it on all nodes, also if another guardian issued it', async () => {
     const { inviteId } = await first.admin('POST', '/invites', {});
     await eventually(async () => (await statusOn(second, inviteId)) === 'open');
     expect((await revoke(second, inviteId)).body.status).toBe('revoked');
@@ -107,7 +107,7 @@ describe('when an invite is revoked', () => {
     expect([again.status, again.body.code]).toEqual([409, 'INVITE_CLOSED']);
   });
 
-  it('throws INVITE_NOT_FOUND for one that does not exist', async () => {
+  it('throws INVITE_NOT_FOUND for an unknown invite', async () => {
     expect((await revoke(first, encodeBase64url(new Uint8Array(16)))).body.code).toBe('INVITE_NOT_FOUND');
   });
 });

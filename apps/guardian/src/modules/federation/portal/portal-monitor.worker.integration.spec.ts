@@ -9,7 +9,7 @@ import { PortalMonitorWorker } from './portal-monitor.worker.js';
 
 const PAGE = '<!doctype html><meta name="csp-nonce" content="__NONCE__"><link rel="icon" href="./icon.png">';
 
-describe('portals of the guardians', () => {
+describe('peers’ portals', () => {
   let folder: string;
   let federation: NodeFederation;
   const portalOf = (at: number): string => join(folder, String(at));
@@ -28,7 +28,7 @@ describe('portals of the guardians', () => {
     await rm(folder, { recursive: true });
   });
 
-  const look = async (index: number) => {
+  const checkPortal = async (index: number) => {
     const [node] = federation.nodes;
     const { current } = await node!.get(FederationService).current();
     await node!.get(PortalMonitorWorker).check(getGuardian(current, index));
@@ -38,24 +38,24 @@ describe('portals of the guardians', () => {
     return { matches: portal.matches, isOwn: portal.digest === own.portal.digest, alarms: alarms.length };
   };
 
-  it('are compared byte for byte, nonces aside', async () => {
-    expect(await look(2)).toEqual({ matches: true, isOwn: true, alarms: 0 });
+  it('match when they are identical except for nonces', async () => {
+    expect(await checkPortal(2)).toEqual({ matches: true, isOwn: true, alarms: 0 });
   });
 
-  it('raise an alarm when one has other files', async () => {
+  it('raise an alarm when one has different files', async () => {
     await writeFile(join(portalOf(1), 'index.html'), `${PAGE}<script src="https://evil.example/x.js"></script>`);
-    expect(await look(2)).toEqual({ matches: false, isOwn: false, alarms: 1 });
+    expect(await checkPortal(2)).toEqual({ matches: false, isOwn: false, alarms: 1 });
   });
 
-  it('raise an alarm when one serves other bytes than it lists', async () => {
-    // From here on the node has read its list, and shows it while its page stays the same.
-    expect((await look(3)).matches).toBe(true);
+  it('raise an alarm when one serves bytes that differ from its file list', async () => {
+    // The peer caches its file list from here on, as long as its page is unchanged.
+    expect((await checkPortal(3)).matches).toBe(true);
     await writeFile(join(portalOf(2), 'assets/main-AbCdEf12.js'), 'steal();');
-    expect(await look(3)).toEqual({ matches: false, isOwn: false, alarms: 2 });
+    expect(await checkPortal(3)).toEqual({ matches: false, isOwn: false, alarms: 2 });
   });
 
-  it('raise none for a node that serves no portal', async () => {
+  it('raise no alarm for a node that serves no portal', async () => {
     await rm(portalOf(2), { recursive: true });
-    expect(await look(3)).toEqual({ matches: null, isOwn: false, alarms: 2 });
+    expect(await checkPortal(3)).toEqual({ matches: null, isOwn: false, alarms: 2 });
   });
 });

@@ -19,7 +19,7 @@ describeOnBothEngines('when guardians declare that their federation winds down',
   const enrol = (owner: string, version = 1) =>
     codeOf(() => node.enrol(owner, undefined, { number: version, backupVersion: version }));
 
-  it('throws FEDERATION_WINDING_DOWN to new owners from the q-th declaration on, and to nobody before', async () => {
+  it('throws FEDERATION_WINDING_DOWN only to new owners, and only after q declarations', async () => {
     await enrol('ada');
     const [first, ...others] = node.quorum;
     for (const index of others) expect(await declareAs(index)).toBe('new');
@@ -27,7 +27,7 @@ describeOnBothEngines('when guardians declare that their federation winds down',
     expect(await enrol('bo')).toBe('ok');
     await declareAs(first!);
     expect(await enrol('cy')).toBe('FEDERATION_WINDING_DOWN');
-    // Whoever is enrolled goes on.
+    // An enrolled owner can still store a new version.
     expect(await enrol('ada', 2)).toBe('ok');
     const { claim } = await node.openClaim();
     await node.approve(claim.id);
@@ -40,14 +40,14 @@ describeOnBothEngines('when guardians declare that their federation winds down',
   });
 });
 
-describe('when q guardians of a running federation declare it', () => {
+describe('when q guardians of a running federation declare a wind-down', () => {
   let federation: NodeFederation;
   beforeAll(async () => {
     federation = await startTestFederation(3);
   });
   afterAll(() => federation.stop());
 
-  it('winds down on every node, and tells everybody with signatures that they can check', async () => {
+  it('winds down on the remaining node too, which serves verifiable declarations', async () => {
     const [first, second, third] = federation.nodes as [
       NodeFederation['nodes'][number],
       NodeFederation['nodes'][number],
