@@ -4,7 +4,7 @@ import { EPOCHS } from '../../testing/claimants.fixture.js';
 import { ASKS, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
-describeOnBothEngines('when an owner asks who claims what they would leave', (databases) => {
+describeOnBothEngines('when an owner’s check-up lists inheritance claims', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     beforeEach(async () => {
@@ -12,7 +12,7 @@ describeOnBothEngines('when an owner asks who claims what they would leave', (da
     });
     afterEach(() => node.stop());
 
-    it('shows a claim of heirs from its admission on, so that it can be stopped at once', async () => {
+    it('shows a claim from its admission on, so that the owner can veto it at once', async () => {
       const heirs = heirsOn(node);
       const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
       await node.enrol('planter', { heirs: false });
@@ -26,7 +26,7 @@ describeOnBothEngines('when an owner asks who claims what they would leave', (da
       await heirs.admitAs(node.others[0]!, built);
       await node.identityChecked(built.claim.id);
       expect(await shown()).toEqual([['waiting', 0]]);
-      // Who leaves heirs nothing is not concerned.
+      // An owner whose policy excludes heirs does not see the claim.
       expect(await node.claimsShownTo('planter')).toEqual([]);
       await heirs.certify(built, sealed);
       expect(await shown()).toEqual([['waiting', node.quorum.length]]);
@@ -34,7 +34,7 @@ describeOnBothEngines('when an owner asks who claims what they would leave', (da
       expect(await shown()).toEqual([['vetoed', node.quorum.length]]);
     });
 
-    it('shows what the owner has stopped before guardians looked at it', async () => {
+    it('shows a claim that the owner vetoed before any vote', async () => {
       const heirs = heirsOn(node);
       const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
       const built = await heirs.claim();

@@ -8,14 +8,14 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 const CLARA = { ...HEIR, givenNames: 'Clara' };
 const ANYBODY = { ...ASKS, executors: [] };
 
-describeOnBothEngines('when an heir goes on from another device', (databases) => {
+describeOnBothEngines('when an heir continues a claim from another device', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
     let sealed: SealedBackup;
     let first: BuiltClaim;
     let second: BuiltClaim;
-    /** The first claim has waited for 10 of its 14 days, which its owner was told of, and the second is open. */
+    /** Opens a second claim after the first has waited 10 of its 14 days, with the owner notified. */
     const begin = async (asked = ASKS, heir = HEIR) => {
       sealed = await node.enrol('ada', undefined, { heirs: asked });
       first = await heirs.claim();
@@ -39,7 +39,7 @@ describeOnBothEngines('when an heir goes on from another device', (databases) =>
       return ((backups[0]?.state.releasableAt ?? Infinity) - node.clock.now()) / DAY;
     };
 
-    it('ends the old claim with the new certificate, and counts its wait', async () => {
+    it('withdraws the old claim once the new one is certified, and credits its waiting time', async () => {
       await begin();
       for (const index of node.quorum) await heirs.approveAs(index, second);
       await node.identityChecked(second.claim.id);
@@ -54,7 +54,7 @@ describeOnBothEngines('when an heir goes on from another device', (databases) =>
       expect([await ticket(first), await ticket(second)]).toEqual(['CLAIM_WITHDRAWN', 'ok']);
     });
 
-    it('ends no claim without the other where the node dies in between', async () => {
+    it('withdraws the old claim and certifies the new one atomically', async () => {
       await begin();
       const original = node.claimRows.move.bind(node.claimRows);
       const move = jest.spyOn(node.claimRows, 'move').mockImplementation((tx, claimId, ...rest) => {
@@ -69,31 +69,31 @@ describeOnBothEngines('when an heir goes on from another device', (databases) =>
       expect([await statusOf(first), await daysLeft()]).toEqual(['withdrawn', 7]);
     });
 
-    it('keeps what guardians asked for, and takes over nothing that the owner has stopped', async () => {
+    it('carries over a hold, and credits no waiting time from a vetoed claim', async () => {
       await begin();
       await node.takeAs(node.others[0]!, 'hold', { claimId: first.claim.id, reason: 'closed' });
       await heirs.certify(second, sealed);
       expect(await daysLeft()).toBe(14);
       const { backupId } = sealed.manifest.body.header;
       await node.sayAs('ada', 'veto', { claimId: first.claim.id, backupId });
-      // Nobody has told the owner of the second claim.
+      // The owner has not been notified of the second claim.
       expect(await daysLeft()).toBe(28);
     });
 
-    it('takes over nothing that guardians have rejected', async () => {
+    it('credits no waiting time from a rejected claim', async () => {
       await begin();
       for (const index of node.closing) await node.voteAs(index, first.claim.id, 'reject');
       await heirs.certify(second, sealed);
       expect([await statusOf(first), await daysLeft()]).toEqual(['rejected', 28]);
     });
 
-    it('asks who it is where nobody is named', async () => {
+    it('continues a claim of the same identity when the policy names no executor', async () => {
       await begin(ANYBODY);
       await heirs.certify(second, sealed);
       expect([await statusOf(first), await daysLeft()]).toEqual(['withdrawn', 7]);
     });
 
-    it('leaves the claim of somebody else alone', async () => {
+    it('does not continue the claim of a different person', async () => {
       await begin(ANYBODY, CLARA);
       await heirs.certify(second, sealed);
       expect([await statusOf(first), await daysLeft()]).toEqual(['approved', 28]);

@@ -12,7 +12,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
     let first: SealedBackup;
-    /** Its heirs wait for a year. */
+    /** Has a waiting period of one year. */
     let second: SealedBackup;
     let built: BuiltClaim;
     beforeEach(async () => {
@@ -36,7 +36,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
     const ticket = (claim = built) => heirs.ticket(claim, second);
     const rowOf = ({ claim }: BuiltClaim) => node.standing.getClaim(claim.id);
 
-    it('has them wait for the other one too that guardians tick later, and erases nothing meanwhile', async () => {
+    it('applies the other backup’s waiting period from its later match, and keeps the claim', async () => {
       await heirs.certify(built, first);
       await release();
       expect(await rowOf(built)).toMatchObject({ status: 'released' });
@@ -50,7 +50,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
       expect(await rowOf(built)).toMatchObject({ status: 'released', expires_at: node.clock.now() + 90 * DAY });
     });
 
-    it('gives them no more once a guardian takes its approval back, and the owner key has its rights again', async () => {
+    it('releases no more and voids the override once a guardian retracts its approval', async () => {
       await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
       for (const index of node.fewer) await heirs.approveAs(index, built);
       await node.identityChecked(built.claim.id);
@@ -79,7 +79,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
       expect(await rowOf(built)).toMatchObject({ status: 'released' });
     });
 
-    it('gives the other one to nobody who has the lost device, once its heir goes on from another', async () => {
+    it('denies the other backup to the lost device once the heir continues from a new one', async () => {
       await heirs.certify(built, first, second);
       await release();
       const again = await heirs.claim(HEIR, { continues: built.claim.id });

@@ -8,7 +8,7 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 
 const NONCE = encodeBase64url(new Uint8Array(32));
 
-describeOnBothEngines('when an owner key acts while heirs claim', (databases) => {
+describeOnBothEngines('when the owner key is used during an inheritance claim', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -28,7 +28,7 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       return node.takeAs(index, 'override', fields);
     };
 
-    it('waits for the silence that the owner asked for, and for what a guardian holds', async () => {
+    it('waits for the policy’s period of silence, and for a guardian’s hold', async () => {
       sealed = await node.enrol('ada', undefined, { heirs: { ...ASKS, silenceSeconds: 60 * 86_400 } });
       built = await heirs.claim();
       await heirs.certify(built, sealed);
@@ -41,7 +41,7 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       expect(await ticket(1)).toBe('ok');
     });
 
-    it('gives nothing to one of two whom the owner wants together', async () => {
+    it('throws JOINS_TOO_FEW for one executor when the policy requires two together', async () => {
       const other = digestField.parse(encodeBase64url(sha256(utf8('sister'))));
       const two: InheritancePolicy = { ...ASKS, executors: [...ASKS.executors, { digest: other }], together: 2 };
       sealed = await node.enrol('ada', undefined, { heirs: two });
@@ -51,7 +51,7 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       expect(await ticket(1)).toBe('JOINS_TOO_FEW');
     });
 
-    it('keeps what was given up for heirs whose guardians override the key, and for nobody else', async () => {
+    it('gives heirs a deleted backup only after an override dated before the deletion', async () => {
       sealed = await node.enrol('ada', undefined, { heirs: ASKS });
       const deletedAt = node.clock.now();
       await node.sayAs('ada', 'deletion', { backupId: idOf(sealed), nonce: NONCE });
@@ -60,7 +60,7 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       await heirs.certify(built, sealed);
       node.clock.time += 28 * DAY;
       expect(await ticket(1)).toBe('BACKUP_SUPERSEDED');
-      // The owner was alive when it was given up: that stands.
+      // The deletion is not after the override's date, so it stands.
       for (const index of node.quorum) await overrideAs(index, deletedAt);
       node.clock.time += 90 * DAY;
       expect(await ticket(1)).toBe('BACKUP_SUPERSEDED');
@@ -69,7 +69,7 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       expect(await sweep()).toBe(0);
     });
 
-    it('drops what was given up after 120 days, unless a guardian approves a claim that the owner has not vetoed', async () => {
+    it('erases a deleted backup after 120 days, unless a claim has an approval and no veto', async () => {
       const others = await node.enrol('bo', undefined, { heirs: ASKS });
       sealed = await node.enrol('ada', undefined, { heirs: ASKS });
       await node.sayAs('bo', 'deletion', { backupId: idOf(others), nonce: NONCE });
@@ -117,7 +117,7 @@ describeOnBothEngines('when an owner key acts while heirs claim', (databases) =>
       expect(await storedStatus()).toBe('approved');
     });
 
-    it('undoes what a thief has done since the death, and nothing that the owner had asked for', async () => {
+    it('voids a thief’s changes since the override’s date, and keeps the owner’s earlier policy', async () => {
       const month = { ...ASKS, waitingSeconds: 30 * 86_400 };
       sealed = await node.enrol('ada', undefined, { heirs: month, unlock: 'quorum' });
       const policy = (number: number, days: number) => {

@@ -6,7 +6,7 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { ASKS, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 
-describeOnBothEngines('when somebody wants heirs, or the owner, to get nowhere', (databases) => {
+describeOnBothEngines('when an attacker obstructs heirs or the owner', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -22,7 +22,7 @@ describeOnBothEngines('when somebody wants heirs, or the owner, to get nowhere',
 
     const enrol = (): Promise<SealedBackup> => node.enrol('ada', undefined, { heirs: ASKS });
 
-    it('answers heirs in a way that they can read, whatever joins a guardian has made up', async () => {
+    it('returns a valid query response with the maximum of joins from every origin', async () => {
       for (const origin of ['relay/3', 'peer/3', 'client'] as const)
         for (let at = 0; at < MAX_JOINS; at += 1) await node.statements.accept(heirs.signJoin(built).carried, origin);
       const query = node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: built.claim.id });
@@ -30,7 +30,7 @@ describeOnBothEngines('when somebody wants heirs, or the owner, to get nowhere',
       expect(told?.joins).toHaveLength(3 * MAX_JOINS);
     });
 
-    it('gives one guardian two weeks, however often and with whatever reason it asks', async () => {
+    it('limits one guardian’s holds to two weeks in total', async () => {
       const sealed = await enrol();
       await heirs.certify(built, sealed);
       const hold = (reason: string) => node.takeAs(corrupt, 'hold', { claimId: built.claim.id, reason });
@@ -43,17 +43,17 @@ describeOnBothEngines('when somebody wants heirs, or the owner, to get nowhere',
       expect(await heirs.ticket(built, sealed)).toBe('ok');
     });
 
-    it('keeps no endless words of one guardian on backups that there are not', async () => {
+    it('bounds one guardian’s statements about unknown backups', async () => {
       const fields = { claimId: built.claim.id, votes: [built.claim.id], at: 1 };
-      const say = (name: string) => ({ ...fields, backupId: `${name}${'A'.repeat(21)}` });
-      const { text } = node.signAs(corrupt, 'certified', say('a'));
+      const fieldsFor = (name: string) => ({ ...fields, backupId: `${name}${'A'.repeat(21)}` });
+      const { text } = node.signAs(corrupt, 'certified', fieldsFor('a'));
       await node.statements.accept({ text }, `peer/${corrupt}`);
       await node.fillUp(text, 255);
-      expect(await codeOf(() => node.takeAs(corrupt, 'certified', say('b')))).toBe('ok');
-      expect(await codeOf(() => node.takeAs(corrupt, 'certified', say('c')))).toBe('STATEMENTS_TOO_MANY');
+      expect(await codeOf(() => node.takeAs(corrupt, 'certified', fieldsFor('b')))).toBe('ok');
+      expect(await codeOf(() => node.takeAs(corrupt, 'certified', fieldsFor('c')))).toBe('STATEMENTS_TOO_MANY');
     });
 
-    it('tells an owner who has made no path for heirs that some come through the other', async () => {
+    it('warns an owner without an inheritance path of heirs who claim the recovery path', async () => {
       await node.enrol('ada', undefined, { plan: { owner: { contact: '', mail: 'ada@example.org', language: 'en' } } });
       await heirs.admitAs(node.others[0]!, built);
       await node.identityChecked(built.claim.id);
@@ -63,7 +63,7 @@ describeOnBothEngines('when somebody wants heirs, or the owner, to get nowhere',
       expect(await people.list(claim, await people.listBackups(claim))).toMatchObject([{ place: { role: 'owner' } }]);
     });
 
-    it('ends no claim of an heir for one that the owner has stopped', async () => {
+    it('does not withdraw an heir’s claim for a continuation that the owner has vetoed', async () => {
       const sealed = await enrol();
       await heirs.certify(built, sealed);
       const again = await heirs.claim(HEIR, { continues: built.claim.id });
@@ -74,7 +74,7 @@ describeOnBothEngines('when somebody wants heirs, or the owner, to get nowhere',
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('approved');
     });
 
-    it('erases who an impostor was, though strangers say that they go on with the claim', async () => {
+    it('erases a rejected claim’s identity although an unadmitted claim continues it', async () => {
       await heirs.admitAs(node.others[0]!, built);
       await node.identityChecked(built.claim.id);
       for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');

@@ -8,7 +8,7 @@ import { DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 
 const CLARA = { ...HEIR, givenNames: 'Clara' };
 
-describeOnBothEngines('when heirs whom nobody has let in wait until the next epoch', (databases) => {
+describeOnBothEngines('when an unadmitted inheritance claim lasts into later epochs', (databases) => {
   let node: RecoveryNode;
   let heirs: ReturnType<typeof heirsOn>;
   let built: BuiltClaim;
@@ -28,7 +28,7 @@ describeOnBothEngines('when heirs whom nobody has let in wait until the next epo
     await node.moves.eraseEpoch(node.config.epoch - 1);
   };
 
-  it('still reads who they are, who has joined them, and who has died', async () => {
+  it('keeps the identities in the claim, its join and a death notice readable', async () => {
     for (const epoch of [2, 3]) {
       await moveAndErase();
       expect(node.keystore.epochs).toEqual([epoch]);
@@ -42,7 +42,7 @@ describeOnBothEngines('when heirs whom nobody has let in wait until the next epo
     expect((await node.deathViews.list()).notices).toMatchObject([{ identity: IDENTITY }]);
   });
 
-  it('erases them when their time has come', async () => {
+  it('erases those identities 90 days after the claim ends', async () => {
     await moveAndErase();
     const { id: claimId } = built.claim;
     await node.statements.accept({ text: node.signAsClaimant(built, 'withdraw', { claimId }) }, 'client');

@@ -6,7 +6,7 @@ import { codeOf, EPOCHS, IDENTITY, START } from '../../testing/claimants.fixture
 import { ASKS, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
-describeOnBothEngines('when a node was away while heirs came', (databases) => {
+describeOnBothEngines('when a node was offline during an inheritance claim', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let sealed: SealedBackup;
@@ -21,7 +21,7 @@ describeOnBothEngines('when a node was away while heirs came', (databases) => {
     });
     afterEach(() => node.stop());
 
-    const bring = (parcels?: BuiltClaim['parcels']) =>
+    const sendFromPeer = (parcels?: BuiltClaim['parcels']) =>
       codeOf(() =>
         node.statements.accept(
           { text: built.claim.text, ...(parcels === undefined ? {} : { parcels: [...parcels] }) },
@@ -32,9 +32,9 @@ describeOnBothEngines('when a node was away while heirs came', (databases) => {
     const admit = (at: number) =>
       node.takeAs(node.others[0]!, 'admission', { claimId: built.claim.id, issuedAt: START + at });
 
-    it('takes the claim as admitted when others admitted it, and counts their wait', async () => {
+    it('honours a peer’s timely admission, and the quorum’s start of the waiting period', async () => {
       const heirs = heirsOn(node);
-      expect(await bring(built.parcels)).toBe('ok');
+      expect(await sendFromPeer(built.parcels)).toBe('ok');
       await node.voteAs(node.others[1]!, built.claim.id, 'reject');
       await node.sweeper.sweep();
       expect(await statusNow()).toBe('open');
@@ -52,11 +52,11 @@ describeOnBothEngines('when a node was away while heirs came', (databases) => {
       expect(backups[0]?.state.heirs?.since).toBe(START + 14 * DAY);
     });
 
-    it('takes it as approved after half a year too, once q guardians say since when heirs wait', async () => {
+    it('accepts the claim after half a year, once q guardians state when it was certified', async () => {
       const heirs = heirsOn(node);
       const slow = await node.enrol('bo', undefined, { heirs: { ...ASKS, waitingSeconds: 365 * 86_400 } });
       node.clock.time += 175 * DAY;
-      await bring(built.parcels);
+      await sendFromPeer(built.parcels);
       await admit(0);
       await heirs.certify(built, slow);
       const votes = await heirs.votesOn(built.claim.id);
@@ -66,19 +66,19 @@ describeOnBothEngines('when a node was away while heirs came', (databases) => {
       expect(await heirs.ticket(built, slow)).toBe('ok');
     });
 
-    it('closes it after a day when nobody had admitted it in time', async () => {
-      await bring(built.parcels);
+    it('expires the claim a day after it arrives if its admission came too late', async () => {
+      await sendFromPeer(built.parcels);
       await admit(14 * DAY + 1);
       node.clock.time += DAY + 1;
       await node.sweeper.sweep();
       expect(await statusNow()).toBe('expired');
     });
 
-    it('takes one without names once others have erased them, and no sooner', async () => {
-      expect(await bring()).toBe('CLAIM_INVALID');
+    it('accepts a claim without parcels only from a peer, and only after their erasure is due', async () => {
+      expect(await sendFromPeer()).toBe('CLAIM_INVALID');
       node.clock.time += 90 * DAY;
       expect(await codeOf(() => node.statements.accept({ text: built.claim.text }, 'client'))).toBe('CLAIM_INVALID');
-      expect(await bring()).toBe('ok');
+      expect(await sendFromPeer()).toBe('ok');
       await node.sweeper.sweep();
       node.clock.time += DAY + 1;
       await node.sweeper.sweep();

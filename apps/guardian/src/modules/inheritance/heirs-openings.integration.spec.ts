@@ -9,7 +9,7 @@ import { ASKS, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 const OPENINGS = 100;
 const UNKNOWN = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
 
-describeOnBothEngines('when strangers open claims of heirs', (databases) => {
+describeOnBothEngines('when anonymous clients open inheritance claims', (databases) => {
   let node: RecoveryNode;
   beforeEach(async () => {
     const [, build] = EPOCHS.at(-1)!;
@@ -28,7 +28,7 @@ describeOnBothEngines('when strangers open claims of heirs', (databases) => {
   const ask = (built: BuiltClaim) =>
     node.queries.query(node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: built.claim.id }));
 
-  it(`looks nobody up for ${String(OPENINGS)} of them, and answers the same of enrolled and unknown people`, async () => {
+  it(`looks up no identity for ${String(OPENINGS)} claims, and hides who is enrolled`, async () => {
     const { openAny } = heirsOn(node);
     const compare = jest.spyOn(node.identities, 'compare');
     const listUnder = jest.spyOn(node.backups, 'listByIdentity');
@@ -47,7 +47,7 @@ describeOnBothEngines('when strangers open claims of heirs', (databases) => {
     expect(await node.count('claims', "status = 'expired'")).toBe(OPENINGS);
   });
 
-  it('makes no heir the owner', async () => {
+  it('throws EXECUTOR_NOT_OWNER when an heir tries to install an owner key', async () => {
     const built = await heirsOn(node).claim();
     const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
     const { backupId } = manifest.body.header;

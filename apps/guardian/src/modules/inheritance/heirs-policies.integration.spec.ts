@@ -9,7 +9,7 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 const FRIEND = digestField.parse(encodeBase64url(sha256(utf8('friend'))));
 const APPOINTED = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
 
-describeOnBothEngines('when a node asks of heirs what the owner has asked', (databases) => {
+describeOnBothEngines('when a node enforces the owner’s inheritance policy', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -27,7 +27,7 @@ describeOnBothEngines('when a node asks of heirs what the owner has asked', (dat
       { backupId: manifest.body.header.backupId, persons: [{ personId: built.claim.id, executorDigest }] },
     ];
 
-    it('gives nothing to a friend of a thief who named them just before the claim', async () => {
+    it('throws EXECUTOR_NOT_NAMED for an executor added just before the claim', async () => {
       const sealed = await enrol('ada');
       const { backupId } = sealed.manifest.body.header;
       const paths = { recovery: {}, inheritance: { ...ASKS, executors: [{ digest: FRIEND }] } };
@@ -41,7 +41,7 @@ describeOnBothEngines('when a node asks of heirs what the owner has asked', (dat
       expect(await ticketOn(sealed)).toBe('EXECUTOR_NOT_NAMED');
     });
 
-    it('releases two backups under one claim, each on its own day', async () => {
+    it('applies each backup’s own waiting period under one claim', async () => {
       const soon = await enrol('ada', { waitingSeconds: 30 * 86_400 });
       const late = await enrol('bo', { waitingSeconds: 90 * 86_400 });
       built = await heirs.claim();
@@ -52,7 +52,7 @@ describeOnBothEngines('when a node asks of heirs what the owner has asked', (dat
       expect(await ticketOn(late)).toBe('ok');
     });
 
-    it('has somebody who stands in wait twice as long, and takes none where the owner wants none', async () => {
+    it('doubles the waiting period for a stand-in, and rejects one if the policy forbids it', async () => {
       const [open, closed] = [await enrol('ada'), await enrol('bo', { standIn: false })];
       built = await heirs.claim();
       await heirs.certify(built);
@@ -78,7 +78,7 @@ describeOnBothEngines('when a node asks of heirs what the owner has asked', (dat
       expect(await ticketOn(sealed)).toBe('DELAY_NOT_OVER');
     });
 
-    it('wants one guardian who has seen more than a copy', async () => {
+    it('throws DEATH_UNCHECKED until one guardian has checked more than a copy', async () => {
       const sealed = await enrol('ada');
       built = await heirs.claim();
       for (const index of node.quorum) await heirs.approveAs(index, built, { check: 'copy' });

@@ -6,7 +6,7 @@ import { EPOCHS } from '../../testing/claimants.fixture.js';
 import { ASKS, DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
-describeOnBothEngines('when guesses of heirs are counted', (databases) => {
+describeOnBothEngines('when heirs’ guesses are counted', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -20,14 +20,14 @@ describeOnBothEngines('when guesses of heirs are counted', (databases) => {
 
     const ticket = (number: number, path: 'recovery' | 'inheritance') => heirs.ticket(built, sealed, number, path);
 
-    it('lets them come through the recovery path with a paper that appoints them, and guess five times', async () => {
+    it('allows five guesses on the recovery path, given a court order', async () => {
       sealed = await node.enrol();
       built = await heirs.claim();
       await heirs.certify(built, sealed);
       expect(await ticket(1, 'recovery')).toBe('EVIDENCE_MISSING');
       const seen = ['death', 'identity', 'court-order'].map((kind) => ({ kind, digest: null }));
       for (const index of node.quorum) await heirs.matchAs(index, built, [sealed], { number: 2, seen });
-      // The federation of the tests asks for less than the shortest waiting period there is, which counts twice.
+      // The test federation's waiting period is below the minimum, so the minimum applies, doubled.
       node.clock.time += 14 * DAY - 1;
       expect(await ticket(1, 'recovery')).toBe('DELAY_NOT_OVER');
       node.clock.time += 1;
@@ -42,7 +42,7 @@ describeOnBothEngines('when guesses of heirs are counted', (databases) => {
       expect(await node.count('releases', "path = 'recovery'")).toBe(1);
     });
 
-    it('knows of no backup whose owner wants no heirs on that path', async () => {
+    it('throws BACKUP_NOT_FOUND if the policy bars heirs from the recovery path', async () => {
       sealed = await node.enrol('ada', { heirs: false });
       built = await heirs.claim();
       for (const index of node.quorum) await heirs.approveAs(index, built);
@@ -50,7 +50,7 @@ describeOnBothEngines('when guesses of heirs are counted', (databases) => {
       expect(await ticket(1, 'recovery')).toBe('BACKUP_NOT_FOUND');
     });
 
-    it('leaves numbers to other heirs where there is nothing to guess', async () => {
+    it('limits each claim to ten attempts on a quorum path, so that other heirs keep theirs', async () => {
       const month = { ...ASKS, waitingSeconds: 30 * 86_400 };
       sealed = await node.enrol('ada', undefined, { heirs: month, unlock: 'quorum' });
       built = await heirs.claim();

@@ -8,7 +8,7 @@ import { APPROVE, DEATH, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 
 const MAIDEN = { ...IDENTITY, surname: 'Sørensen' };
 
-describeOnBothEngines('when an operator votes on a claim of heirs', (databases) => {
+describeOnBothEngines('when an operator votes on an inheritance claim', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -23,12 +23,12 @@ describeOnBothEngines('when an operator votes on a claim of heirs', (databases) 
     const signed = async (id: string) =>
       parseEnvelopeOf((await node.statementRows.findText(node.db, id)) ?? '', 'vote').body;
 
-    it('asks how the death was made sure of', async () => {
+    it('throws DEATH_NOT_STATED for an approval without a death check', async () => {
       expect(await codeOf(() => vote({ death: undefined }))).toBe('DEATH_NOT_STATED');
       expect(await node.count('statements', "type = 'vote'")).toBe(0);
     });
 
-    it('compares the claimant and each name of the dead with the papers, and not one with the other', async () => {
+    it('throws IDENTITY_MISMATCH if the heir or a name of the deceased differs from the documents', async () => {
       const ofOthers = [
         { identity: IDENTITY },
         { identity: { ...HEIR, givenNames: 'Bruna' } },
@@ -39,7 +39,7 @@ describeOnBothEngines('when an operator votes on a claim of heirs', (databases) 
       expect(await node.count('statements', "type = 'vote'")).toBe(0);
     });
 
-    it('signs which names the papers had, as digests of the claim, and lets the heirs in by that', async () => {
+    it('signs the claim’s digests of the documented names, and admits the claim', async () => {
       const id = await vote({ death: { ...DEATH, names: [MAIDEN, MAIDEN] } });
       const { names, ...said } = DEATH;
       expect(names).toHaveLength(1);
@@ -48,7 +48,7 @@ describeOnBothEngines('when an operator votes on a claim of heirs', (databases) 
       expect(await vote()).toBe(id);
     });
 
-    it('takes no owner key for stolen before the death, or from a day to come', async () => {
+    it('throws SINCE_INVALID for an override dated before the death or in the future', async () => {
       await vote();
       const { identity, method, documents, death } = APPROVE;
       const about = { backupId: backupIdField.parse(encodeBase64url(new Uint8Array(16))), identity, method, documents };
@@ -58,7 +58,7 @@ describeOnBothEngines('when an operator votes on a claim of heirs', (databases) 
         );
     });
 
-    it('says no without any papers', async () => {
+    it('accepts a rejection without documents or a death check', async () => {
       const reject: VoteRequest = { decision: 'reject', documents: [] };
       const id = await node.votes.vote(built.claim.id, reject, OPERATOR);
       expect((await signed(id)).death).toBeUndefined();

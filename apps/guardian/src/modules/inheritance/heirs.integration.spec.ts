@@ -5,7 +5,7 @@ import { codeOf, EPOCHS } from '../../testing/claimants.fixture.js';
 import { ASKS, DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
-describeOnBothEngines('when heirs claim what somebody has left', (databases) => {
+describeOnBothEngines('when heirs claim an inheritance', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -22,7 +22,7 @@ describeOnBothEngines('when heirs claim what somebody has left', (databases) => 
     const ticket = (number = 1) => heirs.ticket(built, sealed, number);
     const claimRow = () => node.standing.getClaim(built.claim.id);
 
-    it('looks nobody up until a guardian has let them in', async () => {
+    it('looks up no identity until a guardian has admitted the claim', async () => {
       await new Promise((resolve) => setTimeout(resolve, 50));
       expect(await claimRow()).toMatchObject({ identity_status: 'pending', admitted_at: null, lookup_tag: null });
       expect(await node.count('claim_names')).toBe(0);
@@ -31,7 +31,7 @@ describeOnBothEngines('when heirs claim what somebody has left', (databases) => 
       expect(await claimRow()).toMatchObject({ admitted_at: node.clock.now() });
     });
 
-    it('says step by step what is missing, and gives a ticket on the day', async () => {
+    it('reports each missing step in turn, and issues a ticket when the waiting period ends', async () => {
       expect(await ticket()).toBe('NOT_APPROVED');
       for (const index of node.quorum) await heirs.approveAs(index, built);
       await node.identityChecked(built.claim.id);
@@ -44,7 +44,7 @@ describeOnBothEngines('when heirs claim what somebody has left', (databases) => 
       expect(await ticket()).toBe('ok');
     });
 
-    it('has them wait once where the owner was told', async () => {
+    it('does not double the waiting period if the owner was notified', async () => {
       const { backupId } = sealed.manifest.body.header;
       await heirs.certify(built, sealed);
       await node.db.write((tx) => node.ownerNotices.insert(tx, built.claim.id, backupId, node.clock.now()));
@@ -52,7 +52,7 @@ describeOnBothEngines('when heirs claim what somebody has left', (databases) => 
       expect(await ticket()).toBe('ok');
     });
 
-    it('stops when the owner says no, and not for a sign of life', async () => {
+    it('stops at the owner’s veto, but not at a check-in', async () => {
       const { backupId } = sealed.manifest.body.header;
       await heirs.certify(built, sealed);
       node.clock.time += 28 * DAY;
@@ -62,7 +62,7 @@ describeOnBothEngines('when heirs claim what somebody has left', (databases) => 
       expect(await ticket(2)).toBe('CLAIM_VETOED');
     });
 
-    it('goes on when the federation winds down meanwhile', async () => {
+    it('continues while the federation winds down', async () => {
       await heirs.certify(built, sealed);
       for (const index of node.quorum) await node.takeAs(index, 'winding-down', { configId: node.config.id });
       expect(await codeOf(() => node.enrol('bo'))).toBe('FEDERATION_WINDING_DOWN');
@@ -71,20 +71,20 @@ describeOnBothEngines('when heirs claim what somebody has left', (databases) => 
       await heirs.claim();
     });
 
-    it('lets a node that was away catch up by q others, and by no fewer', async () => {
+    it('backdates the waiting period on the statements of q other guardians, and no fewer', async () => {
       const before = node.clock.now();
       await heirs.admitAs(node.others[0]!, built);
       node.clock.time += 28 * DAY;
       await heirs.certify(built, sealed);
       const votes = await heirs.votesOn(built.claim.id);
       for (const index of node.fewer) await heirs.certifiedAs(index, built, sealed, before, votes);
-      // With its own word these are q, and its own is the latest.
+      // This node's own statement completes the quorum, and its date is the latest.
       expect(await ticket()).toBe('DELAY_NOT_OVER');
       await heirs.certifiedAs(node.quorum[0]!, built, sealed, before, votes);
       expect(await ticket()).toBe('ok');
     });
 
-    it('takes no vote that says nothing of the death, and none of one that is not claimed', async () => {
+    it('throws VOTE_INVALID for a missing, mismatched or misplaced death check', async () => {
       const [one] = node.others as [number];
       expect(await codeOf(() => node.voteAs(one, built.claim.id))).toBe('VOTE_INVALID');
       expect(await codeOf(() => heirs.approveAs(one, built, { names: [built.claim.id] }))).toBe('VOTE_INVALID');

@@ -24,7 +24,7 @@ describeOnBothEngines('when further heirs join a claim', (databases) => {
     const take = (origin: 'client' | 'peer/2' = 'client', claim = built) =>
       codeOf(() => node.statements.accept(heirs.signJoin(claim).carried, origin));
 
-    it(`keeps ${String(MAX_JOINS)} of 50 who come at once, and has room for those whom others bring`, async () => {
+    it(`accepts ${String(MAX_JOINS)} of 50 concurrent joins, and keeps a separate quota for peers`, async () => {
       const codes = await Promise.all(Array.from({ length: 50 }, () => take()));
       expect(codes.filter((code) => code === 'ok')).toHaveLength(MAX_JOINS);
       expect(new Set(codes)).toEqual(new Set(['ok', 'JOINS_FULL']));
@@ -32,14 +32,14 @@ describeOnBothEngines('when further heirs join a claim', (databases) => {
       expect(await take('peer/2')).toBe('ok');
     });
 
-    it('lets nobody join an owner’s claim, or one that has ended', async () => {
+    it('rejects a join to a recovery claim or a closed claim', async () => {
       expect(await take('client', await node.openClaim())).toBe('CLAIM_NOT_JOINED');
       const withdrawal = node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id });
       await node.statements.accept({ text: withdrawal }, 'client');
       expect(await take()).toBe('CLAIM_CLOSED');
     });
 
-    it('tells guardians who it is, and whoever joined how the claim stands and not what it opens', async () => {
+    it('shows operators who joined, and shows that heir the status but no backups', async () => {
       const sealed: SealedBackup = await node.enrol('ada', undefined, { heirs: ASKS });
       const now = node.clock.now();
       const about = { config: node.config, claimId: built.claim.id, identity: CLARA, contact: '+41 31', now };
@@ -62,8 +62,8 @@ describeOnBothEngines('when further heirs join a claim', (databases) => {
   });
 });
 
-describeOnBothEngines('when a join is made for guardians of an epoch that is over', (databases) => {
-  it('takes it from a peer, and not from a device', async () => {
+describeOnBothEngines('when a join is sealed to a past epoch', (databases) => {
+  it('accepts it from a peer, and throws EPOCH_OVER to a client', async () => {
     const node = await buildRecoveryNode(await databases.open(), foundingEpoch);
     try {
       const [heirs, built] = [heirsOn(node), await heirsOn(node).claim()];

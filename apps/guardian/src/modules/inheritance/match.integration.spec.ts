@@ -6,7 +6,7 @@ import { APPROVE, ASKS, DAY, HEIR, heirsOn, NOTARY } from '../../testing/heirs.f
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 const reached = { contact: '+41 44', mail: null, language: 'de' };
-/** What Ada told guardians for the day. */
+/** Ada's plan for her inheritance. */
 const PLAN = {
   facts: 'born in Bergen',
   instruction: 'call my sister first',
@@ -14,7 +14,7 @@ const PLAN = {
   executors: [{ digest: NOTARY, nonce: NOTARY, identity: HEIR, ...reached }],
 };
 
-describeOnBothEngines('when an operator says who the heirs are', (databases) => {
+describeOnBothEngines('when an operator signs a match', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let heirs: ReturnType<typeof heirsOn>;
@@ -29,7 +29,7 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
     afterEach(() => node.stop());
 
     const backupId = () => sealed.manifest.body.header.backupId;
-    const said = (changes: object = {}): MatchRequest => ({
+    const matchRequestOf = (changes: object = {}): MatchRequest => ({
       seen: [
         { kind: 'death', digest: null },
         { kind: 'identity', digest: null },
@@ -37,22 +37,22 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
       backups: [{ backupId: backupId(), persons: [{ personId: built.claim.id, executorDigest: NOTARY }], ...changes }],
     });
     const match = (changes?: object, claimId = built.claim.id) =>
-      codeOf(() => node.matches.match(claimId, said(changes), OPERATOR));
+      codeOf(() => node.matches.match(claimId, matchRequestOf(changes), OPERATOR));
     const hold = (claimId = built.claim.id) =>
       codeOf(() => node.matches.hold(claimId, { reason: 'the register is closed' }, OPERATOR));
     const approveHere = () => node.votes.vote(built.claim.id, APPROVE, OPERATOR);
-    /** One less than it takes, this guardian among them; then one more. */
-    const almost = async () => {
+    /** Casts q - 1 approvals, including this guardian's. */
+    const approveBelowQuorum = async () => {
       await approveHere();
       for (const index of node.fewer.slice(1)) await heirs.approveAs(index, built);
     };
-    const complete = async () => {
-      await almost();
+    const approveByQuorum = async () => {
+      await approveBelowQuorum();
       await heirs.approveAs(node.quorum[0]!, built);
       await node.identityChecked(built.claim.id);
     };
 
-    it('hears no match before this guardian, and a quorum, have approved', async () => {
+    it('rejects a match until this guardian and a quorum have approved', async () => {
       for (const index of node.quorum) await heirs.approveAs(index, built);
       expect(await match()).toBe('NOT_APPROVED_HERE');
       built = await heirs.claim({ ...HEIR, givenNames: 'Clara' });
@@ -62,8 +62,8 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
       expect(await node.count('statements', "type = 'match'")).toBe(0);
     });
 
-    it('takes only backups of the dead and persons of the claim, and the newest word of each guardian', async () => {
-      await complete();
+    it('accepts only claimed backups and the claim’s persons, and counts only the newest match', async () => {
+      await approveByQuorum();
       expect(await match({ backupId: built.claim.id.slice(0, 22) })).toBe('BACKUP_NOT_CLAIMED');
       expect(await match({ persons: [{ personId: sealed.manifest.id, executorDigest: NOTARY }] })).toBe(
         'PERSON_NOT_FOUND',
@@ -79,7 +79,7 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
       expect(await node.count('audit_entries', "action = 'case.match'")).toBe(2);
     });
 
-    it('asks for two more weeks, once', async () => {
+    it('signs one two-week hold for repeated requests', async () => {
       expect([await hold(), await hold()]).toEqual(['ok', 'ok']);
       const until = node.clock.now() + 14 * DAY;
       expect((await node.cases.get(built.claim.id)).heirs?.holds).toMatchObject([{ until }]);
@@ -87,7 +87,7 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
       expect(await node.count('audit_entries', "action = 'case.hold'")).toBe(1);
     });
 
-    it('says nothing of claims of owners, nor of one that has ended', async () => {
+    it('rejects a match or a hold on a recovery claim or a closed claim', async () => {
       const { claim } = await node.openClaim();
       expect([await match({}, claim.id), await hold(claim.id)]).toEqual(['CLAIM_NOT_JOINED', 'CLAIM_NOT_JOINED']);
       const withdrawal = node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id });
@@ -95,10 +95,10 @@ describeOnBothEngines('when an operator says who the heirs are', (databases) => 
       expect([await match(), await hold()]).toEqual(['CLAIM_CLOSED', 'CLAIM_CLOSED']);
     });
 
-    it('shows what the owner wrote once a quorum has approved, and not before', async () => {
+    it('shows the owner’s plan only after a quorum has approved', async () => {
       const other = await heirs.claim({ ...HEIR, givenNames: 'Clara' });
       await heirs.admitAs(node.others[0]!, other);
-      await almost();
+      await approveBelowQuorum();
       await node.identityChecked(built.claim.id);
       await node.identityChecked(other.claim.id);
       const before = await node.cases.get(built.claim.id);

@@ -9,7 +9,7 @@ import { listRows } from '../../../testing/tables.js';
 
 const UNKNOWN = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
 
-describeOnBothEngines('when somebody is said to have died', (databases) => {
+describeOnBothEngines('when a death notice is published', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let backupId: string;
@@ -20,7 +20,7 @@ describeOnBothEngines('when somebody is said to have died', (databases) => {
     });
     afterEach(() => node.stop());
 
-    const tell = (identity = IDENTITY) => node.deaths.publish({ identity, contact: '+41 44' }, OPERATOR);
+    const publishNotice = (identity = IDENTITY) => node.deaths.publish({ identity, contact: '+41 44' }, OPERATOR);
     const questions = async () =>
       (await listRows(node.db, 'death_questions', {}, { orderBy: 'since' })).map((row) => row.status);
     const later = async (ms: number) => {
@@ -28,16 +28,16 @@ describeOnBothEngines('when somebody is said to have died', (databases) => {
       await node.sweeper.sweep();
       return questions();
     };
-    /** As another guardian signs it. */
-    const hearFrom = async (guardian: number, identity = IDENTITY) => {
+    /** Delivers a death notice signed by another guardian. */
+    const receiveNoticeFrom = async (guardian: number, identity = IDENTITY) => {
       const heard = { config: node.config, guardian, identity, contact: '', now: node.clock.now() };
       const { fields, parcels } = await sealDeathNotice(heard, systemRng);
       const { text } = node.signAs(guardian, 'death-notice', fields);
       return codeOf(() => node.statements.accept({ text, parcels: [...parcels] }, `peer/${guardian}`));
     };
 
-    it('asks the owner, and has heirs told after two weeks of silence', async () => {
-      await tell();
+    it('asks the owner, and marks the owner silent after two weeks without a check-in', async () => {
+      await publishNotice();
       expect(await questions()).toEqual(['asked']);
       expect(await later(14 * DAY - 1)).toEqual(['asked']);
       expect(await later(1)).toEqual(['silent']);
@@ -45,17 +45,17 @@ describeOnBothEngines('when somebody is said to have died', (databases) => {
       expect(await later(1)).toEqual(['answered']);
     });
 
-    it('has nobody told where the owner signs on day 13, and takes no other backup’s word for it', async () => {
+    it('counts a check-in on day 13 as an answer for that owner’s backup only', async () => {
       await node.enrol('mallory', undefined, { heirs: ASKS });
-      await tell();
+      await publishNotice();
       await later(13 * DAY);
       await node.sayAs('ada', 'check-in', { backupId, nonce: encodeBase64url(systemRng.bytes(32)) });
       expect((await later(DAY)).sort()).toEqual(['answered', 'silent']);
     });
 
-    it('is shown to the owner at once, with the answer, and to nobody else', async () => {
+    it('shows the notice and its answer in that owner’s check-up only', async () => {
       await node.enrol('cy', undefined, { lookup: 'somebody else' });
-      await tell();
+      await publishNotice();
       const shown = async (owner: string) => (await node.checkUpOf(owner)).deaths;
       const seen = { backupId, heardAt: node.clock.time, isAnswered: false };
       expect(await shown('ada')).toMatchObject([seen]);
@@ -65,55 +65,58 @@ describeOnBothEngines('when somebody is said to have died', (databases) => {
       expect(await shown('ada')).toMatchObject([{ ...seen, isAnswered: true }]);
     });
 
-    it('is the same for whoever is not known here', async () => {
-      const { noticeId } = await tell(UNKNOWN);
+    it('responds the same for a person without a backup', async () => {
+      const { noticeId } = await publishNotice(UNKNOWN);
       expect(noticeId).toHaveLength(43);
       expect(await questions()).toEqual([]);
       for (const identity of [UNKNOWN, IDENTITY]) {
-        if (identity === IDENTITY) await tell();
-        expect(await codeOf(() => tell(identity))).toBe('DEATH_KNOWN');
-        expect(await hearFrom(node.others[0]!, identity)).toBe('ok');
+        if (identity === IDENTITY) await publishNotice();
+        expect(await codeOf(() => publishNotice(identity))).toBe('DEATH_KNOWN');
+        expect(await receiveNoticeFrom(node.others[0]!, identity)).toBe('ok');
       }
       expect(await questions()).toHaveLength(1);
       expect(await node.count('audit_entries', "action = 'death-notice.tell'")).toBe(2);
     });
 
-    it('is heard from others, once in 30 days, whoever says it', async () => {
+    it('asks the owner once in 30 days, however many peers send a notice', async () => {
       const [one, two] = node.others as [number, number];
-      expect([await hearFrom(one), await hearFrom(two)]).toEqual(['ok', 'ok']);
+      expect([await receiveNoticeFrom(one), await receiveNoticeFrom(two)]).toEqual(['ok', 'ok']);
       expect(await questions()).toEqual(['asked']);
       node.clock.time += 30 * DAY;
-      expect(await hearFrom(two)).toBe('ok');
+      expect(await receiveNoticeFrom(two)).toBe('ok');
       expect(await questions()).toHaveLength(2);
     });
 
-    it('costs no endless work where a guardian says it again and again', async () => {
+    it('bounds one guardian’s repeated notices with STATEMENTS_TOO_FAST', async () => {
       const [one] = node.others as [number];
       const heard = { config: node.config, guardian: one, identity: IDENTITY, contact: '', now: node.clock.now() };
       const { fields, parcels } = await sealDeathNotice(heard, systemRng);
       const first = node.signAs(one, 'death-notice', fields).text;
-      await tell();
+      await publishNotice();
       expect(await codeOf(() => node.statements.accept({ text: first, parcels: [...parcels] }, `peer/${one}`))).toBe(
         'ok',
       );
       await node.fillUp(first, 64);
-      expect(await hearFrom(one)).toBe('STATEMENTS_TOO_FAST');
+      expect(await receiveNoticeFrom(one)).toBe('STATEMENTS_TOO_FAST');
     });
 
-    it('is kept where this node cannot read of whom, up to a bound, and asks nobody', async () => {
+    it('stores undecryptable notices up to the bound, and asks no owner', async () => {
       const [one] = node.others as [number];
       const parcels = node.config.guardians.map(({ index }) => ({ index, sealed: 'AAAA' }));
-      const say = () => {
+      const sendUnreadableNotice = () => {
         node.clock.time += 1;
         const identityDigest = encodeBase64url(systemRng.bytes(32));
         const parcelDigests = parcels.map(({ index, sealed }) => ({ index, digest: sealedDigest(sealed) }));
         const { text } = node.signAs(one, 'death-notice', { configId: node.config.id, identityDigest, parcelDigests });
         return { text, code: codeOf(() => node.statements.accept({ text, parcels }, `peer/${one}`)) };
       };
-      const first = say();
+      const first = sendUnreadableNotice();
       expect(await first.code).toBe('ok');
       await node.fillUp(first.text, 63);
-      expect([await say().code, await say().code]).toEqual(['ok', 'STATEMENTS_TOO_FAST']);
+      expect([await sendUnreadableNotice().code, await sendUnreadableNotice().code]).toEqual([
+        'ok',
+        'STATEMENTS_TOO_FAST',
+      ]);
       expect(await questions()).toEqual([]);
     });
   });
