@@ -3,7 +3,7 @@ import { decodeBase64url, leafHash, merkleRoot, verifyCheckpoint, utf8 } from '@
 import { type LogExportLine, logExportLine, membersResponse } from '@wardkeep/protocol';
 import { type FederationNode, startTestFederation, type NodeFederation } from '../../testing/test-federation.js';
 
-describe('the record, as operators see it', () => {
+describe('the log in the admin API', () => {
   let federation: NodeFederation;
   let node: FederationNode;
   beforeAll(async () => {
@@ -13,7 +13,7 @@ describe('the record, as operators see it', () => {
   });
   afterAll(() => federation.stop());
 
-  it('is searched by type, guardian and subject', async () => {
+  it('can be filtered by type, guardian and subject', async () => {
     const { inviteId, statement } = await node.admin('POST', '/invites', {}).then(async (invite) => {
       await new Promise((resolve) => setTimeout(resolve, 700));
       const { entries } = await node.admin('GET', '/log?type=invite');
@@ -32,7 +32,7 @@ describe('the record, as operators see it', () => {
     }
   });
 
-  it('is exported whole, so that anybody can compute the root that the node has signed', async () => {
+  it('is exported in full, so that the checkpoint’s Merkle root can be recomputed', async () => {
     const { headers, body } = await node.call('console', 'GET', '/admin/v1/log/export');
     expect(headers['content-type']).toContain('application/x-ndjson');
     const lines = (body as string)
@@ -51,13 +51,13 @@ describe('the record, as operators see it', () => {
     ]);
   });
 
-  it('has the config with all signatures', async () => {
+  it('includes the config with all signatures', async () => {
     const { configs } = await node.admin('GET', '/federation/history');
     expect(configs).toHaveLength(1);
     expect(JSON.parse(configs[0].text).signatures).toHaveLength(3);
   });
 
-  it('counts members without naming them', async () => {
+  it('reports members as counts only', async () => {
     const members = membersResponse.parse(await node.admin('GET', '/members'));
     expect(members).toMatchObject({ backups: 0, owners: 0, underHeld: 0, missing: 0, storedBytes: 0, byInvite: [] });
   });

@@ -40,7 +40,7 @@ async function keysOn(database: Database): Promise<Keystore> {
 }
 
 describeOnBothEngines('LogRepository', (databases) => {
-  it('lists leaves by what they are about, and evidence of equivocation', async () => {
+  it('lists leaves by subject, type and guardian, and lists equivocations', async () => {
     const database = await databases.open();
     const log = logFor(database, new FakeClock(9), await keysOn(database));
     const reader = new LogReaderService(
@@ -79,7 +79,7 @@ describeOnBothEngines('LogRepository', (databases) => {
     expect(await reader.listEquivocations()).toEqual([found]);
   });
 
-  it('goes on with the newest key once the keys of an earlier epoch are erased', async () => {
+  it('signs checkpoints with the newest key after an earlier epoch’s keys are erased', async () => {
     const database = await databases.open();
     const keystore = await keysOn(database);
     const log = logFor(database, new FakeClock(), keystore);
@@ -101,8 +101,8 @@ describeOnBothEngines('LogRepository', (databases) => {
   });
 });
 
-describeOnBothEngines('what is read off statements', (databases) => {
-  it('tells mail what is new', async () => {
+describeOnBothEngines('change queries on statements', (databases) => {
+  it('list the latest new statement of each type, for mail', async () => {
     const database = await databases.open();
     const statements = new StatementRepository();
     const before = await statements.lastSeq(database);
@@ -114,7 +114,7 @@ describeOnBothEngines('what is read off statements', (databases) => {
     expect(await statements.lastSeq(database)).toBe(3);
   });
 
-  it('tells pages what changed', async () => {
+  it('list the changed subjects and configs, for the admin app', async () => {
     const database = await databases.open();
     const statements = new StatementRepository();
     expect(await statements.lastSeq(database)).toBe(0);

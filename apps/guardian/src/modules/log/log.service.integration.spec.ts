@@ -18,7 +18,7 @@ const clock = new SystemClock();
 const root = new RootKey(SecretBytes.from(new Uint8Array(32).fill(5)));
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** A process of a node: its log, and what its listeners were told. */
+/** One process of a node: its log, and the notifications that its listeners received. */
 async function processOn(db: Database) {
   const keystore = new Keystore(root, db, systemRng);
   await keystore.refresh();
@@ -30,12 +30,12 @@ async function processOn(db: Database) {
     const statement = sampleStatements(federation).vote;
     return db.write((tx) => store.record(tx, [{ statement, shared: true, urgent, origin }]));
   };
-  /** Waits until listeners were told so many times, for as long as a test may take. */
-  const toldTimes = async (times: number): Promise<unknown[]> => {
+  /** Waits for that many notifications, bounded only by the test's timeout. */
+  const awaitNotifications = async (times: number): Promise<unknown[]> => {
     while (told.length < times) await sleep(20);
     return told.slice(-1);
   };
-  return { log, told, toldTimes, record };
+  return { log, told, awaitNotifications, record };
 }
 
 async function opened(databases: Databases): Promise<Database> {
@@ -45,45 +45,45 @@ async function opened(databases: Databases): Promise<Database> {
 }
 
 describeOnBothEngines('log', (databases) => {
-  it('gathers what nobody waits for, and says how soon peers should hear of the hastiest', async () => {
-    const { told, toldTimes, record } = await processOn(await opened(databases));
+  it('batches appends, and reports the highest urgency in each batch', async () => {
+    const { told, awaitNotifications, record } = await processOn(await opened(databases));
     await record('peer/2');
     await record('peer/3');
     expect(told).toEqual([]);
-    expect(await toldTimes(1)).toEqual([['relayed', 2]]);
+    expect(await awaitNotifications(1)).toEqual([['relayed', 2]]);
     await record('peer/2');
     await record('client');
-    expect(await toldTimes(2)).toEqual([['soon', 4]]);
+    expect(await awaitNotifications(2)).toEqual([['soon', 4]]);
     await record('peer/2');
     await record('console', true);
-    expect(await toldTimes(3)).toEqual([['at-once', 6]]);
+    expect(await awaitNotifications(3)).toEqual([['at-once', 6]]);
   });
 
-  it('does not take what is gathering for something that another process left behind', async () => {
-    const { log, toldTimes, record } = await processOn(await opened(databases));
+  it('does not treat its own pending statements as orphaned', async () => {
+    const { log, awaitNotifications, record } = await processOn(await opened(databases));
     await record('peer/2');
     await log.appendOrphaned();
-    expect(await toldTimes(1)).toEqual([['relayed', 1]]);
+    expect(await awaitNotifications(1)).toEqual([['relayed', 1]]);
   });
 
-  it('is still in haste when appending fails at first', async () => {
+  it('keeps the urgency when the first append fails', async () => {
     Logger.overrideLogger(false);
     const db = await opened(databases);
-    const { told, toldTimes, record } = await processOn(db);
+    const { told, awaitNotifications, record } = await processOn(db);
     const write = db.write.bind(db);
     jest.spyOn(db, 'write').mockImplementationOnce(write).mockRejectedValueOnce(new Error('disk is full'));
     await record('console', true);
     expect(told).toEqual([]);
-    expect(await toldTimes(1)).toEqual([['at-once', 1]]);
+    expect(await awaitNotifications(1)).toEqual([['at-once', 1]]);
   });
 
-  it('appends what another process recorded and did not live to append', async () => {
+  it('appends statements that a stopped process recorded but did not append', async () => {
     const db = await opened(databases);
     const [dying, living] = [await processOn(db), await processOn(db)];
     await dying.log.onApplicationShutdown();
     await dying.record('client');
     await living.log.appendOrphaned();
-    expect(await living.toldTimes(1)).toEqual([['soon', 1]]);
+    expect(await living.awaitNotifications(1)).toEqual([['soon', 1]]);
     expect([dying.told, await living.log.size()]).toEqual([[], 1]);
   });
 });
