@@ -7,19 +7,20 @@ import { type Notified, startNotified } from './notified.fixture.js';
 
 const ASKED = 'ada@example.org: Wardkeep: Your death was reported: please check in';
 
-describeOnBothEngines('when a guardian says that somebody has died', (databases) => {
+describeOnBothEngines('when a guardian publishes a death notice', (databases) => {
   let notified: Notified;
   beforeEach(async () => {
     notified = await startNotified(await databases.open());
   });
   afterEach(() => notified.stop());
 
-  const tell = (identity = IDENTITY) => notified.node.deaths.publish({ identity, contact: '+41 44' }, OPERATOR);
+  const publishNotice = (identity = IDENTITY) =>
+    notified.node.deaths.publish({ identity, contact: '+41 44' }, OPERATOR);
   const receivers = (lines: readonly string[]) => lines.map((line) => line.split(':')[0]);
 
-  it('asks the owner with a link that only opens a page, and tells heirs after two weeks of silence', async () => {
+  it('mails the owner a plain link, and notifies heirs after two weeks of silence', async () => {
     const { mails } = await notified.start();
-    await tell();
+    await publishNotice();
     await notified.settle();
     const [mail = ''] = mails;
     expect(mail).toContain('http://127.0.0.1:1/#/backups');
@@ -29,15 +30,15 @@ describeOnBothEngines('when a guardian says that somebody has died', (databases)
     expect(await notified.later(14 * DAY - 1)).toEqual([]);
     expect(receivers(await notified.later(1))).toEqual(['cara@example.org', 'notary@example.org']);
     expect(await notified.later(DAY)).toEqual([]);
-    // Somebody who lives after all is not left for dead.
+    // A late check-in is reported to the same people.
     await notified.checkIn();
     expect(receivers(await notified.later(1))).toEqual(['cara@example.org', 'notary@example.org']);
     expect(await notified.later(30 * DAY)).toEqual([]);
   });
 
-  it('tells nobody else where the owner answers on day 13', async () => {
+  it('notifies nobody else if the owner checks in on day 13', async () => {
     await notified.start();
-    await tell();
+    await publishNotice();
     expect(await notified.read()).toEqual([ASKED]);
     expect(await notified.later(13 * DAY)).toEqual([]);
     await notified.checkIn();
@@ -45,19 +46,19 @@ describeOnBothEngines('when a guardian says that somebody has died', (databases)
     expect(await notified.later(60 * DAY)).toEqual([]);
   });
 
-  it('says nothing a second time within 30 days, and asks again after that', async () => {
+  it('rejects a second notice within 30 days, and asks the owner again after that', async () => {
     await notified.start();
-    await tell();
+    await publishNotice();
     expect(await notified.later(DAY)).toEqual([ASKED]);
     await notified.checkIn();
     expect(await notified.later(29 * DAY - 1)).toEqual([]);
-    expect(await codeOf(() => tell())).toBe('DEATH_KNOWN');
+    expect(await codeOf(() => publishNotice())).toBe('DEATH_KNOWN');
     expect(await notified.later(1)).toEqual([]);
-    await tell();
+    await publishNotice();
     expect(await notified.read()).toEqual([ASKED]);
   });
 
-  it('is the same to whoever says it of somebody unknown, and operators’ programs hear of neither', async () => {
+  it('responds the same for an unknown person, and sends no webhook for either', async () => {
     const { node } = notified;
     await node.db.write((tx) =>
       node.get(WebhookSettingsRepository).save(tx, { url: 'http://127.0.0.1:1/', secret: 'whsec_AAAA' }),
@@ -66,8 +67,8 @@ describeOnBothEngines('when a guardian says that somebody has died', (databases)
     const unknown = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
     const answers = [];
     for (const identity of [unknown, IDENTITY]) {
-      answers.push(Object.keys(await tell(identity)));
-      expect(await codeOf(() => tell(identity))).toBe('DEATH_KNOWN');
+      answers.push(Object.keys(await publishNotice(identity)));
+      expect(await codeOf(() => publishNotice(identity))).toBe('DEATH_KNOWN');
     }
     expect(answers).toEqual([['noticeId'], ['noticeId']]);
     expect(await notified.read()).toEqual([ASKED]);

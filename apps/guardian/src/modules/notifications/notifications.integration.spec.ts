@@ -9,7 +9,7 @@ import { ClaimSettlementService } from '../claims/status/claim-settlement.servic
 import { ReleaseRepository } from '../claims/status/release.repository.js';
 import { type Notified, startNotified } from './notified.fixture.js';
 
-describeOnBothEngines('when people are told of claims', (databases) => {
+describeOnBothEngines('when people are notified of claims', (databases) => {
   let notified: Notified;
   let node: RecoveryNode;
   let heirs: ReturnType<typeof heirsOn>;
@@ -25,7 +25,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
   const settle = () => notified.settle();
   const read = () => notified.read();
 
-  it('tells the owner of a recovery once a guardian has approved it, and nobody before', async () => {
+  it('notifies the owner of a recovery from its first approval, and not before', async () => {
     const { mails } = await start();
     const { claim } = await node.openClaim();
     await node.sweeper.sweep();
@@ -50,7 +50,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     expect(await read()).toEqual(['ada@example.org: Wardkeep: A recovery that you stopped is going ahead']);
   });
 
-  it('tells the owner at the admission of heirs, others from the certificate on, and each once at every step', async () => {
+  it('notifies the owner from the admission and others from the certificate, once per step', async () => {
     const { mails } = await start();
     const built = await heirs.claim();
     await heirs.admitAs(node.others[0]!, built);
@@ -62,7 +62,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     const others = ['cara@example.org', 'notary@example.org'];
     const toOthers = (await read()).map((line) => line.split(':')[0]);
     expect(toOthers).toEqual(['ada@example.org', ...others]);
-    // The owner was reached, so heirs wait once.
+    // The owner was notified, so the waiting period is not doubled.
     const waiting = async () => (await node.standing.get(node.db, built.claim.id)).backups[0]?.state.heirs?.waiting;
     expect(await waiting()).toMatchObject({ isDoubled: false, until: node.clock.now() + 14 * DAY });
     node.clock.time += 7 * DAY - 1;
@@ -82,7 +82,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     expect(await node.count('notices', "recipient NOT IN ('', 'claimant') AND sent_at IS NULL")).toBe(0);
   });
 
-  it('tells an owner of eight claims a day that one guardian has let in, and always of a certificate', async () => {
+  it('limits mail about admitted claims to eight a day, but always mails a certificate', async () => {
     await start();
     const claims = [];
     for (let count = 0; count < 9; count += 1) {
@@ -96,7 +96,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     expect((await read())[0]).toBe('ada@example.org: Wardkeep: Your guardians believe that you have died');
   });
 
-  it('does not tell others that a claim has ended of which they never heard', async () => {
+  it('mails the end of a claim only to those who were notified of it', async () => {
     await start();
     const built = await heirs.claim();
     await heirs.admitAs(node.others[0]!, built);
@@ -108,7 +108,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
   });
 
   describe('and the mail server is down for a week', () => {
-    it('says afterwards what is still true, once, and heirs wait twice as long until then', async () => {
+    it('sends only the current notices afterwards, and doubles the waiting period until then', async () => {
       const built = await heirs.claim();
       await heirs.admitAs(node.others[0]!, built);
       await node.identityChecked(built.claim.id);
@@ -129,7 +129,7 @@ describeOnBothEngines('when people are told of claims', (databases) => {
     });
   });
 
-  it('keeps what the server said of an address that there is not, and the owner counts as not told', async () => {
+  it('records the refusal of an unknown mailbox, and counts the owner as not notified', async () => {
     await start('ada@example.org');
     const built = await heirs.claim();
     await heirs.certify(built, sealed);

@@ -8,7 +8,7 @@ import { WebhookSettingsRepository } from './webhooks/webhook-settings.repositor
 
 const WEEKS = 11;
 
-describeOnBothEngines('when heirs wait for long', (databases) => {
+describeOnBothEngines('during a long waiting period', (databases) => {
   let notified: Notified;
   let claimId: string;
   beforeEach(async () => {
@@ -23,11 +23,11 @@ describeOnBothEngines('when heirs wait for long', (databases) => {
   });
   afterEach(() => notified.stop());
 
-  /** Which reminders come from this node, of some. */
-  const own = (numbers: readonly number[]) =>
+  /** Filters reminder numbers to those that this node sends. */
+  const ownReminders = (numbers: readonly number[]) =>
     numbers.filter((number) => reminderSender(claimId, { number, dueAt: 0 }, notified.node.config) === OWN);
-  /** What comes after each of some spans, milliseconds, counted from 1; each is looked at twice. */
-  const heard = async (spans: readonly number[]) => {
+  /** Advances by each span (ms) and returns its mail by 1-based position. Also checks that nothing repeats. */
+  const mailAfterEach = async (spans: readonly number[]) => {
     const found: [number: number, lines: readonly string[]][] = [];
     for (const [at, span] of spans.entries()) {
       const lines = await notified.later(span);
@@ -37,33 +37,33 @@ describeOnBothEngines('when heirs wait for long', (databases) => {
     return found;
   };
 
-  it('reminds everybody in its turn alone, every week, and then of what waits to be fetched', async () => {
+  it('sends weekly reminders only in this node’s turn, then reminders that the backup is ready', async () => {
     const { node } = notified;
-    // Nobody answers there: what was put into the outbox for it would stay.
+    // The URL is unreachable, so any webhook message would stay in the outbox.
     const webhook = { url: 'http://127.0.0.1:1/', secret: 'whsec_AAAA' };
     await node.db.write((tx) => node.get(WebhookSettingsRepository).save(tx, webhook));
     const weeks = Array.from({ length: WEEKS - 2 }, (_, at) => at + 1);
-    const waiting = await heard(weeks.map(() => 7 * DAY));
-    expect(waiting.map(([number]) => number)).toEqual(own(weeks));
-    expect(own(weeks).length).toBeGreaterThan(0);
+    const waiting = await mailAfterEach(weeks.map(() => 7 * DAY));
+    expect(waiting.map(([number]) => number)).toEqual(ownReminders(weeks));
+    expect(ownReminders(weeks).length).toBeGreaterThan(0);
     for (const [, lines] of waiting) {
       expect(lines).toHaveLength(3);
       expect(lines[0]).toContain('ada@example.org: Wardkeep: Reminder: Your guardians believe');
     }
     await node.db.write((tx) => node.get(WebhookSettingsRepository).save(tx, null));
-    // The last week is told by every node.
+    // Every node sends the last week's reminder.
     expect(await notified.later(7 * DAY)).toHaveLength(3);
     expect(await notified.later(7 * DAY)).toEqual([]);
-    const ready = await heard([3, 4, 7, 7, 7, 7, 7].map((days) => days * DAY));
-    expect(ready.map(([number]) => number)).toEqual(own([1, 2, 3, 4, 5, 6, 7]));
+    const ready = await mailAfterEach([3, 4, 7, 7, 7, 7, 7].map((days) => days * DAY));
+    expect(ready.map(([number]) => number)).toEqual(ownReminders([1, 2, 3, 4, 5, 6, 7]));
     expect(ready[0]![1][0]).toContain('ada@example.org: Wardkeep: Reminder: A claimant can now open');
   });
 
-  it('reminds nobody of a claim that was stopped', async () => {
+  it('sends no reminders for a vetoed claim', async () => {
     const { node, sealed } = notified;
     await node.sayAs('ada', 'veto', { claimId, backupId: sealed.manifest.body.header.backupId });
     expect(await notified.read()).toHaveLength(3);
-    expect(await heard(Array.from({ length: WEEKS + 6 }, () => 7 * DAY))).toEqual([]);
+    expect(await mailAfterEach(Array.from({ length: WEEKS + 6 }, () => 7 * DAY))).toEqual([]);
   });
 });
 
@@ -79,7 +79,7 @@ describeOnBothEngines('when a federation winds down', (databases) => {
 
   const CLOSING = 'ada@example.org: Wardkeep: Your guardians are closing: move your backup';
 
-  it('tells owners, and their heirs after 60 days of silence, each once', async () => {
+  it('notifies owners once, and their heirs once after 60 days of silence', async () => {
     expect(await notified.later(1)).toEqual([CLOSING]);
     expect(await notified.later(60 * DAY - 2)).toEqual([]);
     const lines = await notified.later(1);
@@ -90,7 +90,7 @@ describeOnBothEngines('when a federation winds down', (databases) => {
     expect(await notified.later(DAY)).toEqual([]);
   });
 
-  it('tells nobody else where the owner was heard', async () => {
+  it('does not notify heirs if the owner checks in', async () => {
     expect(await notified.later(1)).toEqual([CLOSING]);
     await notified.checkIn();
     expect(await notified.later(61 * DAY)).toEqual([]);

@@ -10,7 +10,7 @@ import { keyOf } from '../../../testing/claimants.fixture.js';
 import { DAY } from '../../../testing/heirs.fixture.js';
 import { headerOf, type Notified, startNotified } from '../notified.fixture.js';
 
-describeOnBothEngines('when an owner wants to know whether mail arrives', (databases) => {
+describeOnBothEngines('when an owner requests a mail confirmation code', (databases) => {
   let notified: Notified;
   beforeEach(async () => {
     notified = await startNotified(await databases.open());
@@ -26,7 +26,7 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     return (await node.get(CheckUpService).respond(text)).mailCode;
   };
 
-  it('mails the code to the address in the plan, and to no other owner’s', async () => {
+  it('mails the code to the plan’s address, and only at the request of that plan’s owner', async () => {
     const { mails } = await notified.start();
     await notified.node.enrol('mallory');
     expect([await ask('012345', 'mallory'), await ask('012345', 'nobody'), mails.length]).toEqual(['off', 'off', 0]);
@@ -38,7 +38,7 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     ]);
   });
 
-  it('mails five a day, however many are asked for at the same moment', async () => {
+  it('mails at most five codes a day per owner, also for concurrent requests', async () => {
     const { mails } = await notified.start();
     const results = await Promise.all(Array.from({ length: 50 }, () => ask()));
     expect(results.filter((result) => result === 'sent')).toHaveLength(5);
@@ -48,7 +48,7 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     expect(await ask()).toBe('sent');
   });
 
-  it('mails no more than some hundreds a day in all', async () => {
+  it('mails at most 500 codes a day in total', async () => {
     await notified.start();
     const nonces = notified.node.get(NonceRepository);
     const take = () => nonces.takeDailySlot('mail-code/all', 499);
@@ -56,7 +56,7 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     expect([await ask(), await ask()]).toEqual(['sent', 'too-many']);
   });
 
-  it('shows operators why a code was not accepted, without the code or the address', async () => {
+  it('shows operators the SMTP error with the code and the address redacted', async () => {
     const { failures } = await notified.start();
     const lastError = async () => (await notified.node.get(MailService).describe()).lastError;
     failures.set('DATA', '554 5.7.1 Subject "012345 is your code" to ada@example.org looks like spam');
@@ -66,7 +66,7 @@ describeOnBothEngines('when an owner wants to know whether mail arrives', (datab
     expect([await ask(), await lastError()]).toEqual(['sent', null]);
   });
 
-  it('says that the mail server did not take it, or that there is none', async () => {
+  it('reports "refused" if sending fails, and "off" without a mail server', async () => {
     expect(await ask()).toBe('refused');
     await notified.node.db.write((tx) => tx.execute("DELETE FROM settings WHERE key = 'mail'"));
     expect(await ask()).toBe('off');

@@ -50,7 +50,7 @@ describe('mail to operators', () => {
   };
   const practise = (from: FederationNode) => from.admin('POST', '/practice', { identity });
 
-  it('waits in the outbox until the server answers, names nobody, and comes once in a while', async () => {
+  it('is queued until the server is up, contains no personal data, and is rate-limited', async () => {
     await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
     const { claimId } = await practise(federation.nodes[1]!);
     await eventually(async () => (await node.admin('GET', '/mail')).lastError !== null);
@@ -73,7 +73,7 @@ describe('mail to operators', () => {
     expect(server.mails).toHaveLength(1);
   });
 
-  it('leads to the case where the node knows the address of its admin app', async () => {
+  it('links to the waiting cases if adminUrl is set', async () => {
     const path = join(node.folder, 'node.json');
     const file: object = JSON.parse(await readFile(path, 'utf8'));
     await node.stop();
@@ -86,7 +86,7 @@ describe('mail to operators', () => {
     expect(server.mails[0]).toMatch(/of Guardian 1:\r?\nhttps:\/\/admin\.example\/g1\/#\/waiting\r?\n/);
   });
 
-  it('says that backups need repair, and where to look', async () => {
+  it('reports under-replicated backups, and shows SMTP errors in the queue’s status', async () => {
     const server = await start();
     const database = node.get(Database);
     const queue = async () => (await node.admin('GET', '/mail')).queues[1];
@@ -109,7 +109,7 @@ describe('mail to operators', () => {
     await eventually(async () => (await queue()).rejected === 1 && (await queue()).waiting === 0);
   });
 
-  it('is sent as a test, with what the server says', async () => {
+  it('can be sent as a test, which reports the server’s error', async () => {
     const test = () => node.call('console', 'POST', '/admin/v1/mail/test', { body: { to: 'bo@example.org' } });
     expect((await test()).body.code).toBe('MAIL_NOT_SET');
     await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
@@ -122,7 +122,7 @@ describe('mail to operators', () => {
     expect([refused.body.code, refused.body.detail]).toEqual(['MAIL_REFUSED', expect.stringContaining('535')]);
   });
 
-  it('greets with a name, and takes a quoted sender and international addresses', async () => {
+  it('uses a host name in the greeting, and supports a quoted sender and international addresses', async () => {
     const { mails, envelopes, failures } = await start();
     await node.admin('PUT', '/mail', settings({ password: PASSWORD, from: '"Byron, Ada" <ada@bücher.example>' }));
     const test = (to: string) => node.call('console', 'POST', '/admin/v1/mail/test', { body: { to } });
@@ -141,7 +141,7 @@ describe('mail to operators', () => {
     expect((await test('jose@example.org')).body.detail).not.toContain('SMTPUTF8');
   });
 
-  it('keeps the password to itself, and gives it to no other server', async () => {
+  it('never exposes the SMTP password, and drops it when the host changes', async () => {
     const { settings: shown } = await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
     expect(shown).toEqual({ ...settings().settings, hasPassword: true });
     expect((await node.admin('PUT', '/mail', settings({ from: 'other@example.org' }))).settings.hasPassword).toBe(true);
@@ -157,7 +157,7 @@ describe('mail to operators', () => {
     expect((await node.admin('PUT', '/mail', { settings: null })).settings).toBeNull();
   });
 
-  it('throws MAIL_INSECURE for a server elsewhere in the clear', async () => {
+  it('throws MAIL_INSECURE for a remote server without TLS', async () => {
     const body = settings({ host: 'mail.example.org' });
     expect((await node.call('console', 'PUT', '/admin/v1/mail', { body })).body.code).toBe('MAIL_INSECURE');
   });

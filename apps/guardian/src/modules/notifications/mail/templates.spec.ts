@@ -16,8 +16,8 @@ const ABOUT: MailContext = {
   guardians: [{ name: 'Anna', contact: '+41 44 111' }],
 };
 
-describe('when a notice is written', () => {
-  it('says what happens and when, what to do, and whom to call', () => {
+describe('when a notification is rendered', () => {
+  it('includes the event, its date, the portal link and the guardians’ contacts', () => {
     const { subject, text } = renderNotification(ABOUT);
     expect(subject).toBe('Wardkeep: Your guardians have approved a recovery');
     expect(text).toContain('at Harbour have approved a claim');
@@ -26,12 +26,12 @@ describe('when a notice is written', () => {
     expect(text).toContain('\nAnna: +41 44 111\n');
   });
 
-  it('speaks the language of the reader, and English where there is no other', () => {
+  it('uses the reader’s language, and falls back to English', () => {
     expect(renderNotification({ ...ABOUT, language: 'es' }).text).toContain('a partir del 3 de febrero de 2031');
     expect(renderNotification({ ...ABOUT, language: 'xx' })).toEqual(renderNotification(ABOUT));
   });
 
-  it('leaves no gap in any text, and has others in each language', () => {
+  it('fills every placeholder, and has a translation of every text', () => {
     const written: ReturnType<typeof renderNotification>[] = [];
     for (const language of ['en', 'es'])
       for (const kind of ['recovery', 'inheritance'] as const)
@@ -56,19 +56,19 @@ describe('when a notice is written', () => {
     expect(same).toEqual([]);
   });
 
-  it('says of a reminder that it is one', () => {
+  it('marks a reminder in the subject', () => {
     const { subject } = renderNotification({ ...ABOUT, isReminder: true });
     expect(subject).toBe('Wardkeep: Reminder: Your guardians have approved a recovery');
   });
 
-  it('tells nobody but the owner that a claim is open', () => {
+  it('has a text about an opened claim for the owner only', () => {
     expect(() => renderNotification({ ...ABOUT, role: 'informed', event: 'opened' })).toThrow(
       'missing mail text others.opened',
     );
   });
 });
 
-describe.each(['en', 'es'])('when a change of guardians is written in %s', (language) => {
+describe.each(['en', 'es'])('when a change of guardians is rendered in %s', (language) => {
   const guardians = [{ name: 'Anna', contact: '+41 44 111', urls: ['https://a.example', 'https://b.example'] }];
   const write = (role: MailContext['role']) =>
     renderGuardianChange({ role, language, federation: 'Harbour', guardians });
@@ -93,13 +93,13 @@ describe.each(['en', 'es'])('subjects in %s', (language) => {
       return renderClaimantStep({ kind, step, language, federation: '{date}', openedAt: 0, guardians: [] });
     });
 
-  it.each(['recovery', 'inheritance'] as const)('differ between all mail about a claim for %s', (kind) => {
+  it.each(['recovery', 'inheritance'] as const)('are unique across all mail about a claim for %s', (kind) => {
     const toOwners = Object.entries(language === 'en' ? en : es).filter(([key]) => key.startsWith('subject.'));
     const subjects = [...write(kind).map(({ subject }) => subject), ...toOwners.map(([, text]) => `Wardkeep: ${text}`)];
     expect(new Set(subjects).size).toBe(subjects.length);
   });
 
-  it('come with a complete text, in which a name stays as it is', () => {
+  it('come with all placeholders filled, and leave braces in a name unexpanded', () => {
     for (const { subject, text } of [...write('recovery'), ...write('inheritance')])
       expect(`${subject}\n${text}`.match(/\{\w*\}|undefined/g)).toEqual(['{date}']);
   });

@@ -17,19 +17,19 @@ import { MailService } from '../mail/mail.service.js';
 import { NotificationsModule } from '../notifications.module.js';
 import { VapidService } from './vapid.service.js';
 
-describe('when the address of a browser is given', () => {
+describe('when a push endpoint is validated', () => {
   it.each([
     ['https://push.example/send/abc?token=1', true],
     ['http://127.0.0.1:9/x', true],
     ['http://push.example/send', false],
     ['https://ann:secret@push.example/', false],
     [`https://push.example/${'x'.repeat(1000)}`, false],
-  ])('takes %s: %s', (url, isTaken) => {
+  ])('accepts %s: %s', (url, isTaken) => {
     expect(pushEndpointField.safeParse(url).success).toBe(isTaken);
   });
 });
 
-describeOnBothEngines('when browsers of owners are woken', (databases) => {
+describeOnBothEngines('when owners get push notifications', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let server: Server;
@@ -60,7 +60,7 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
     await new Promise((resolve) => server.close(resolve));
   });
 
-  const name = (push: string, owner = 'ada') => {
+  const subscribe = (push: string, owner = 'ada') => {
     const nonce = encodeBase64url(systemRng.bytes(32));
     const fields = { issuedAt: node.clock.now(), guardianIndex: OWN, nonce, push };
     return node
@@ -68,8 +68,8 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
       .respond(signAsOwner(node.federation, keyOf(owner), 'check-up-request', fields).text);
   };
 
-  it('sends an empty message with the key of the node, and the owner of a will counts as told', async () => {
-    await name(endpoint);
+  it('sends an empty message with the node’s VAPID key, and counts the owner as notified', async () => {
+    await subscribe(endpoint);
     const heirs = heirsOn(node);
     const built = await heirs.claim();
     await heirs.certify(built, sealed);
@@ -81,8 +81,8 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
     expect(last.headers.authorization).toContain(await node.get(VapidService).publicKey());
   });
 
-  it('wakes the owner who is said to have died', async () => {
-    await name(endpoint);
+  it('notifies the owner of a death notice', async () => {
+    await subscribe(endpoint);
     await node.deaths.publish({ identity: IDENTITY, contact: '' }, OPERATOR);
     await eventually(() => taken.length === 1);
     expect(taken[0]?.bytes).toBe(0);
@@ -107,10 +107,10 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
     [404, 0],
     [410, 0],
     [403, 1],
-  ])('gives up after a %i, keeps %i subscriptions, and does not count the owner as told', async (code, kept) => {
+  ])('gives up after a %i, keeps %i subscriptions, and does not count the owner as notified', async (code, kept) => {
     status = code;
     const heirs = heirsOn(node);
-    await name(endpoint);
+    await subscribe(endpoint);
     const built = await heirs.claim();
     await heirs.certify(built, sealed);
     await after(0);
@@ -124,7 +124,7 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
 
   it('waits for Retry-After, and gives each warning its own topic, which a retry keeps', async () => {
     [status, headers] = [429, { 'retry-after': '3600' }];
-    await name(endpoint);
+    await subscribe(endpoint);
     await approveOne();
     status = 201;
     await approveOne();
@@ -138,15 +138,15 @@ describeOnBothEngines('when browsers of owners are woken', (databases) => {
     expect(topics[0]).toMatch(/^[\w-]{32}$/);
   });
 
-  it('keeps the newest eight of an owner, encrypted, and none of somebody who has no backup', async () => {
+  it('stores an owner’s newest eight subscriptions encrypted, and none for a key without backups', async () => {
     for (let at = 0; at < 10; at++) {
       node.clock.time += 1;
-      await name(`${endpoint}/${String(at)}`);
+      await subscribe(`${endpoint}/${String(at)}`);
     }
     expect(await node.count('push_subscriptions')).toBe(8);
     const rows = await listRows(node.db, 'push_subscriptions', {});
     expect(rows.some(({ sealed: bytes }) => Buffer.from(bytes).includes('127.0.0.1'))).toBe(false);
-    await name(endpoint, 'stranger');
+    await subscribe(endpoint, 'stranger');
     expect(await node.count('push_subscriptions')).toBe(8);
   });
 });

@@ -12,13 +12,13 @@ import { findRow } from '../../../testing/tables.js';
 import { NotificationsModule } from '../notifications.module.js';
 import { WebhookService } from './webhook.service.js';
 
-describe('when an address for the webhook is given', () => {
-  it.each(['http://hooks.example', 'https://ann:secret@hooks.example', 'ftp://hooks.example'])('refuses %s', (url) => {
+describe('when a webhook URL is validated', () => {
+  it.each(['http://hooks.example', 'https://ann:secret@hooks.example', 'ftp://hooks.example'])('rejects %s', (url) => {
     expect(webhookRequest.safeParse({ url }).success).toBe(false);
   });
 });
 
-describeOnBothEngines('when a program of operators is told of claims', (databases) => {
+describeOnBothEngines('when claim events are sent to the webhook', (databases) => {
   let node: RecoveryNode;
   let server: Server;
   let url: string;
@@ -113,7 +113,7 @@ describeOnBothEngines('when a program of operators is told of claims', (database
     expect([taken.at(-1)?.path, await delivered()]).toEqual(['/new', 2]);
   });
 
-  it('signs what happened, and says of nobody who it is', async () => {
+  it('signs each event, and includes no personal data', async () => {
     const { secret } = await node.get(WebhookService).set(OPERATOR, { url: `${url}/hook` });
     const claimId = await approveOne();
     await eventually(() => taken.length === 1);
@@ -130,7 +130,7 @@ describeOnBothEngines('when a program of operators is told of claims', (database
     expect(headers['webhook-signature']).toBe(new Webhook(secret!).sign(id, at, body));
   });
 
-  it('follows nobody elsewhere, and tries again with the same id', async () => {
+  it('follows no redirect, and retries with the same id', async () => {
     await node.get(WebhookService).set(OPERATOR, { url });
     answers = [{ status: 307, headers: { location: `${url}/elsewhere` } }];
     await approveOne();
@@ -143,7 +143,7 @@ describeOnBothEngines('when a program of operators is told of claims', (database
     expect(taken[1]?.headers['webhook-id']).toBe(taken[0]?.headers['webhook-id']);
   });
 
-  it('keeps the secret encrypted, makes a new one each time, and is silent once it is off', async () => {
+  it('stores the secret encrypted, rotates it on each save, and sends nothing once turned off', async () => {
     const webhook = node.get(WebhookService);
     const first = await webhook.set(OPERATOR, { url });
     const second = await webhook.set(OPERATOR, { url });
