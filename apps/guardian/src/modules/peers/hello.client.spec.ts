@@ -33,7 +33,7 @@ const hello = {
   configId: null,
 };
 
-function greet(status: number, body: unknown): Promise<unknown> {
+function probeWith(status: number, body: unknown): Promise<unknown> {
   class Answering extends PeerTransport {
     override async send(): Promise<PeerResponse> {
       return { status, body, elapsedMs: 12 };
@@ -46,33 +46,37 @@ function greet(status: number, body: unknown): Promise<unknown> {
   return new HelloClient(nodes, announcements as never, {} as never, clock).probe([ada.publicKey], 100);
 }
 
-describe('when a node is greeted', () => {
-  it('tells how far its clock is off', async () => {
-    expect(await greet(200, hello)).toMatchObject({ clockDifferenceMs: 706, latencyMs: 12, softwareVersion: '0.2.0' });
+describe('when a peer is probed with hello', () => {
+  it('reports the clock difference, the latency and the software version', async () => {
+    expect(await probeWith(200, hello)).toMatchObject({
+      clockDifferenceMs: 706,
+      latencyMs: 12,
+      softwareVersion: '0.2.0',
+    });
   });
 
   it('throws NODE_EARLY_FORMAT when a node of the early format answers', async () => {
     const card = JSON.stringify({ body: { ...ada.card.body, instanceKey: eve.publicKey } });
-    await expect(greet(200, { ...hello, card })).rejects.toMatchObject({ code: 'NODE_EARLY_FORMAT' });
+    await expect(probeWith(200, { ...hello, card })).rejects.toMatchObject({ code: 'NODE_EARLY_FORMAT' });
   });
 
   it('throws CARD_DIFFERS when another guardian answers', async () => {
-    await expect(greet(200, { ...hello, card: eve.card.text })).rejects.toMatchObject({ code: 'CARD_DIFFERS' });
-    await expect(greet(200, { ...hello, card: '{}' })).rejects.toMatchObject({ code: 'CARD_DIFFERS' });
+    await expect(probeWith(200, { ...hello, card: eve.card.text })).rejects.toMatchObject({ code: 'CARD_DIFFERS' });
+    await expect(probeWith(200, { ...hello, card: '{}' })).rejects.toMatchObject({ code: 'CARD_DIFFERS' });
   });
 
   it('throws VERSION_DIFFERS for another version of the protocol', async () => {
-    await expect(greet(200, { ...hello, protocolVersion: 2 })).rejects.toMatchObject({ code: 'VERSION_DIFFERS' });
-    await expect(greet(200, { protocolVersion: 2 })).rejects.toMatchObject({ code: 'VERSION_DIFFERS' });
+    await expect(probeWith(200, { ...hello, protocolVersion: 2 })).rejects.toMatchObject({ code: 'VERSION_DIFFERS' });
+    await expect(probeWith(200, { protocolVersion: 2 })).rejects.toMatchObject({ code: 'VERSION_DIFFERS' });
   });
 
-  it('throws SEALED when it runs without its keys', async () => {
-    await expect(greet(200, { ...hello, sealed: true })).rejects.toMatchObject({ code: 'SEALED' });
+  it('throws SEALED for a sealed peer', async () => {
+    await expect(probeWith(200, { ...hello, sealed: true })).rejects.toMatchObject({ code: 'SEALED' });
   });
 
-  it('throws ANSWER_INVALID for an answer of another shape', async () => {
-    await expect(greet(200, { ok: true })).rejects.toMatchObject({ code: 'ANSWER_INVALID' });
+  it('throws ANSWER_INVALID for a malformed response', async () => {
+    await expect(probeWith(200, { ok: true })).rejects.toMatchObject({ code: 'ANSWER_INVALID' });
     const problem = { type: 't', title: 't', status: 500, code: 'INTERNAL' };
-    await expect(greet(500, problem)).rejects.toMatchObject({ code: 'ANSWER_INVALID' });
+    await expect(probeWith(500, problem)).rejects.toMatchObject({ code: 'ANSWER_INVALID' });
   });
 });

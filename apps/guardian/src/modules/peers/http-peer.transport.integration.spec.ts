@@ -24,7 +24,7 @@ const JSON_HEADERS = { 'content-type': 'application/json; charset=utf-8' };
 const LIMITS = { timeoutMs: 20_000, maxResponseBytes: 100 };
 
 describe('when a request is sent to another node', () => {
-  it('carries the body and gives the parsed answer', async () => {
+  it('sends the body and returns the parsed response', async () => {
     const url = await serve((request, response) => {
       const chunks: Buffer[] = [];
       request.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -34,7 +34,7 @@ describe('when a request is sent to another node', () => {
     expect(answer).toMatchObject({ status: 418, body: { ü: 1 } });
   });
 
-  it('keeps the connection for the next', async () => {
+  it('reuses the connection', async () => {
     const ports = new Set<number | undefined>();
     const url = await serve((request, response) => {
       ports.add(request.socket.remotePort);
@@ -44,7 +44,7 @@ describe('when a request is sent to another node', () => {
     expect(ports.size).toBe(1);
   });
 
-  it('throws PEER_TIMEOUT when the answer does not come, or does not end', async () => {
+  it('throws PEER_TIMEOUT when the response does not start or does not end', async () => {
     const url = await serve((request, response) => {
       if (request.method === 'POST') response.write('{');
     });
@@ -55,7 +55,7 @@ describe('when a request is sent to another node', () => {
     await expect(unended).rejects.toMatchObject({ code: 'PEER_TIMEOUT' });
   });
 
-  it('throws PEER_TIMEOUT for every request under a signal that aborts, also those that wait for a socket', async () => {
+  it('throws PEER_TIMEOUT on abort, also for requests that wait for a socket', async () => {
     const stop = new AbortController();
     const url = await serve(() => stop.abort());
     const send = () => transport.send({ method: 'GET', url, ...LIMITS, signal: stop.signal });
@@ -85,7 +85,7 @@ describe('when a request is sent to another node', () => {
     });
   });
 
-  it('parses JSON only, and none that is deeper than any answer', async () => {
+  it('parses only JSON responses within the depth limit', async () => {
     const nested = `${'['.repeat(100)}${']'.repeat(100)}`;
     const url = await serve((request, response) => {
       if (request.method === 'POST') response.writeHead(200, JSON_HEADERS).end(nested);
@@ -103,13 +103,13 @@ describe('when a request is sent to another node', () => {
     expect(deep.body).toBeUndefined();
   });
 
-  it('throws ADDRESS_REFUSED where a name or an address leads into this machine, but for nodes of this machine', async () => {
+  it('throws ADDRESS_REFUSED for loopback and private addresses outside guardianNetworks', async () => {
     let connections = 0;
     const url = await serve((_, response) => response.writeHead(200, JSON_HEADERS).end('{}'));
     server.on('connection', () => (connections += 1));
     const { port } = new URL(url);
     const abroad = at('https://self.example');
-    // `localhost` is not looked at as a name: it is where it leads that is refused.
+    // `localhost` is rejected by the address that it resolves to, not by its name.
     for (const host of [
       'localhost',
       '127.0.0.1',

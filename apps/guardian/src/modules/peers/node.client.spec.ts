@@ -22,7 +22,7 @@ const GET = { method: 'GET' } as const;
 const urls = ['https://a.example/', 'https://b.example/base'];
 
 describe('when a node has several urls', () => {
-  it('goes on to the next, and begins with the one that answered', async () => {
+  it('fails over to the next URL, and tries the working one first afterwards', async () => {
     const { transport, client } = setUp();
     transport.down.add('a.example');
     await client.call(urls, '/x', GET);
@@ -32,7 +32,7 @@ describe('when a node has several urls', () => {
     expect(transport.asked).toEqual([a, b, b]);
   });
 
-  it('throws NO_URL without any, and the last fault when none answers', async () => {
+  it('throws NO_URL for an empty list, and the last error when all URLs fail', async () => {
     const { transport, client } = setUp();
     await expect(client.call([], '/x', GET)).rejects.toMatchObject({ code: 'NO_URL' });
     transport.down = new Set(['a.example', 'b.example']);
@@ -40,8 +40,8 @@ describe('when a node has several urls', () => {
   });
 });
 
-describe('when a node refuses', () => {
-  it('throws its code', async () => {
+describe('when a node returns an error', () => {
+  it('throws PeerRejectedError with the node’s code', async () => {
     const { transport, client } = setUp();
     transport.answer = { status: 409, body: { type: 't', title: 't', status: 409, code: 'ALREADY_SEALED', time: 5 } };
     const refusal = { name: 'PeerRejectedError', code: 'ALREADY_SEALED', status: 409 };
@@ -53,7 +53,7 @@ describe('when a node refuses', () => {
     { status: 404, body: { message: 'nginx' } },
     { status: 200, body: undefined },
     { status: 302, body: {} },
-  ])('takes an answer that is not from a node for none: %j', async (answer) => {
+  ])('treats a response that is not from a node as unreachable: %j', async (answer) => {
     const { transport, client } = setUp();
     transport.answer = answer;
     await expect(client.call(urls, '/x', GET)).rejects.toMatchObject({ name: 'PeerUnreachableError' });

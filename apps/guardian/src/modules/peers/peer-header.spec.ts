@@ -9,14 +9,14 @@ const request = { method: 'POST', path: '/peer/v1/offer', recipientKey, body: ut
 const header = signPeerHeader(request, 3, key, 1_760_000_000_000, new Uint8Array(16).fill(4));
 
 describe('when a request between peers is signed', () => {
-  it('verifies for what was signed', () => {
+  it('verifies for the signed request', () => {
     const parsed = parsePeerHeader(header)!;
     const bodyDigest = encodeBase64url(sha256(request.body));
     expect(parsed).toMatchObject({ index: 3, timestamp: 1_760_000_000_000, bodyDigest });
     expect(isSignedPeerRequest(request, parsed, publicKey)).toBe(true);
   });
 
-  it('has frozen bytes', () => {
+  it('matches the frozen test vector', () => {
     expect(header).toBe(
       '1.3.1760000000000.BAQEBAQEBAQEBAQEBAQEBA.RBNvo1WzZ4oRRq0W9-hknpT7T8If536DEMBg9hyq_4o.yjnfAy8_Bm0meFONXdPShdbrVQ997ew50iCikcYD_Ej9lMspey0gMfGF50h5eD4nIH62emuPoVj5II7Xr7eTDA',
     );
@@ -48,7 +48,7 @@ describe('when a request between peers is signed', () => {
 
 describe('when a header is malformed', () => {
   it.each([undefined, '', 'x', [header], `${header}x`, header.replace('.', ','), `-${header}`])(
-    'gives null for %j',
+    'returns null for %j',
     (value) => {
       expect(parsePeerHeader(value)).toBeNull();
     },
@@ -61,7 +61,7 @@ describe('when a header is of another version', () => {
     ['2.what comes later', 2],
     ['x', null],
     [undefined, null],
-  ])('reads off %j which', (value, version) => {
+  ])('reads the version from %j', (value, version) => {
     expect(versionOfPeerHeader(value)).toBe(version);
   });
 });

@@ -9,7 +9,7 @@ afterEach(() => {
   jest.restoreAllMocks();
 });
 
-it('tells once of a peer that calls but does not answer, and again once it has answered in between', () => {
+it('signals the return of an unreachable peer that calls once, and again only after a response', () => {
   const status = new PeerStatusService(nothingStored, new FakeClock());
   const returned: number[] = [];
   status.onReturned((index) => returned.push(index));
