@@ -20,34 +20,34 @@ import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.
 
 const PAPERS = { identity: IDENTITY, method: 'in-person', documents: ['passport'] };
 
-describeOnBothEngines('the doors of recovery', (databases) => {
+describeOnBothEngines('the recovery routes', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let built: BuiltClaim;
-  let publicDoor: string;
-  let adminDoor: string;
+  let publicUrl: string;
+  let adminUrl: string;
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
     sealed = await node.enrol();
     const ports = await node.listen();
-    publicDoor = `http://127.0.0.1:${ports.public}`;
-    adminDoor = `http://127.0.0.1:${ports.admin}`;
+    publicUrl = `http://127.0.0.1:${ports.public}`;
+    adminUrl = `http://127.0.0.1:${ports.admin}`;
     built = await node.buildClaim();
   });
   afterEach(() => node.stop());
 
   const post = (path: string, body: object) => {
     const { type, bytes } = encodeBodyWhole(body);
-    return request(publicDoor)
+    return request(publicUrl)
       .post(path)
       .type(type)
       .send(type === FRAME_TYPE ? Buffer.from(bytes) : body);
   };
   const open = () => post('/v1/claims', { claim: built.claim.text, parcels: built.parcels });
   const asOperator = (role: string, path: string, body: object = {}) =>
-    request(adminDoor).post(`/admin/v1/${path}`).set('Authorization', `Bearer ${role}`).send(body);
-  const seen = (role: string, path: string) =>
-    request(adminDoor).get(`/admin/v1/${path}`).set('Authorization', `Bearer ${role}`);
+    request(adminUrl).post(`/admin/v1/${path}`).set('Authorization', `Bearer ${role}`).send(body);
+  const getAsOperator = (role: string, path: string) =>
+    request(adminUrl).get(`/admin/v1/${path}`).set('Authorization', `Bearer ${role}`);
   const problem = (status: number, code: string) => ({ status, body: expect.objectContaining({ code }) });
 
   it('count a relayed claim against the limit of its sender', async () => {
@@ -60,7 +60,7 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     expect(await relayFrom('198.51.100.1')).toEqual([{ id: built.claim.id, accepted: true }]);
   });
 
-  it('keep an owner’s veto on a claim that is not here yet, without calling it taken', async () => {
+  it('park an owner’s veto on an unknown claim, and report it as not accepted', async () => {
     const { backupId } = sealed.manifest.body.header;
     const statements = ['ada', 'eve'].map((owner) =>
       node.signAsOwner(owner, 'veto', { claimId: built.claim.id, backupId }),
@@ -72,17 +72,17 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     await eventually(async () => (await node.count('statements', "type = 'veto'")) === 1);
   });
 
-  it('count claims for the subscriber, whichever address it takes', async () => {
+  it('rate-limit claims per IPv6 /64, not per address', async () => {
     for (let at = 0; at < 20; at++) await node.admission.admit(undefined, '2001:db8:1:2::/64');
     const from = (address: string) => open().set('X-Forwarded-For', address);
     expect(await from('2001:db8:1:2::99')).toMatchObject(problem(429, 'RATE_LIMITED'));
     expect((await from('2001:db8:1:3::99')).status).toBe(201);
   });
 
-  it('open claims for anybody, and tell only the claimant how they stand', async () => {
+  it('open claims without authentication, and show the status only to the claimant', async () => {
     expect(await open()).toMatchObject({ status: 201, body: { claimId: built.claim.id, status: 'open' } });
     expect((await post('/v1/claims', { claim: built.claim.text })).status).toBe(400);
-    expect((await request(adminDoor).post('/v1/claims').send({})).status).toBe(404);
+    expect((await request(adminUrl).post('/v1/claims').send({})).status).toBe(404);
     const fields = { claimId: built.claim.id, nonce: built.claim.id };
     const query = node.signAsClaimant(built, 'claim-query', fields);
     expect(await post('/v1/claims/query', { query })).toMatchObject({ status: 200, body: { status: 'open' } });
@@ -93,7 +93,7 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     expect(await post('/v1/claims/evidence', evidence)).toMatchObject(problem(404, 'EVIDENCE_NOT_FOUND'));
   });
 
-  it('refuse claims for want of room before anything of them is verified', async () => {
+  it('throw CLAIMS_FULL before they verify a claim’s signature', async () => {
     const unsigned = { claim: forged(built.claim.text), parcels: built.parcels };
     expect(await post('/v1/claims', unsigned)).toMatchObject(problem(422, 'SIGNATURE_INVALID'));
     for (let admitted = 0; admitted < 60; admitted++) await node.admission.admit(undefined);
@@ -102,12 +102,12 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     const bad = { ...unsigned, admissionCode: 'none' };
     expect(await post('/v1/claims', bad)).toMatchObject(problem(503, 'CLAIMS_FULL'));
     expect(await post('/v1/claims', { ...unsigned, admissionCode })).toMatchObject(problem(422, 'SIGNATURE_INVALID'));
-    // It was not used up by what is no claim.
+    // The invalid claim did not use up the admission code.
     const good = { claim: built.claim.text, parcels: built.parcels, admissionCode };
     expect((await post('/v1/claims', good)).status).toBe(201);
   });
 
-  it('ticket, evaluate and release what a claim is allowed, and refuse with what shows why', async () => {
+  it('issue tickets, evaluate and release for an approved claim, and reject with specific codes', async () => {
     await open();
     await node.identityChecked(built.claim.id);
     const wanted = { claimId: built.claim.id, manifestId: sealed.manifest.id, path: 'recovery' } as const;
@@ -141,7 +141,7 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     expect(await post('/v1/releases', { request: text, withPayload: false })).toMatchObject(problem(503, 'NOT_ACTING'));
   });
 
-  it('take signed facts from anybody, in order, and say of each what became of it', async () => {
+  it('accept signed statements from anyone, and return a result for each in order', async () => {
     await open();
     const vote = (claimId: string) => {
       const fields = {
@@ -167,16 +167,16 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     });
   });
 
-  it('let operators see and decide what their role allows', async () => {
+  it('limit operators’ reads and decisions to their role', async () => {
     await open();
     await node.identityChecked(built.claim.id);
     const { id } = built.claim;
-    expect((await request(adminDoor).get('/admin/v1/cases')).status).toBe(401);
-    expect(await seen('viewer', 'cases?status=live')).toMatchObject({
+    expect((await request(adminUrl).get('/admin/v1/cases')).status).toBe(401);
+    expect(await getAsOperator('viewer', 'cases?status=live')).toMatchObject({
       status: 200,
       body: { cases: [{ claimId: id }] },
     });
-    expect(await seen('viewer', `cases/${sealed.manifest.id}`)).toMatchObject(problem(404, 'CLAIM_NOT_FOUND'));
+    expect(await getAsOperator('viewer', `cases/${sealed.manifest.id}`)).toMatchObject(problem(404, 'CLAIM_NOT_FOUND'));
     const approve = { decision: 'approve', ...PAPERS };
     expect(await asOperator('viewer', `cases/${id}/vote`, approve)).toMatchObject(problem(403, 'FORBIDDEN'));
     const voted = await asOperator('case-officer', `cases/${id}/vote`, approve);
@@ -186,7 +186,7 @@ describeOnBothEngines('the doors of recovery', (databases) => {
     const override = { backupId: sealed.manifest.body.header.backupId, ...PAPERS };
     const refused = await asOperator('case-officer', `cases/${id}/override`, override);
     expect(refused).toMatchObject(problem(409, 'NOTHING_TO_OVERRIDE'));
-    const missing = await seen('viewer', `cases/${id}/evidence/${id}`);
+    const missing = await getAsOperator('viewer', `cases/${id}/evidence/${id}`);
     expect(missing).toMatchObject(problem(404, 'EVIDENCE_NOT_FOUND'));
     expect((await asOperator('case-officer', 'admission-codes')).body).toHaveProperty('code');
     expect((await asOperator('case-officer', 'practice', { identity: IDENTITY })).status).toBe(403);

@@ -20,13 +20,13 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
     });
     afterEach(() => node.stop());
 
-    /** What the thief signs. */
-    const say = (type: 'veto' | 'policy' | 'check-in' | 'deletion', fields: object = {}) =>
+    /** Submits a statement signed with the stolen owner key. */
+    const submitAsThief = (type: 'veto' | 'policy' | 'check-in' | 'deletion', fields: object = {}) =>
       node.sayAs('ada', type, { backupId: sealed.manifest.body.header.backupId, ...fields });
-    const veto = () => say('veto', { claimId: built.claim.id });
+    const veto = () => submitAsThief('veto', { claimId: built.claim.id });
 
-    it('keeps the backup from a deletion and a veto while the claim is not over', async () => {
-      await say('deletion', { nonce: NONCE });
+    it('keeps a deleted backup while a vetoed claim on it is live', async () => {
+      await submitAsThief('deletion', { nonce: NONCE });
       await veto();
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('vetoed');
       node.clock.time += 8 * DAY;
@@ -35,10 +35,10 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
     });
 
     const policy = (number: number, recovery: object) =>
-      say('policy', { number, paths: { recovery }, plan: null, parcelDigests: [] });
+      submitAsThief('policy', { number, paths: { recovery }, plan: null, parcelDigests: [] });
     const replace = () => node.enrol('ada', undefined, { backupVersion: 2, number: 2, lookup: 'somebody else' });
 
-    it('keeps them whatever fewer than q guardians say, which costs no look at other claims', async () => {
+    it('ignores overrides by fewer than q guardians, without querying other claims', async () => {
       const elsewhere = jest.spyOn(node.statementRows, 'listOverridden');
       const { backupId } = sealed.manifest.body.header;
       for (const index of node.fewer) {
@@ -51,7 +51,7 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       expect(elsewhere).not.toHaveBeenCalled();
     });
 
-    it('has its rights back once the guardians that overrode it reject the claim', async () => {
+    it('restores the key’s rights once an overriding guardian rejects the claim', async () => {
       await veto();
       const { backupId } = sealed.manifest.body.header;
       const overrideAs = (index: number, claim: BuiltClaim) => {
@@ -77,7 +77,7 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       expect(await node.count('owner_key_overrides')).toBe(1);
     });
 
-    it('has its rights back once the claim that it was overridden for is withdrawn', async () => {
+    it('restores the key’s rights once the claim behind the override is withdrawn', async () => {
       await veto();
       const { backupId } = sealed.manifest.body.header;
       const fields = { claimId: built.claim.id, backupId, ownerKey: textOf(keyOf('ada')) };
@@ -99,12 +99,12 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
         await node.takeAs(index, 'override', { ...fields, claimId: other.claim.id });
       }
       expect(await node.count('owner_key_overrides')).toBe(1);
-      // What they said under the claim that was withdrawn does not stand in for what is taken back here.
+      // Overrides under the withdrawn claim do not replace the one that is retracted here.
       await node.voteAs(node.quorum[0]!, other.claim.id, 'reject');
       expect(await node.count('owner_key_overrides')).toBe(0);
     });
 
-    it('puts the policy of the enrolment back, not one that was numbered below it later', async () => {
+    it('reverts to the enrolment’s policy on override, not to a later one with a lower number', async () => {
       sealed = await node.enrol('bo', { delaySeconds: 120 }, { number: 5 });
       const { backupId } = sealed.manifest.body.header;
       const statusOf = async () => {
@@ -136,7 +136,7 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
     const override = () =>
       node.overrides.override(built.claim.id, { backupId: sealed.manifest.body.header.backupId, ...PAPERS }, OPERATOR);
 
-    it('keeps a version that the thief replaced from claims, and brings it back by an override', async () => {
+    it('makes a version that the thief replaced claimable again only after an override', async () => {
       const thiefs = await node.enrol('ada', undefined, { backupVersion: 2, number: 2 });
       const { claim } = built;
       const listed = async () => {
@@ -161,7 +161,7 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       expect(await ask(sealed, 2)).toBe('ok');
     });
 
-    it('brings no version back that an earlier owner has replaced', async () => {
+    it('does not restore a version that an earlier owner key replaced', async () => {
       const { origin } = sealed.manifest.body.header;
       await node.enrol('ada', undefined, { backupVersion: 2, number: 2 });
       await node.db.write((tx) => tx.execute('UPDATE backups SET owner_key = ?', [textOf(keyOf('bo'))]));
@@ -175,11 +175,11 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
 
     it.each<[string, () => Promise<unknown>]>([
       ['a veto', () => veto()],
-      ['a check-in', () => say('check-in', { nonce: NONCE })],
-      ['a deletion', () => say('deletion', { nonce: NONCE })],
+      ['a check-in', () => submitAsThief('check-in', { nonce: NONCE })],
+      ['a deletion', () => submitAsThief('deletion', { nonce: NONCE })],
       ['a stricter policy', () => policy(2, { approvals: 5, delaySeconds: 300 * 86_400 })],
       ['a newer version under another identity', () => replace()],
-    ])('lets guardians override it after %s, and not before', async (_, act) => {
+    ])('allows an override after %s, and not before', async (_, act) => {
       await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
       expect(await codeOf(override)).toBe('NOTHING_TO_OVERRIDE');
       await act();
