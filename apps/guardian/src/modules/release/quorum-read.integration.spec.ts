@@ -18,7 +18,7 @@ import { eventually } from '../../testing/test-federation.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { guessesOf } from './attempts/guesses.fixture.js';
 
-describeOnBothEngines('when a node has not heard all', (databases) => {
+describeOnBothEngines('when a node has missed statements', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -40,8 +40,8 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
       const { accepted, code } = await node.intake.take(carried, peer);
       return code ?? accepted;
     };
-    /** What each of the others answers when it is asked about a claim; those that are left out are down. */
-    const othersKnow = (known: ReadonlyMap<number, readonly string[]>): number[] => {
+    /** Sets each peer's response to a quorum read. Peers that are left out are down. */
+    const mockQuorumRead = (known: ReadonlyMap<number, readonly string[]>): number[] => {
       const asked: number[] = [];
       node.peers.answer = async (index, path) => {
         if (path !== '/peer/v1/bearing') return knowingNothing(index, path, undefined);
@@ -52,15 +52,15 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
       };
       return asked;
     };
-    const allKnow = (texts: readonly string[], by: readonly number[] = node.others) =>
-      othersKnow(new Map(node.others.map((index) => [index, by.includes(index) ? texts : []])));
+    const mockAllPeers = (texts: readonly string[], by: readonly number[] = node.others) =>
+      mockQuorumRead(new Map(node.others.map((index) => [index, by.includes(index) ? texts : []])));
 
-    describe('statements that refer to what is not here', () => {
+    describe('statements about an unknown claim or backup', () => {
       beforeEach(async () => {
         built = await node.buildClaim();
       });
 
-      it('are parked, and taken as soon as it is here', async () => {
+      it('are parked, and accepted as soon as the claim arrives', async () => {
         const vote = node.signAs(node.others[0]!, 'vote', {
           claimId: built.claim.id,
           configId: node.config.id,
@@ -77,7 +77,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(await node.count('statements', "type IN ('veto', 'vote')")).toBe(2);
       });
 
-      it('are taken with the parcel of the backup that they are about', async () => {
+      it('are accepted as soon as their backup arrives', async () => {
         const { manifest } = await sealFor(node.federation, 'bob', undefined, {});
         const fields = {
           backupId: manifest.body.header.backupId,
@@ -92,7 +92,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         await eventually(async () => (await parked()) === 0);
       });
 
-      it('are let go of when they turn out to be wrong', async () => {
+      it('are dropped when they turn out to be invalid', async () => {
         const forged = node.signAsOwner('eve', 'veto', { claimId: built.claim.id, backupId: backupId() });
         expect(await outcome({ text: forged })).toBe('PARKED');
         expect(await outcome(claim())).toBe(true);
@@ -101,7 +101,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(await outcome({ text: forged })).not.toBe('PARKED');
       });
 
-      it('leave an honest peer its own share when it passes on what a corrupt one floods it with', async () => {
+      it('have separate parking quotas for a peer’s relayed and direct statements', async () => {
         const own = vetoOn(built.claim.id);
         expect(await outcome({ text: own }, 2)).toBe('PARKED');
         for (let at = 0; at < 70; at += 1) {
@@ -114,7 +114,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         await eventually(async () => (await node.count('statements', "type = 'veto' AND origin = 'peer/2'")) === 1);
       });
 
-      it('fill no share but that of the peer that brings them, and there no more than 64 of one signer', async () => {
+      it('are parked within the sending peer’s quota, at most 64 per signer', async () => {
         expect(await outcome({ text: vetoOn(built.claim.id) }, 3)).toBe('PARKED');
         for (let at = 0; at < 70; at += 1) {
           const claimId = encodeBase64url(systemRng.bytes(32));
@@ -133,19 +133,19 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
       });
       const first = (): AttemptFields => attempt(1);
 
-      it('wait for what peers know: a veto that only one of them has stops them', async () => {
+      it('wait for a quorum read, so that a veto known to one peer stops them', async () => {
         await node.approve(built.claim.id);
-        const asked = allKnow([vetoOn(built.claim.id)], [node.others.at(-1)!]);
+        const asked = mockAllPeers([vetoOn(built.claim.id)], [node.others.at(-1)!]);
         expect(await codeOf(() => ask(first()))).toBe('CLAIM_VETOED');
         expect(asked.toSorted((a, b) => a - b)).toEqual(node.others);
         expect(await lastCounted()).toBe(0);
       });
 
-      it('are refused with PEERS_NOT_ASKED while fewer than q - 1 answer, and nothing is counted', async () => {
+      it('throw PEERS_NOT_ASKED and count no guess while fewer than q - 1 peers respond', async () => {
         await node.approve(built.claim.id);
         const needed = node.config.size.startupPeers;
         const answering = (many: number) =>
-          othersKnow(new Map(node.others.slice(0, many).map((index) => [index, []] as const)));
+          mockQuorumRead(new Map(node.others.slice(0, many).map((index) => [index, []] as const)));
         answering(needed - 1);
         expect(await codeOf(() => ask(first()))).toBe('PEERS_NOT_ASKED');
         expect(await lastCounted()).toBe(0);
@@ -153,7 +153,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(await codeOf(() => ask(first()))).toBe('ok');
       });
 
-      it('name what this node has, so that the others tell only what it lacks', async () => {
+      it('send the known statement ids, so that peers return only the missing ones', async () => {
         await node.approve(built.claim.id);
         const asked: QuorumReadBody[] = [];
         node.peers.answer = async (index, path, content) => {
@@ -163,7 +163,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(await codeOf(() => ask(first()))).toBe('ok');
         const question = asked[0]!;
         // Every node answers as this one does.
-        const toldOnce = async (known: readonly string[]) => {
+        const idsServedFor = async (known: readonly string[]) => {
           const { statements, end } = await node.shared.serveQuorumRead({
             ...question,
             known: known as QuorumReadBody['known'],
@@ -171,14 +171,14 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
           expect(end).toBe(true);
           return statements.map(({ text }) => parseEnvelope(text).id as string);
         };
-        const all = await toldOnce([]);
+        const all = await idsServedFor([]);
         expect(question.known).toContain(built.claim.id);
         expect(all).toEqual(expect.arrayContaining(question.known));
-        expect(await toldOnce(all.slice(1))).toEqual(all.slice(0, 1));
-        expect(await toldOnce(all)).toEqual([]);
+        expect(await idsServedFor(all.slice(1))).toEqual(all.slice(0, 1));
+        expect(await idsServedFor(all)).toEqual([]);
       });
 
-      it('do not count a peer whose answer has no end', async () => {
+      it('do not count a peer whose pages never end', async () => {
         await node.approve(built.claim.id);
         let pages = 0;
         node.peers.answer = async (index, path) =>
@@ -189,7 +189,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(pages).toBe(64 * node.others.length);
       });
 
-      it('go on a little after enough others have answered, though one stalls', async () => {
+      it('proceed once enough peers have responded, although one stalls', async () => {
         await node.approve(built.claim.id);
         const stalling = node.others.at(-1)!;
         node.peers.answer = (index, path, content) =>
@@ -199,7 +199,7 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(await codeOf(() => ask(first()))).toBe('ok');
       });
 
-      it('are not held up by what a thief of the owner key says of other claims', async () => {
+      it('read only the vetoes of their own claim, so that other vetoes cannot delay them', async () => {
         const other = await node.openClaim();
         await node.sayAs('ada', 'veto', { claimId: other.claim.id, backupId: backupId() });
         await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId: backupId() });
@@ -213,23 +213,23 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(await vetoedOf(other.claim.id)).toEqual([other.claim.id]);
       });
 
-      it('ask nobody on behalf of a claim that is not approved, or is vetoed', async () => {
-        const asked = allKnow([]);
-        const foresee = jest.spyOn(QuorumReadService.prototype, 'prefetch');
+      it('start no quorum read for an unapproved or vetoed claim', async () => {
+        const asked = mockAllPeers([]);
+        const prefetchSpy = jest.spyOn(QuorumReadService.prototype, 'prefetch');
         expect(await codeOf(() => ask(first()))).toBe('NOT_APPROVED');
         await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId: backupId() });
         await node.approve(built.claim.id);
         const nonce = encodeBase64url(systemRng.bytes(32));
         await node.queries.query(node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce }));
         expect(await codeOf(() => ask(first()))).toBe('CLAIM_VETOED');
-        expect(foresee).not.toHaveBeenCalled();
-        foresee.mockRestore();
+        expect(prefetchSpy).not.toHaveBeenCalled();
+        prefetchSpy.mockRestore();
         expect(asked).toEqual([]);
       });
 
-      it('find the others asked already when the claimant has just looked how the claim stands', async () => {
+      it('reuse the quorum read that the claimant’s status query prefetched', async () => {
         await node.approve(built.claim.id);
-        const asked = allKnow([]);
+        const asked = mockAllPeers([]);
         const nonce = encodeBase64url(systemRng.bytes(32));
         await node.queries.query(node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce }));
         await eventually(() => asked.length === node.others.length);
@@ -237,9 +237,9 @@ describeOnBothEngines('when a node has not heard all', (databases) => {
         expect(asked).toHaveLength(node.others.length);
       });
 
-      it('ask once for all that come together', async () => {
+      it('share one quorum read among concurrent requests', async () => {
         await node.approve(built.claim.id);
-        const asked = allKnow([]);
+        const asked = mockAllPeers([]);
         const codes = await Promise.all(Array.from({ length: 50 }, () => codeOf(() => ask(first()))));
         expect(new Set(codes)).toEqual(new Set(['ok']));
         expect(asked).toHaveLength(node.others.length);

@@ -16,8 +16,8 @@ import { guessesOf } from './attempts/guesses.fixture.js';
 const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
 const GIB = 1024 ** 3;
 
-/** What a node looked at first may hold no more in the unit that acts on it. */
-describeOnBothEngines('when something happens while a node looks at a claim', (databases) => {
+/** A condition that was checked first may no longer hold in the transaction that acts on it. */
+describeOnBothEngines('when state changes while a node handles a request on a claim', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let built: BuiltClaim;
@@ -30,8 +30,8 @@ describeOnBothEngines('when something happens while a node looks at a claim', (d
 
   const { attempt, evaluate, ticketsOf, lastCounted } = guessesOf(() => ({ node, sealed, built, guess }));
 
-  /** Has others reject the claim once this guardian has compared the papers. */
-  const rejectOncePapersAreCompared = () => {
+  /** Makes peers reject the claim right after this guardian has compared the identity. */
+  const rejectAfterIdentityCheck = () => {
     const compare = node.identities.compare.bind(node.identities);
     node.identities.compare = async (...args) => {
       const found = await compare(...args);
@@ -40,7 +40,7 @@ describeOnBothEngines('when something happens while a node looks at a claim', (d
     };
   };
 
-  const nameEvidence = async (...documents: SealedEvidence[]): Promise<string> => {
+  const submitEvidenceList = async (...documents: SealedEvidence[]): Promise<string> => {
     const about = { config: node.config, claimId: built.claim.id, sessionKey: built.session.signing };
     const { evidence, parcels } = await buildEvidenceList({ ...about, documents, now: node.clock.now() });
     return codeOf(() => node.intakeOfEvidence.name({ evidence: evidence.text, parcels: [...parcels] }));
@@ -48,7 +48,7 @@ describeOnBothEngines('when something happens while a node looks at a claim', (d
   const seal = () => sealEvidence({ mediaType: 'application/pdf', bytes: new Uint8Array(2000) }, systemRng);
 
   it('does not approve a claim that others have closed', async () => {
-    rejectOncePapersAreCompared();
+    rejectAfterIdentityCheck();
     const vote = () => node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
     expect(await codeOf(vote)).toBe('CLAIM_CLOSED');
     expect(await node.count('statements', "type = 'vote'")).toBe(node.closing.length);
@@ -58,13 +58,13 @@ describeOnBothEngines('when something happens while a node looks at a claim', (d
     const { backupId } = sealed.manifest.body.header;
     await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
     await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId });
-    rejectOncePapersAreCompared();
+    rejectAfterIdentityCheck();
     const override = () => node.overrides.override(built.claim.id, { backupId, ...PAPERS }, OPERATOR);
     expect(await codeOf(override)).toBe('CLAIM_CLOSED');
     expect(await node.count('statements', "type = 'override'")).toBe(0);
   });
 
-  it('evaluates nothing for an epoch that is over', async () => {
+  it('throws EPOCH_OVER for an evaluation if the epoch ends meanwhile', async () => {
     await node.approve(built.claim.id);
     const fields = attempt(1);
     const tickets = ticketsOf(fields);
@@ -74,9 +74,9 @@ describeOnBothEngines('when something happens while a node looks at a claim', (d
     expect(await lastCounted()).toBe(0);
   });
 
-  it('stores no file for which another has taken the room', async () => {
+  it('throws EVIDENCE_FULL if other files fill the quota during an upload', async () => {
     const piece = seal();
-    await nameEvidence(piece);
+    await submitEvidenceList(piece);
     await node.admissions.admit(built.claim.id, OPERATOR);
     const taken = { claim_id: built.claim.id, media_type: 'application/pdf', content: new Uint8Array(1) };
     const read = async () => {
@@ -90,8 +90,8 @@ describeOnBothEngines('when something happens while a node looks at a claim', (d
     expect(await node.count('evidence', 'content IS NOT NULL')).toBe(2);
   });
 
-  it('takes two lists of a stranger, however many come at once', async () => {
-    const codes = await Promise.all(Array.from({ length: 8 }, () => nameEvidence(seal())));
+  it('accepts only two of eight concurrent evidence lists before admission', async () => {
+    const codes = await Promise.all(Array.from({ length: 8 }, () => submitEvidenceList(seal())));
     expect(codes.filter((code) => code === 'ok')).toHaveLength(2);
     expect(codes.filter((code) => code === 'ADMISSION_NEEDED')).toHaveLength(6);
     expect(await node.count('evidence')).toBe(2);

@@ -22,7 +22,7 @@ describeOnBothEngines('when guesses are counted', (databases) => {
 
     const { attempt, ask, lastCounted } = guessesOf(() => ({ node, sealed, built, guess }));
 
-    it('tickets nothing before certificate and delay, after a veto, a rejection or the end', async () => {
+    it('issues no ticket before the certificate and the delay, or after the claim expires', async () => {
       expect(await codeOf(() => ask(attempt(1)))).toBe('NOT_APPROVED');
       for (const index of node.fewer) await node.voteAs(index, built.claim.id);
       expect(await codeOf(() => ask(attempt(1)))).toBe('NOT_APPROVED');
@@ -39,7 +39,7 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(await lastCounted()).toBe(1);
     });
 
-    it('ends for a backup 30 days after its own delay, whatever delay another under the identity asks for', async () => {
+    it('expires 30 days after the backup’s own delay, despite another backup’s longer delay', async () => {
       await node.enrol('planted by others', { delaySeconds: 3600 * 86_400 });
       await node.approve(built.claim.id);
       node.clock.time += MONTH;
@@ -48,7 +48,7 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(await codeOf(() => ask(attempt(2)))).toBe('CLAIM_EXPIRED');
     });
 
-    it('tickets nothing where the parcel of the backup never came', async () => {
+    it('throws PARTS_NOT_HELD instead of a ticket if the node lacks its shares', async () => {
       await node.approve(built.claim.id);
       await node.db.write(async (tx) => {
         await tx.execute('DELETE FROM backup_parts');
@@ -57,13 +57,13 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(await lastCounted()).toBe(0);
     });
 
-    it('tickets nothing for a claim that was rejected', async () => {
+    it('issues no ticket for a rejected claim', async () => {
       await node.approve(built.claim.id);
       for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');
       expect(await codeOf(() => ask(attempt(1)))).toBe('CLAIM_REJECTED');
     });
 
-    it('tickets nothing before the node acts, nor for anybody but the session key', async () => {
+    it('issues no ticket before the node is ready, or for a wrong signer, config or path', async () => {
       await node.approve(built.claim.id);
       node.gate.isOpen = false;
       expect(await codeOf(() => ask(attempt(1)))).toBe('NOT_ACTING');
@@ -77,18 +77,18 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(await codeOf(() => ask(attempt(1, undefined, { path: 'inheritance' })))).toBe('ALPHA_MISMATCH');
     });
 
-    it('gives exactly one ticket for 50 parallel attempts with different α on one number', async () => {
+    it('issues exactly one ticket for 50 parallel attempts with different α on one number', async () => {
       await node.approve(built.claim.id);
       const alphas = Array.from({ length: 50 }, otherAlpha);
       const codes = await Promise.all(alphas.map((alpha) => codeOf(() => ask(attempt(1, alpha)))));
       expect(codes.filter((code) => code === 'ok')).toHaveLength(1);
       expect(codes.filter((code) => code === 'ATTEMPT_TAKEN')).toHaveLength(49);
       expect(await node.count('statements', "type = 'ticket'")).toBe(1);
-      // The others count by it too.
+      // The ticket is replicated, so that peers count it too.
       expect(await node.count('statements', "type = 'ticket' AND shared = 1")).toBe(1);
     });
 
-    it('gives the same ticket again to the same request, and its own last one with a refusal', async () => {
+    it('returns the same ticket for a repeated request, and its last ticket with ATTEMPT_TAKEN', async () => {
       await node.approve(built.claim.id);
       const texts = await Promise.all(Array.from({ length: 20 }, () => ask(attempt(2))));
       expect(new Set(texts).size).toBe(1);
@@ -112,7 +112,7 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(await lastCounted()).toBe(10);
     });
 
-    it('opens again by what q guardians agree on, and says so to operators', async () => {
+    it('raises the limit to what q guardians’ unlocks agree on, and shows it to operators', async () => {
       await node.approve(built.claim.id);
       const { id } = sealed.manifest;
       await ask(attempt(10));
@@ -135,7 +135,7 @@ describeOnBothEngines('when guesses are counted', (databases) => {
       expect(view.backups[0]?.guesses).toEqual({ spent: 12, limit: 12, left: 0 });
     });
 
-    it('takes no unlock of a backup that it does not know, and never a limit below the header', async () => {
+    it('rejects an unlock of an unknown backup, and never uses a limit below the header’s', async () => {
       const { id } = sealed.manifest;
       const unlock = (manifestId: string, path = 'recovery') =>
         node.statements.accept(

@@ -13,7 +13,7 @@ import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fi
 import { findRow } from '../../../testing/tables.js';
 import { guessesOf, otherAlpha } from './guesses.fixture.js';
 
-describeOnBothEngines('when guesses are evaluated, and when others counted them', (databases) => {
+describeOnBothEngines('when guesses are evaluated or were ticketed by other guardians', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -49,7 +49,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await node.count('statements', "type = 'evaluation'")).toBe(0);
     });
 
-    it('evaluates under its own part, once, and counts a number that others counted', async () => {
+    it('evaluates once with its own share, and counts an attempt that only others ticketed', async () => {
       await node.approve(built.claim.id);
       const fields = attempt(3);
       const tickets = ticketsOf(fields);
@@ -72,7 +72,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await codeOf(() => ask(fields))).toBe('ok');
     });
 
-    it('evaluates nothing beyond the limit, after a veto or a withdrawn approval', async () => {
+    it('evaluates nothing beyond the guess limit, or after an approval is retracted', async () => {
       await node.approve(built.claim.id);
       const beyond = attempt(11);
       expect(await codeOf(() => evaluate(beyond, ticketsOf(beyond)))).toBe('PATH_LOCKED');
@@ -89,7 +89,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await lastCounted()).toBe(0);
     });
 
-    it('takes its own tickets back from peers after its database was put back, and mints no guess', async () => {
+    it('recovers its own tickets from peers after a rollback, and allows no extra guess', async () => {
       await node.approve(built.claim.id);
       const text = await ask(attempt(4));
       await node.db.write(async (tx) => {
@@ -107,7 +107,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
         await tx.execute("DELETE FROM statements WHERE type IN ('ticket', 'evaluation')");
       });
 
-    it('gives its own ticket again though those of a quorum came back first', async () => {
+    it('returns its original ticket after a rollback, even if a quorum’s tickets arrive first', async () => {
       await node.approve(built.claim.id);
       const text = await ask(attempt(4));
       await restore();
@@ -120,7 +120,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await node.count('equivocations')).toBe(0);
     });
 
-    it('gives its own ticket again that a client brought with those of a quorum', async () => {
+    it('returns its original ticket after a rollback, if a client supplied it for an evaluation', async () => {
       await node.approve(built.claim.id);
       const text = await ask(attempt(4));
       await restore();
@@ -130,7 +130,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await node.count('equivocations')).toBe(0);
     });
 
-    it('counts what a quorum ticketed elsewhere, and not what fewer say', async () => {
+    it('counts an attempt that a quorum ticketed elsewhere, but not one with fewer tickets', async () => {
       await node.approve(built.claim.id);
       for (const text of ticketsOf(attempt(6), node.fewer)) await node.statements.accept({ text }, 'client');
       for (const text of ticketsOf(attempt(6, otherAlpha()), [node.others[0]!]))
@@ -140,7 +140,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await lastCounted()).toBe(6);
     });
 
-    it('never counts back, whatever a quorum ticketed at or below its number', async () => {
+    it('never lowers the counter for a quorum’s tickets at or below it', async () => {
       await node.approve(built.claim.id);
       await ask(attempt(5));
       for (const text of [...ticketsOf(attempt(3, otherAlpha())), ...ticketsOf(attempt(5, otherAlpha()))])
@@ -151,7 +151,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await codeOf(() => ask(attempt(4)))).toBe('ATTEMPT_TAKEN');
     });
 
-    it('stays with what it ticketed, though a quorum is shown that ticketed the number for another element', async () => {
+    it('keeps its own ticket although a quorum ticketed the same number for another α', async () => {
       await node.approve(built.claim.id);
       const own = await ask(attempt(1));
       const other = blind(utf8('z'), systemRng).alpha;
@@ -164,7 +164,7 @@ describeOnBothEngines('when guesses are evaluated, and when others counted them'
       expect(await codeOf(() => ask(fields))).toBe('ATTEMPT_TAKEN');
     });
 
-    it('keeps both tickets of a guardian that gives two for one number', async () => {
+    it('records an equivocation when a guardian issues two tickets for one number', async () => {
       const [first, second] = [attempt(1), attempt(1, otherAlpha())].flatMap((each) =>
         ticketsOf(each, [node.others[0]!]),
       );

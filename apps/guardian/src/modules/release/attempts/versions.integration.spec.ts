@@ -24,12 +24,12 @@ describeOnBothEngines('when a backup has several versions', (databases) => {
     afterEach(() => node.stop());
 
     const { attempt, ask, evaluate, ticketsOf } = guessesOf(() => ({ node, sealed, built, guess }));
-    const on = (version: SealedBackup, number: number, alpha = otherAlpha()) =>
+    const attemptOn = (version: SealedBackup, number: number, alpha = otherAlpha()) =>
       attempt(number, alpha, { manifestId: version.manifest.id });
     const replace = async () => {
       newer = await node.enrol('ada', undefined, { backupVersion: 2, number: 2 });
     };
-    const bringBack = () => {
+    const restoreByOverride = () => {
       const { backupId } = sealed.manifest.body.header;
       const row = { backup_id: backupId, owner_key: textOf(keyOf('ada')), effective_at: node.clock.now() };
       return node.db.write((tx) => insertRow(tx, 'owner_key_overrides', row));
@@ -39,16 +39,16 @@ describeOnBothEngines('when a backup has several versions', (databases) => {
       return rows.reduce((sum, { last }) => sum + last, 0);
     };
 
-    it('gives no more than G guesses to 50 parallel requests over two claimable versions and two claims', async () => {
+    it('enforces one guess limit on 50 parallel requests over two versions and two claims', async () => {
       await replace();
       await node.approve(built.claim.id);
       const first = built;
       const second = await node.openClaim();
       await node.approve(second.claim.id);
-      await bringBack();
+      await restoreByOverride();
       const requests = Array.from({ length: 50 }, (_each, at) => {
         const { claim } = at % 3 === 0 ? first : second;
-        const fields = { ...on(at % 2 === 0 ? sealed : newer, 1 + Math.floor(at / 8)), claimId: claim.id };
+        const fields = { ...attemptOn(at % 2 === 0 ? sealed : newer, 1 + Math.floor(at / 8)), claimId: claim.id };
         return node.signAsClaimant(at % 3 === 0 ? first : second, 'attempt-request', fields);
       });
       const codes = await Promise.all(requests.map((text) => codeOf(() => node.tickets.issue(text))));
@@ -57,40 +57,40 @@ describeOnBothEngines('when a backup has several versions', (databases) => {
       expect(await counted()).toBe(LIMIT);
       for (const version of [sealed, newer]) {
         for (const number of [LIMIT - 3, LIMIT, LIMIT + 1]) {
-          expect(await codeOf(() => ask(on(version, number)))).toMatch(/^(PATH_LOCKED|ATTEMPT_TAKEN)$/);
+          expect(await codeOf(() => ask(attemptOn(version, number)))).toMatch(/^(PATH_LOCKED|ATTEMPT_TAKEN)$/);
         }
       }
       expect(await counted()).toBe(LIMIT);
     });
 
-    it('evaluates nothing that the other version has used up, whatever a quorum has ticketed', async () => {
+    it('evaluates no guess that the other version has used up, even with a quorum of tickets', async () => {
       await replace();
       await node.approve(built.claim.id);
-      await bringBack();
-      await ask(on(sealed, 6));
-      const beyond = on(newer, 5, guess.alpha);
+      await restoreByOverride();
+      await ask(attemptOn(sealed, 6));
+      const beyond = attemptOn(newer, 5, guess.alpha);
       expect(await codeOf(() => evaluate(beyond, ticketsOf(beyond)))).toBe('PATH_LOCKED');
-      const last = on(newer, 4, guess.alpha);
+      const last = attemptOn(newer, 4, guess.alpha);
       expect(await codeOf(() => evaluate(last, ticketsOf(last)))).toBe('ok');
-      expect(await codeOf(() => ask(on(sealed, 7)))).toBe('PATH_LOCKED');
+      expect(await codeOf(() => ask(attemptOn(sealed, 7)))).toBe('PATH_LOCKED');
       expect(await counted()).toBe(LIMIT);
     });
 
     it('evaluates nothing when the other version uses the guesses up meanwhile', async () => {
       await replace();
       await node.approve(built.claim.id);
-      await bringBack();
-      const last = on(newer, LIMIT, guess.alpha);
-      node.meanwhile(() => ask(on(sealed, 1)));
+      await restoreByOverride();
+      const last = attemptOn(newer, LIMIT, guess.alpha);
+      node.meanwhile(() => ask(attemptOn(sealed, 1)));
       expect(await codeOf(() => evaluate(last, ticketsOf(last)))).toBe('PATH_LOCKED');
       expect(await node.count('statements', "type = 'evaluation'")).toBe(0);
     });
 
-    it('tells claimants and operators what is left on each version', async () => {
+    it('shows claimants and operators the guesses left on each version', async () => {
       await replace();
       await node.approve(built.claim.id);
-      await bringBack();
-      await ask(on(sealed, 6));
+      await restoreByOverride();
+      await ask(attemptOn(sealed, 6));
       const query = node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: NONCE });
       const shown = (await node.queries.query(query)).backups;
       expect(shown.map(({ lastAttempt, limit }) => [lastAttempt, limit]).sort()).toEqual(
@@ -103,7 +103,7 @@ describeOnBothEngines('when a backup has several versions', (databases) => {
       expect(backups.map(({ guesses }) => guesses)).toEqual(Array(2).fill({ spent: 6, limit: LIMIT, left: 4 }));
     });
 
-    it('tells operators which version was replaced, until an override brings it back', async () => {
+    it('marks a version as superseded for operators, until an override restores it', async () => {
       const marked = async () => {
         const { backups } = await node.cases.get(built.claim.id);
         return new Map(backups.map(({ backupVersion, isSuperseded }) => [backupVersion, isSuperseded]));
@@ -116,29 +116,29 @@ describeOnBothEngines('when a backup has several versions', (databases) => {
           [2, false],
         ]),
       );
-      await bringBack();
+      await restoreByOverride();
       expect([...(await marked()).values()]).toEqual([false, false]);
     });
 
-    it('counts a new version afresh, and guesses at what it replaced only once that is back', async () => {
+    it('resets the count for a new version, and adds the old one’s guesses once it is restored', async () => {
       await node.approve(built.claim.id);
-      await ask(on(sealed, LIMIT));
+      await ask(attemptOn(sealed, LIMIT));
       await replace();
-      expect(await codeOf(() => ask(on(newer, 1)))).toBe('ok');
-      await bringBack();
-      expect(await codeOf(() => ask(on(newer, 2)))).toBe('PATH_LOCKED');
+      expect(await codeOf(() => ask(attemptOn(newer, 1)))).toBe('ok');
+      await restoreByOverride();
+      expect(await codeOf(() => ask(attemptOn(newer, 2)))).toBe('PATH_LOCKED');
     });
 
-    it('does not count correct guesses at the other version', async () => {
+    it('does not count correct guesses on the other version', async () => {
       await replace();
       await node.approve(built.claim.id);
-      await bringBack();
-      await ask(on(sealed, 1));
+      await restoreByOverride();
+      await ask(attemptOn(sealed, 1));
       await node.db.write((tx) =>
         insertRow(tx, 'attempt_successes', { manifest_id: sealed.manifest.id, path: 'recovery', attempt: 1 }),
       );
-      expect(await codeOf(() => ask(on(newer, LIMIT + 1)))).toBe('PATH_LOCKED');
-      expect(await codeOf(() => ask(on(newer, LIMIT)))).toBe('ok');
+      expect(await codeOf(() => ask(attemptOn(newer, LIMIT + 1)))).toBe('PATH_LOCKED');
+      expect(await codeOf(() => ask(attemptOn(newer, LIMIT)))).toBe('ok');
     });
   });
 });

@@ -7,7 +7,7 @@ import { codeOf, keyOf, textOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { updateRows } from '../../../testing/tables.js';
 
-describeOnBothEngines('when others know more of releases than this node', (databases) => {
+describeOnBothEngines('when peers know of releases that this node does not', (databases) => {
   let node: RecoveryNode;
   let sealed: SealedBackup;
   let built: BuiltClaim;
@@ -36,20 +36,20 @@ describeOnBothEngines('when others know more of releases than this node', (datab
   };
   const releasers = () => node.others.slice(0, node.config.size.recoverThreshold);
 
-  it('throws BACKUP_SUPERSEDED for an owner key by a version that was replaced, though t guardians released it', async () => {
+  it('throws BACKUP_SUPERSEDED for a takeover through a replaced version, despite t releases', async () => {
     for (const index of releasers()) await releaseAs(index);
     await node.enrol('ada', undefined, { backupVersion: 2, number: 2 });
     expect(await codeOf(takeOver)).toBe('BACKUP_SUPERSEDED');
     expect(await node.count('backups', `owner_key = '${textOf(keyOf('ada'))}'`)).toBe(2);
   });
 
-  it('throws BACKUP_NOT_FOUND for an owner key by a version of which no commit has come', async () => {
+  it('throws BACKUP_NOT_FOUND for a takeover through an uncommitted version', async () => {
     for (const index of releasers()) await releaseAs(index);
     await node.db.write((tx) => updateRows(tx, 'backups', { status: 'staged' }, { manifest_id: sealed.manifest.id }));
     expect(await codeOf(takeOver)).toBe('BACKUP_NOT_FOUND');
   });
 
-  it('tells the former owner once of a claimant that names two new owners', async () => {
+  it('reports one takeover to the former owner when a claimant names two new owner keys', async () => {
     await node.approve(built.claim.id);
     await takeOver();
     node.clock.time += 1;
@@ -57,7 +57,7 @@ describeOnBothEngines('when others know more of releases than this node', (datab
     expect((await node.checkUpOf('ada')).takeOvers).toHaveLength(1);
   });
 
-  it('takes its own releases and tickets back from a peer, of what a restored database has forgotten', async () => {
+  it('recovers its own releases and tickets from a peer, even for unknown claims and backups', async () => {
     const forgotten = { claimId: node.config.id, manifestId: node.config.id };
     expect(await codeOf(() => releaseAs(2))).toBe('ok');
     expect(await node.count('releases')).toBe(0);
@@ -68,7 +68,7 @@ describeOnBothEngines('when others know more of releases than this node', (datab
     expect(await node.count('attempts', `manifest_id = '${node.config.id}' AND last = 4`)).toBe(1);
   });
 
-  it('throws PEERS_NOT_ASKED while nobody tells it what it may have missed', async () => {
+  it('throws PEERS_NOT_ASKED while no peer responds to the quorum read', async () => {
     await node.approve(built.claim.id);
     const { answer } = node.peers;
     node.peers.answer = () => Promise.reject(new Error('peer is down'));
@@ -78,7 +78,7 @@ describeOnBothEngines('when others know more of releases than this node', (datab
     expect(await codeOf(release)).toBe('ok');
   });
 
-  it('throws PARTS_NOT_HELD where the parcel of the backup never came', async () => {
+  it('throws PARTS_NOT_HELD if the node lacks its shares', async () => {
     await node.approve(built.claim.id);
     await node.db.write((tx) => tx.execute('DELETE FROM backup_parts'));
     expect(await codeOf(release)).toBe('PARTS_NOT_HELD');

@@ -20,7 +20,7 @@ import { findRow, insertRow } from '../../../testing/tables.js';
 const WEEK = 7 * 86_400_000;
 const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
 
-describeOnBothEngines('when parts are released', (databases) => {
+describeOnBothEngines('when shares are released', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
     let node: RecoveryNode;
     let built: BuiltClaim;
@@ -93,14 +93,14 @@ describeOnBothEngines('when parts are released', (databases) => {
       await node.federationService.refresh();
     };
 
-    it('releases parts that the claimant can open after the guardian was restored', async () => {
+    it('releases shares that the claimant can open after the guardian was restored', async () => {
       await takeNextGeneration();
       await node.approve(built.claim.id);
       const { parts } = await releaseAndOpen();
       expect(parts.statement.by).toMatchObject({ index: 1, generation: 2 });
     });
 
-    it('counts no case as waiting on which the guardian voted before or after it was restored', async () => {
+    it('counts the guardian’s votes from before and after a restore as its own in the inbox', async () => {
       const waiting = async () => (await node.cases.list({ status: 'all', limit: 10 })).waiting;
       await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
       await takeNextGeneration();
@@ -111,7 +111,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await waiting()).toBe(0);
     });
 
-    it('hands over shard and part, sealed to the session, with certificate, request and release in the log', async () => {
+    it('releases the shard and the share sealed to the session key, and logs every statement', async () => {
       await node.approve(built.claim.id);
       const { answer, parts } = await releaseAndOpen();
       expect(parts.statement.body.certificate).toHaveLength(node.quorum.length);
@@ -122,7 +122,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await node.count('releases')).toBe(1);
     });
 
-    it('refuses without the claim key, for another guardian, before the delay is over, or before it acts', async () => {
+    it('rejects a release before the delay, with a wrong claim key or guardian, or while not ready', async () => {
       for (const index of node.quorum) await node.voteAs(index, built.claim.id);
       expect(await codeOf(() => release())).toBe('DELAY_NOT_OVER');
       node.clock.time += DELAY;
@@ -141,7 +141,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await node.count('statements', "type IN ('release', 'release-request')")).toBe(0);
     });
 
-    it('notes one release for 50 parallel requests', async () => {
+    it('records one release for 50 parallel requests', async () => {
       await node.approve(built.claim.id);
       const { text } = requestWith();
       const answers = await Promise.all(Array.from({ length: 50 }, () => node.releases.release(text, false)));
@@ -150,7 +150,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('released');
     });
 
-    it('stops at a veto, and tells one that comes after the release that it is too late', async () => {
+    it('stops at a veto, and rejects a veto after the release with CLAIM_RELEASED', async () => {
       await node.approve(built.claim.id);
       expect(await codeOf(() => veto('thief'))).toBe('WRONG_SIGNER');
       await veto();
@@ -163,7 +163,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await codeOf(() => veto())).toBe('CLAIM_RELEASED');
     });
 
-    it('goes on 7 days after q guardians overrode the owner key that vetoed, which gets no rights back by a late rejection', async () => {
+    it('releases 7 days after q overrides of a vetoing key, which a later rejection does not undo', async () => {
       await node.votes.vote(built.claim.id, { decision: 'approve', ...PAPERS }, OPERATOR);
       const { backupId } = sealed.manifest.body.header;
       const request = { backupId, ...PAPERS };
@@ -194,7 +194,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await node.count('owner_key_overrides')).toBe(1);
     });
 
-    it('lets only a guardian that approves override, with the papers in hand', async () => {
+    it('requires the guardian’s own approval and matching documents for an override', async () => {
       await veto();
       const request = { backupId: sealed.manifest.body.header.backupId, ...PAPERS };
       expect(await codeOf(() => node.overrides.override(built.claim.id, request, OPERATOR))).toBe('NOT_APPROVED_HERE');
@@ -202,7 +202,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await codeOf(() => node.overrides.override(built.claim.id, other, OPERATOR))).toBe('IDENTITY_MISMATCH');
     });
 
-    it('does not count a correct guess as a failure, whoever was asked for the release', async () => {
+    it('does not count a correct guess as a failure, whichever guardian got the release request', async () => {
       await node.approve(built.claim.id);
       const { alpha } = blind(new Uint8Array(32), systemRng);
       const fields: AttemptFields = {
@@ -217,7 +217,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       await release(false, { attempt: 10 });
       await release(false, { attempt: 11 });
       expect(await node.count('attempt_successes')).toBe(1);
-      // Operators see it so too: nine that were skipped, of ten, and the limit that an unlock has to be above.
+      // Operators see the same count: nine skipped attempts out of a limit of ten.
       const { backups } = await node.cases.get(built.claim.id);
       expect(backups[0]?.guesses).toEqual({ spent: 9, limit: 10, left: 1 });
       const next = { ...fields, attempt: 11 };
@@ -236,7 +236,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await codeOf(() => veto())).toBe('WRONG_SIGNER');
     });
 
-    it('tells the former key, and nobody else, that a claim has taken the backup over', async () => {
+    it('reports a takeover to the former owner key only', async () => {
       const { backupId } = sealed.manifest.body.header;
       await node.approve(built.claim.id);
       expect((await node.checkUpOf('ada')).takeOvers).toEqual([]);
@@ -260,7 +260,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await node.count('backups', `owner_key = '${textOf(keyOf('new owner'))}'`)).toBe(2);
     });
 
-    it('lets the claim key of a version that an override brought back install an owner', async () => {
+    it('lets the claim key of a version that an override restored install an owner', async () => {
       await node.approve(built.claim.id);
       await node.enrol('ada', undefined, { backupVersion: 2, number: 2 });
       const { backupId } = sealed.manifest.body.header;
@@ -270,7 +270,7 @@ describeOnBothEngines('when parts are released', (databases) => {
       expect(await node.count('backups', `owner_key = '${textOf(keyOf('new owner'))}'`)).toBe(2);
     });
 
-    it('believes t guardians that released, whatever its own clock and a late veto say', async () => {
+    it('accepts a takeover after t guardians’ releases, despite its own delay and a late veto', async () => {
       for (const index of node.quorum) await node.voteAs(index, built.claim.id);
       await veto();
       const fields = {
