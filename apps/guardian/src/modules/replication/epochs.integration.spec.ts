@@ -33,7 +33,7 @@ let third: FederationNode;
 let fourth: FederationNode;
 let agreed: SealedConfig;
 let next: Membership;
-/** An invite of the next epoch, made while others were still in the one before. */
+/** An invite of the next epoch, signed while peers were still in the previous one. */
 let signedEarly: string;
 const before = () => new Map([first, second, third].map((node, at) => [at + 1, node] as const));
 const after = () =>
@@ -65,7 +65,7 @@ const isReached = (node: FederationNode) =>
     return peers.every(({ problem }: { problem: string | null }) => problem === null);
   });
 
-/** A request of one node to another, signed with the key of an epoch of one's choice. */
+/** Sends a peer request signed with the key of the given epoch. */
 async function ask(from: FederationNode, index: number, to: FederationNode, epochs: [number, number], path: string) {
   const content = path.endsWith('pull') ? { after: 0, limit: 1 } : { ids: [] };
   const raw = JSON.stringify(content);
@@ -84,7 +84,7 @@ async function ask(from: FederationNode, index: number, to: FederationNode, epoc
 const PULL = '/peer/v1/pull';
 const OFFER = '/peer/v1/offer';
 
-describe('when guardians change name and policies', () => {
+describe('when guardians change the terms', () => {
   const sign = async (node: FederationNode, fields: object = {}) => {
     const { current, policies } = await node.get(FederationService).current();
     const terms = { configId: current.id, number: 1, name: 'Renamed', policies, ...fields };
@@ -94,7 +94,7 @@ describe('when guardians change name and policies', () => {
   const named = async (node: FederationNode): Promise<string> =>
     (await node.admin('GET', '/federation')).config.name as string;
 
-  it('is in force on every node once q have signed the same, and clients can check it', async () => {
+  it('applies them on every node once q have signed the same terms, and clients can verify them', async () => {
     await sign(first);
     await eventually(async () => (await third.admin('GET', '/log?type=federation-terms')).entries.length === 1);
     expect(await named(third)).toBe('Test');
@@ -112,7 +112,7 @@ describe('when guardians change name and policies', () => {
 });
 
 describe('when a config is agreed', () => {
-  it('is told to everybody that is to join, who can ask for everything', async () => {
+  it('connects the newcomer as a peer, authenticated by its key of the new epoch', async () => {
     const earlier = await invite(first);
     agreed = await agreeOnNext(before(), after());
     for (const node of [first, second, third, fourth]) await announceAgreed(node, agreed, first);
@@ -125,14 +125,14 @@ describe('when a config is agreed', () => {
     expect(await ask(fourth, 4, first, [1, 1], OFFER)).toBe('PEER_UNAUTHENTICATED');
   });
 
-  it('hears from guardians that have moved before this node has', async () => {
+  it('accepts requests from guardians that have entered the new epoch before this node', async () => {
     next = await commitTo(before(), agreed);
     await moveNode(first, next);
     const { body } = await second.call('public', 'GET', '/v1/federation');
     expect(body.membership.successors).toEqual([]);
     expect(await ask(first, 1, second, [2, 1], OFFER)).toBe('ok');
     expect(await ask(first, 1, second, [2, 2], OFFER)).toBe('ok');
-    // The other way round only what it needs to find out that the federation has moved.
+    // In the other direction only a pull is allowed, by which the peer learns of the move.
     expect(await ask(second, 2, first, [1, 1], PULL)).toBe('ok');
     expect(await ask(second, 2, first, [1, 2], OFFER)).toBe('FEDERATION_MOVED');
     expect(await ask(second, 2, first, [2, 2], OFFER)).toBe('ok');
@@ -146,7 +146,7 @@ describe('when a federation has moved to its next epoch', () => {
     for (const node of [second, third, fourth]) await moveNode(node, next);
   });
 
-  it('goes on with those who joined', async () => {
+  it('replicates among the new guardians, including the newcomer', async () => {
     for (const node of [first, second, fourth]) await eventually(() => isActing(node));
     const { config, self } = await fourth.admin('GET', '/federation');
     expect([config.epoch, config.guardians.map(({ index }: { index: number }) => index), self]).toEqual([
@@ -162,7 +162,7 @@ describe('when a federation has moved to its next epoch', () => {
     expect(configs.map(({ epoch }: { epoch: number }) => epoch)).toEqual([2, 1]);
   });
 
-  it('throws FEDERATION_MOVED where one that has left would sign, which shows the chain all the same', async () => {
+  it('throws FEDERATION_MOVED on a departed guardian, which still serves the config chain', async () => {
     const { body } = await third.call('public', 'GET', '/v1/federation');
     const membership = verifyMembership(body.membership, next.federationId);
     expect([membership.current.epoch, body.node.index]).toEqual([2, 3]);
@@ -174,14 +174,14 @@ describe('when a federation has moved to its next epoch', () => {
     expect((await third.call('console', 'POST', '/admin/v1/invites', { body: {} })).body.code).toBe('FEDERATION_MOVED');
   });
 
-  it('lets one that has left ask for what happened, and nothing else', async () => {
+  it('lets a departed guardian pull statements, but not offer any', async () => {
     expect(await ask(third, 3, first, [1, 2], PULL)).toBe('ok');
     expect(await ask(third, 3, first, [1, 2], OFFER)).toBe('FEDERATION_MOVED');
     expect(await ask(first, 1, fourth, [1, 2], OFFER)).toBe('FEDERATION_MOVED');
     await expect(third.get(PeerClient).post(1, PULL, { after: 0, limit: 1 })).resolves.toMatchObject({ end: false });
   });
 
-  it('finds its guardians where they are after a restart, and under a new url', async () => {
+  it('reaches its peers after a restart, also at a new URL', async () => {
     const urls = [`http://127.0.0.1:1`, `http://127.0.0.1:${fourth.port}`];
     await fourth.admin('POST', '/federation/urls', { urls });
     await eventually(async () => {
@@ -197,8 +197,8 @@ describe('when a federation has moved to its next epoch', () => {
   });
 });
 
-describe('when it has moved once more', () => {
-  it('lets one that left before ask where the federation is, and hear of nothing else', async () => {
+describe('when the federation has moved a second time', () => {
+  it('lets a guardian that left earlier pull URL announcements, but not invites', async () => {
     const config = await agreeOnNext(after(), after());
     for (const node of after().values()) await announceAgreed(node, config, first);
     const last = await commitTo(after(), config);
@@ -216,13 +216,13 @@ describe('when it has moved once more', () => {
   });
 });
 
-describe('when a guardian goes on as a later generation', () => {
+describe('when a guardian moves to a later generation', () => {
   const signed = (node: FederationNode, type: 'instance-claim' | 'instance-acknowledgement', fields: object) =>
     node.get(FederationService).sign(type, fields as never);
   const generationOn = async (node: FederationNode): Promise<number> =>
     (await node.get(FederationService).current()).generationOf(3, 2);
 
-  it('throws INSTANCE_UNKNOWN for what acknowledges a claim that nobody made', async () => {
+  it('throws INSTANCE_UNKNOWN for an acknowledgement of an unknown instance claim', async () => {
     const claimId = 'A'.repeat(43);
     const fields = { claimId, guardianIndex: 2, next: 2, nextKey: encodeBase64url(systemRng.bytes(32)) };
     const { text } = await signed(first, 'instance-acknowledgement', fields);
@@ -231,7 +231,7 @@ describe('when a guardian goes on as a later generation', () => {
     });
   });
 
-  it('is heard with its new key once enough others have acknowledged it, and no more with the old one', async () => {
+  it('accepts its new key after enough acknowledgements, and rejects the old one', async () => {
     const keystore = second.get(Keystore);
     const old = keystore.signingKey(3);
     await second.get(Database).write((tx) => keystore.createSigningKey(tx, { epoch: 3, generation: 2 }, Date.now()));
@@ -249,7 +249,7 @@ describe('when a guardian goes on as a later generation', () => {
       const fields = { claimId: claim.id, guardianIndex: 2, next: 2, nextKey };
       await node.get(StatementService).publish(await signed(node, 'instance-acknowledgement', fields));
     }
-    // The restored node holds its next key from the beginning, and may be the last to hear that it counts.
+    // The restored node already holds its next key, but may be the last to learn that it is in force.
     await keystore.refresh();
     for (const node of [first, fourth, second]) await eventually(async () => (await generationOn(node)) === 2);
 

@@ -48,14 +48,14 @@ describeOnPostgres('when a guardian runs several processes on PostgreSQL', () =>
     await server.stop();
   });
 
-  it('catches up in each of them, and lets one speak with the peers', async () => {
+  it('gives the replication lease to exactly one process, and the other also becomes ready', async () => {
     await eventually(() => isActing(twin));
     const [first] = federation.nodes;
     const held = await Promise.all([first!, twin].map((node) => node.get(ReplicationLeaseService).isHeld()));
     expect(held.filter(Boolean)).toHaveLength(1);
   });
 
-  it('carries what either of them signs to all peers', async () => {
+  it('replicates either process’s statements to all peers', async () => {
     for (const node of [federation.nodes[0]!, twin]) {
       const { inviteId } = await node.admin<{ inviteId: string }>('POST', '/invites', {});
       for (const peer of federation.nodes) await eventually(() => knows(peer, inviteId));
@@ -63,7 +63,7 @@ describeOnPostgres('when a guardian runs several processes on PostgreSQL', () =>
     }
   });
 
-  it('goes on in each of them with the keys of the next epoch, and without those that one of them erases', async () => {
+  it('loads the next epoch’s keys in the other process, and drops erased keys there too', async () => {
     const { nodes } = federation;
     const [first] = nodes;
     const all = new Map(nodes.map((node, at) => [at + 1, node] as const));

@@ -1,16 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
 import { RejectionPolicy } from './rejections.js';
 
-describe('when a statement is refused', () => {
+describe('when a statement is rejected', () => {
   it.each(['DISK_FULL', 'NOT_SEALED', 'OVERLOADED', 'RATE_LIMITED', 'REQUEST_TIMEOUT', 'WRONG_EPOCH'])(
-    'waits for as long as it takes for %s',
+    'retries without limit after %s',
     (code) => {
       const policy = new RejectionPolicy();
       expect(Array.from({ length: 50 }, () => policy.mustRetry('a', code))).not.toContain(false);
     },
   );
 
-  it('tries a doubtful one a few times, each for itself', () => {
+  it('retries a doubtful rejection five times, counted per statement', () => {
     const policy = new RejectionPolicy();
     expect(Array.from({ length: 6 }, () => policy.mustRetry('a', 'INTERNAL'))).toEqual([
       true,
@@ -30,7 +30,7 @@ describe('when a statement is refused', () => {
     expect(retries).toBe(15);
   });
 
-  it('leaves any other behind at once', () => {
+  it('does not retry after any other rejection', () => {
     expect(new RejectionPolicy().mustRetry('a', 'BACKUP_NOT_FOUND')).toBe(false);
   });
 });

@@ -29,7 +29,7 @@ import { PushService } from './push.service.js';
 import { PullService } from './pull.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
 
-/** The epochs on which nodes talk: how each is begun, and the index of its third guardian. */
+/** The epochs under test: how to start each, and the index of its third guardian. */
 const EPOCHS = [
   { epoch: 1, last: 3, start: () => startTestFederation(3) },
   { epoch: 2, last: 4, start: startMovedFederation },
@@ -64,7 +64,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       expect((await third.admin('GET', '/log/equivocations')).equivocations).toEqual([]);
     });
 
-    it('is passed on as relayed by everybody but the node that it reached first', async () => {
+    it('is marked as relayed by every node but its origin', async () => {
       const inviteId = await invite(first);
       await reaches(second, inviteId);
       const sentBy = async (node: FederationNode) => {
@@ -77,7 +77,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       expect(await sentBy(first)).not.toHaveProperty('relayed');
     });
 
-    it('is not looked up for a peer that stays down', async () => {
+    it('is not read from the database for a peer that stays down', async () => {
       await second.stop();
       await reaches(third, await invite(first));
       await eventually(() => first.get(PeerStatusService).isUnreachable(2));
@@ -89,7 +89,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       for (const node of federation.nodes) await eventually(() => isActing(node));
     });
 
-    it('reaches a peer that was down, also from a node that only heard of it', async () => {
+    it('reaches a peer that was down through a relaying node', async () => {
       await second.stop();
       const inviteId = await invite(first);
       await reaches(third, inviteId);
@@ -102,7 +102,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
     });
   });
 
-  describe('when a database is put back to an earlier copy', () => {
+  describe('when a database is rolled back', () => {
     const putBack = async () => (await first.admin('GET', '/federation')).putBack;
     const claim = (formerDestroyed: boolean) =>
       first.call('console', 'POST', '/admin/v1/node/claim-instance', { body: { formerDestroyed } });
@@ -145,7 +145,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       await reaches(third, await invite(first));
     });
 
-    it('acts with fewer where its operator says that the former machine is destroyed, which all are told', async () => {
+    it('resumes with fewer acknowledgements if the old machine is declared destroyed, which peers see', async () => {
       await third.stop();
       await first.get(Database).write((tx) => tx.execute("UPDATE settings SET value = '0' WHERE key LIKE 'starts/%'"));
       // Read at the moment of the rollback, because a background pull may end right after it.
@@ -184,8 +184,8 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
     });
   });
 
-  describe('when a node moves', () => {
-    it('tells its peers, who use the newest urls and the first that answers', async () => {
+  describe('when a node announces new URLs', () => {
+    it('updates its peers, which use the first of the newest URLs that responds', async () => {
       const real = `http://127.0.0.1:${second.port}`;
       const urls = ['http://127.0.0.1:1', real];
       await second.admin('POST', '/federation/urls', { urls });
@@ -203,7 +203,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       expect(refused.body.code).toBe('BODY_INVALID');
     });
 
-    it('tells them how its guardian is reached, which holds when only the urls change', async () => {
+    it('announces its guardian’s contact, which a later change of URLs keeps', async () => {
       const urls = [`http://127.0.0.1:${second.port}`];
       const contact = '+41 44 000 00 00, ask for Nora';
       const seenByFirst = async () => {
@@ -255,19 +255,19 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       return signPeerHeader(signed, index, first.get(Keystore).signingKey(epoch), at, systemRng.bytes(16));
     };
 
-    it('answers a peer, and throws PEER_NONCE_USED the second time', async () => {
+    it('accepts a peer’s request, and throws PEER_NONCE_USED for a replay', async () => {
       const header = await headerFor(2);
       expect(await send(header)).toEqual({ wanted: [] });
       expect((await send(header)).code).toBe('PEER_NONCE_USED');
     });
 
-    it('throws PROTOCOL_VERSION_DIFFERS, naming its own, for a node of another version', async () => {
+    it('throws PROTOCOL_VERSION_DIFFERS with its own version for a peer of another version', async () => {
       const later = (await headerFor(2)).replace(/^1/, '2');
       expect(await send(later)).toMatchObject({ code: 'PROTOCOL_VERSION_DIFFERS', status: 409, protocolVersion: 1 });
       expect((await send('3.something else')).detail).toMatch('version 1 of the protocol, got 3');
     });
 
-    it('throws PEER_UNAUTHENTICATED for anybody else, another recipient, path or index', async () => {
+    it('throws PEER_UNAUTHENTICATED for a missing header, or a wrong recipient, path or index', async () => {
       for (const header of [
         undefined,
         'x',
@@ -281,13 +281,13 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       }
     });
 
-    it('throws BODY_DIGEST_MISMATCH for another body, and parses none that is not from a peer', async () => {
+    it('throws BODY_DIGEST_MISMATCH for an altered body, and authenticates before parsing', async () => {
       expect((await send(await headerFor(2), '{"ids": []}')).code).toBe('BODY_DIGEST_MISMATCH');
       expect((await send(await headerFor(2), 'no json')).code).toBe('BODY_DIGEST_MISMATCH');
       expect((await send(undefined, 'no json')).code).toBe('PEER_UNAUTHENTICATED');
     });
 
-    it('refuses a stranger before a body has come, and a peer may send it later', async () => {
+    it('rejects an invalid header before the body arrives, and waits for a peer’s body', async () => {
       const open = async (header: string) => {
         const sent = request({
           port: second.running.ports.public,
@@ -314,7 +314,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
     });
   });
 
-  describe('when a peer pushes what cannot be taken', () => {
+  describe('when a peer pushes invalid statements', () => {
     const push = (statements: { text: string }[]) => first.get(PeerClient).post(2, '/peer/v1/push', { statements });
     const announcement = (key: Parameters<typeof signStatement>[1], issuedAt: number) =>
       signStatement(
@@ -330,7 +330,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
         key,
       );
 
-    it('names the code of each and takes the rest', async () => {
+    it('returns an error code for each, and accepts the valid one', async () => {
       const own = first.get(Keystore).signingKey(epoch);
       const stale = announcement(own, 1);
       const foreign = announcement(generateSigningKeyPair(systemRng), 1);
