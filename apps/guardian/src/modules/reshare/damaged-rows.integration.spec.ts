@@ -19,7 +19,7 @@ type Damage = (node: FederationNode, manifestId: string) => Promise<unknown>;
 
 const flipped = (bytes: Uint8Array, bit = 1): Uint8Array => bytes.map((byte, at) => (at === 50 ? byte ^ bit : byte));
 
-/** Flips one bit of a stored value, past the repositories. */
+/** Flips one bit of a stored value, bypassing the repositories. */
 const flip =
   (table: string, column: string, type: 'BLOB' | 'TEXT', bit?: number): Damage =>
   (node, id) =>
@@ -162,7 +162,7 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     expect(first.lines.filter((line) => line.includes('"what":"consent","guardians":[2]'))).toHaveLength(1);
   });
 
-  it('goes on without a second question, and notifies the owner of that backup', async () => {
+  it('continues without a second question, and notifies the owner of that backup', async () => {
     await second.admin('POST', '/reshares/consent', { reshareId });
     await eventually(async () => (await shownBy(first))!.erased.includes(1) && mails.length > 0);
     expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup was lost/)]);

@@ -63,7 +63,7 @@ describe('when two of three guardians are replaced after owners renewed and dele
   });
   afterAll(() => life.stop());
 
-  it('lets a newcomer go on acting when its invitation is repeated after the move', async () => {
+  it('keeps a newcomer ready when its invitation is repeated after the move', async () => {
     expect(await inviteAgain()).toMatchObject({ isJoined: true });
     expect(life.newcomers[0]!.get(FederationService).lacksParts).toBe(false);
   });
@@ -132,7 +132,7 @@ describe('when two of three guardians are replaced after owners changed policies
     for (const node of life.guardians) cutAfterTwoEntries(node.get(RecordReportService));
     await life.replace(undefined, {
       before(newcomers) {
-        // Both have stored every backup by then, and the guardians have not stopped yet.
+        // Both have stored every backup by then, and the guardians have not frozen yet.
         onceDealt(life.first.get(PartsProgressService), async () => {
           for (const node of newcomers) expect(await duringDealing.rowOn(node)).not.toBeNull();
           await duringDealing.change(willFor('removed', 90));

@@ -8,7 +8,7 @@ import { PartsProgressService } from './consensus/parts-progress.service.js';
 import { refresh, ShiftedClock, shownBy } from './refresh.fixture.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
 
-describe('when somebody has enrolled just before all stop, and a guardian dies just then', () => {
+describe('when a backup is enrolled just before the freeze, and a guardian fails at that moment', () => {
   const clock = new ShiftedClock();
   let federation: NodeFederation;
   beforeAll(async () => {
@@ -17,7 +17,7 @@ describe('when somebody has enrolled just before all stop, and a guardian dies j
   });
   afterAll(() => federation?.stop());
 
-  it('waits a few minutes for it, and goes on in time where operators say so', async () => {
+  it('asks operators after a few minutes, and carries the backup over once they consent', async () => {
     const [conductor, ...others] = federation.nodes.slice(0, 4);
     const last = federation.nodes[4]!;
     let late: string | undefined;

@@ -28,7 +28,7 @@ const ELEVEN_MINUTES = 11 * 60_000;
 /** A day for the reshare itself, and a week. */
 const EIGHT_DAYS = 8 * 86_400_000;
 
-describe('when one of five guardians has other parts than the rest after a reshare', () => {
+describe('when one of five guardians has different shares from the rest after a reshare', () => {
   const clock = new ShiftedClock();
   let federation: NodeFederation;
   let others: readonly FederationNode[];
@@ -42,10 +42,10 @@ describe('when one of five guardians has other parts than the rest after a resha
   });
   afterAll(() => federation?.stop());
 
-  /** Operators can say so once there is something to decide. */
-  const goOnWithout = async (reshareId: string): Promise<void> => {
+  /** Gives the operators' consent, as soon as the reshare asks for it. */
+  const giveConsent = async (reshareId: string): Promise<void> => {
     const consent = { body: { reshareId } };
-    // With q of them it is decided.
+    // The consent of q operators is enough.
     for (const node of others.slice(0, 3))
       await eventually(
         async () => (await node.call('console', 'POST', '/admin/v1/reshares/consent', consent)).status < 300,
@@ -58,7 +58,7 @@ describe('when one of five guardians has other parts than the rest after a resha
   const untilDone = (epoch: number) =>
     eventually(async () => (await epochOf(late)) === epoch && (await shownBy(late))?.erased.length === 5);
 
-  /** The others have parts of the first batch, and the last one makes none. */
+  /** Waits until the first batch is selected with the last guardian marked as away. */
   async function untilAway(reshareId: string): Promise<void> {
     await eventually(async () => {
       const [batch] = (await others[0]!.get(ReshareRecordService).find(reshareId))!.batches.values();
@@ -66,8 +66,8 @@ describe('when one of five guardians has other parts than the rest after a resha
     });
   }
 
-  /** Neither its operator nor the node itself can have the old epoch destroyed. */
-  async function keepsWhatIsMissing(node: FederationNode, reshareId: string): Promise<void> {
+  /** Checks that neither the operator nor the node itself can erase the old epoch. */
+  async function expectOldEpochKept(node: FederationNode, reshareId: string): Promise<void> {
     const consent = await node.call('console', 'POST', '/admin/v1/reshares/consent', { body: { reshareId } });
     expect(consent.body.code).toBe('RESHARE_ASKS_NOTHING');
     const record = (await node.get(ReshareRecordService).find(reshareId))!;
@@ -75,18 +75,18 @@ describe('when one of five guardians has other parts than the rest after a resha
     expect(node.get(Keystore).opensEpoch(record.membership.current.epoch)).toBe(true);
   }
 
-  it('has it make its parts anew where it was ready for others than those that were decided on', async () => {
-    const words = late.get(ReshareSignerService);
-    const say = words.sign.bind(words);
-    words.sign = (type, fields, ...rest) =>
-      say(type, type === 'reshare-prepared' ? { ...fields, root: 'A'.repeat(43) } : fields, ...rest);
-    await goOnWithout(await refresh(federation.nodes));
+  it('recomputes its shares if it had prepared others than the committed ones', async () => {
+    const signer = late.get(ReshareSignerService);
+    const originalSign = signer.sign.bind(signer);
+    signer.sign = (type, fields, ...rest) =>
+      originalSign(type, type === 'reshare-prepared' ? { ...fields, root: 'A'.repeat(43) } : fields, ...rest);
+    await giveConsent(await refresh(federation.nodes));
     await untilDone(2);
-    words.sign = say;
+    signer.sign = originalSign;
     expect([await isActing(late), await partsOf(late)]).toEqual([true, 1]);
   });
 
-  it('throws NOT_ACTING where dealers gave it bad parts while it was away, until the next reshare', async () => {
+  it('throws NOT_ACTING after bad sub-shares were dealt in its absence, until the next reshare', async () => {
     const wrong = encodeBase64url(generateSealingKeyPair(systemRng).publicKey);
     const dealers = others.map((node) => node.get(DealerService));
     const deals = dealers.map((dealer) => dealer.deal.bind(dealer));
@@ -100,11 +100,11 @@ describe('when one of five guardians has other parts than the rest after a resha
     await eventually(async () => (await shownBy(others[0]!))!.question !== null);
     expect(await shownBy(others[0]!)).toMatchObject({ question: { missing: [5], leftBehind: 0 }, stopped: [] });
     const record = async () => (await others[0]!.get(ReshareRecordService).find(reshareId))!;
-    // Nothing else keeps all from being called to stop.
+    // Only the missing consent now prevents the call to freeze.
     await eventually(async () => others[0]!.get(PartsProgressService).isComplete(await record()));
     await others[0]!.get(CoordinatorService).lead(await record(), (await record()).agreed!);
     expect((await record()).call).toBeNull();
-    await goOnWithout(reshareId);
+    await giveConsent(reshareId);
     for (const node of others) await eventually(async () => (await epochOf(node)) === 3);
     await late.start();
     await eventually(async () => (await epochOf(late)) === 3 && late.get(ReadinessGuardService).isInformed);
@@ -112,14 +112,14 @@ describe('when one of five guardians has other parts than the rest after a resha
     await eventually(hasAsked);
     await expect(late.get(ReadinessGuardService).ensure()).rejects.toMatchObject({ code: 'NOT_ACTING' });
     expect([await isActing(late), await partsOf(late)]).toEqual([false, 0]);
-    await keepsWhatIsMissing(others[0]!, reshareId);
+    await expectOldEpochKept(others[0]!, reshareId);
     for (const [at, dealer] of dealers.entries()) dealer.deal = deals[at]!;
     await refresh(federation.nodes);
     await untilDone(4);
     expect([await isActing(late), await partsOf(late)]).toEqual([true, 1]);
   });
 
-  it('asks nobody about it any more once it is back in time', async () => {
+  it('needs no operator consent if the guardian catches up in time', async () => {
     const recipient = late.get(RecipientService);
     const work = recipient.work.bind(recipient);
     recipient.work = () => Promise.resolve();
@@ -132,7 +132,7 @@ describe('when one of five guardians has other parts than the rest after a resha
     expect([await isActing(late), await partsOf(late)]).toEqual([true, 1]);
   });
 
-  it('destroys the keys of a reshare that came to nothing a week after its deadline, and goes on with its own', async () => {
+  it('erases an aborted reshare’s keys a week after its deadline, and can reshare again', async () => {
     const reshareId = await refresh(federation.nodes);
     for (const node of others) await node.admin('POST', '/reshares/call-off', { reshareId });
     for (const node of federation.nodes)
@@ -145,7 +145,7 @@ describe('when one of five guardians has other parts than the rest after a resha
   });
 });
 
-/** The config as a dealer would have it that keeps the last guardian from opening what it deals. */
+/** The config with a wrong reshare key for the last guardian, which then cannot open its sub-shares. */
 function sealedTo(agreed: SealedConfig, reshareKey: string): SealedConfig {
   const guardians = agreed.guardians.map((guardian) =>
     guardian.index === 5

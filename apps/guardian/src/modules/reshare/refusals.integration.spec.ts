@@ -33,7 +33,7 @@ import { shownBy } from './refresh.fixture.js';
 
 const UNKNOWN = 'A'.repeat(43);
 
-describe('when operators or peers ask for what a reshare does not allow', () => {
+describe('when operators or peers make invalid reshare requests', () => {
   let federation: NodeFederation;
   let first: FederationNode;
   let third: FederationNode;
@@ -55,7 +55,7 @@ describe('when operators or peers ask for what a reshare does not allow', () => 
     expect(await codeAt(first, '/reshares', { reason: 'routine' })).toBe('RESHARE_PENDING');
   });
 
-  it('throws CARD_NOT_INCLUDED where the proposer has put other keys in a guardian’s place', async () => {
+  it('throws CARD_NOT_INCLUDED if the proposer has substituted a guardian’s keys', async () => {
     const other = await startTestFederation(3);
     try {
       const [proposer, victim] = other.nodes as [FederationNode, FederationNode];
@@ -74,18 +74,18 @@ describe('when operators or peers ask for what a reshare does not allow', () => 
     }
   });
 
-  it('throws ALREADY_SEALED where a node that is to join is a guardian', async () => {
+  it('throws ALREADY_SEALED if a joining node is already a guardian', async () => {
     const { card } = await third.admin<{ card: string }>('GET', '/card');
     expect(await codeAt(first, '/reshares', { reason: 'routine', joining: [card] })).toBe('ALREADY_SEALED');
   });
 
-  it('throws GUARDIAN_ABSENT for one that is to stay and is away', async () => {
+  it('throws GUARDIAN_ABSENT if a staying guardian is unreachable', async () => {
     await third.stop();
     expect(await codeAt(first, '/reshares', { reason: 'routine' })).toBe('GUARDIAN_ABSENT');
     await third.start();
   });
 
-  it('throws QUORUM_ABSENT while too few are there to agree, whoever is to leave', async () => {
+  it('throws QUORUM_ABSENT while fewer than q guardians are reachable, even if they are leaving', async () => {
     const request = { reason: 'loss', leaving: [2, 3] };
     let code: unknown;
     await eventually(async () => {
@@ -96,7 +96,7 @@ describe('when operators or peers ask for what a reshare does not allow', () => 
     expect(code).toBe('QUORUM_ABSENT');
   });
 
-  it('has a guardian agree to one of two reshares, also when it is asked both at once', async () => {
+  it('agrees to only one of two reshares under concurrent requests', async () => {
     const [, second] = federation.nodes as [FederationNode, FederationNode];
     await second.admin('POST', '/reshares', { reason: 'routine' });
     const listed = async () => (await third.admin<{ reshares: ReshareView[] }>('GET', '/reshares')).reshares;
@@ -117,7 +117,7 @@ describe('when operators or peers ask for what a reshare does not allow', () => 
     await expect(ask('payload', { manifestId: UNKNOWN, from: 0 })).rejects.toMatchObject({ code: 'CONTENT_NOT_FOUND' });
   });
 
-  it('throws FEDERATION_FROZEN to owners while it has stopped', async () => {
+  it('throws FEDERATION_FROZEN for enrolments during a freeze', async () => {
     const freeze = first.get(FreezeService);
     await first.get(Database).write((tx) => freeze.begin(tx, UNKNOWN as never));
     await expect(enrolOn(federation.nodes)).rejects.toMatchObject({ code: 'FEDERATION_FROZEN', status: 503 });
@@ -135,7 +135,7 @@ describe('when a node without a federation is invited', () => {
   });
   afterAll(() => nodes?.stop());
 
-  /** What a federation sends that wants this node in the place of its third guardian. */
+  /** An invitation for this node to replace a federation's third guardian. */
   const invitationOf = async (seed: string, recoverThreshold = 2) => {
     const federation = buildFederation({ guardians: 3, seed });
     const { membership, config, now } = federation;
@@ -157,7 +157,7 @@ describe('when a node without a federation is invited', () => {
       deadline: now + 3_600_000,
       keys: config.guardians.map(({ index, signingKey: key }) => ({ index, key: key as never })),
     });
-    /** The config with everybody's signature, once the newcomer has given its own. */
+    /** The config with all signatures, given the newcomer's. */
     const agreedWith = (signatures: readonly Signature[]): string => {
       const keys = [...next.map((guardian) => guardian.signing), signing, guardianAt(federation, 2).signing];
       const signed = keys.reduce<ProposedConfig>((config, key) => cosignConfig(config, key), successor);
@@ -184,7 +184,7 @@ describe('when a node without a federation is invited', () => {
     expect((await invite(other.body)).body.code).toBe('INVITATION_ACCEPTED');
   });
 
-  it('joins in a second reshare when the first came to nothing, and then belongs to no other federation', async () => {
+  it('joins through a second reshare if the first did not finish, then rejects other federations', async () => {
     for (const recoverThreshold of [2, 3]) {
       const { id, body, agreedWith } = await invitationOf('one', recoverThreshold);
       await invite(body);

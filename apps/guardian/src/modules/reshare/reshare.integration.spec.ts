@@ -53,7 +53,7 @@ describe('when a federation refreshes its keys', () => {
     }
   };
 
-  it('goes over into the next epoch by itself, once q guardians and all new ones have agreed', async () => {
+  it('enters the next epoch automatically after agreement, and erases the old keys from disk', async () => {
     await refresh(nodes);
     const keysOf = (node: FederationNode) => listRows(node.get(Database), 'node_keys', {});
     const before = await Promise.all(nodes.map(keysOf));
@@ -67,7 +67,7 @@ describe('when a federation refreshes its keys', () => {
     }
   });
 
-  it('goes on with a guardian that complains of every dealing without reason, since the dealers show what they gave', async () => {
+  it('completes despite a guardian’s false complaints, which the dealers refute', async () => {
     const liar = nodes[2]!;
     const recipient = liar.get(RecipientService);
     const work = recipient.work.bind(recipient);
@@ -87,13 +87,13 @@ describe('when a federation refreshes its keys', () => {
     expect((await shownBy(nodes[0]))?.misconduct).toEqual([]);
   });
 
-  it('goes on without a dealer that cannot show what it has committed to, and keeps the proof', async () => {
+  it('excludes a dealer whose answer does not match its commitment, and keeps the proof', async () => {
     const liar = nodes[1]!;
-    const [words, contents] = [liar.get(ReshareSignerService), liar.get(ReshareContentRepository)];
+    const [signer, contents] = [liar.get(ReshareSignerService), liar.get(ReshareContentRepository)];
     liar.get(ComplaintService).answer = async (record, _, index) => {
       const asked = [...record.batches.values()].flatMap(({ complaints }) => [...complaints.values()]);
       for (const { id: checkId } of asked.filter(({ dealer, answer }) => dealer === index && answer === null))
-        await words.sign('reshare-answer', { reshareId: record.id, checkId, digest: nameOf('{}') }, undefined, (tx) =>
+        await signer.sign('reshare-answer', { reshareId: record.id, checkId, digest: nameOf('{}') }, undefined, (tx) =>
           contents.save(tx, record.id, nameOf('{}'), '{}'),
         );
     };
@@ -105,12 +105,12 @@ describe('when a federation refreshes its keys', () => {
     expect(types).toEqual(['reshare-dealing', 'reshare-answer', 'reshare-check']);
   });
 
-  it('calls nobody to stop before all have made their new parts', async () => {
+  it('does not call for the freeze before all guardians have computed their new shares', async () => {
     const [first, second, slow] = nodes as [FederationNode, FederationNode, FederationNode];
     const recipient = slow.get(RecipientService);
     const work = recipient.work.bind(recipient);
-    let letGo = (): void => undefined;
-    const held = new Promise<void>((resolve) => (letGo = resolve));
+    let resume = (): void => undefined;
+    const held = new Promise<void>((resolve) => (resume = resolve));
     recipient.work = async (record, ...rest) => {
       if ([...record.batches.values()].some(({ selected }) => selected !== null)) await held;
       return work(record, ...rest);
@@ -124,11 +124,11 @@ describe('when a federation refreshes its keys', () => {
     const record = await find();
     await first.get(CoordinatorService).lead(record, record.agreed!);
     expect((await find()).call).toBeNull();
-    letGo();
+    resume();
     await untilDone(5);
   });
 
-  it('keeps nothing of a reshare that was called off, not even what a guardian was still making', async () => {
+  it('deletes all data of a cancelled reshare, including a batch that was still in progress', async () => {
     const slow = nodes[2]!;
     const db = slow.get(Database);
     const fetcher = slow.get(BackupFetchService);
@@ -151,7 +151,7 @@ describe('when a federation refreshes its keys', () => {
     await eventually(() => isStored);
     expect((await shownBy(slow))?.stage).toBe('aborted');
     fetcher.storeMissing = bring;
-    // People could still settle that it holds, until another reshare leads on.
+    // The aborted reshare's data is kept until another reshare completes.
     await refresh(nodes);
     await untilDone(7);
     const left = [

@@ -14,7 +14,7 @@ import { StatementService } from '../statements/statement.service.js';
 import { type Enrolled, enrolOn } from './enrolled.fixture.js';
 import { refresh, shownBy, type Nodes } from './refresh.fixture.js';
 
-describe('when backups are in every state as guardians go over', () => {
+describe('when a reshare meets backups in every state', () => {
   let federation: NodeFederation;
   let nodes: Nodes;
   let versions: Enrolled[];
@@ -62,7 +62,7 @@ describe('when backups are in every state as guardians go over', () => {
     return signStatement(body as unknown as Body<'deletion'>, ownerKey).text;
   }
 
-  /** Status of a version on each node, and in which epochs this has parts of it. */
+  /** A version's status on each node, and the epochs for which that node has shares. */
   const statesOf = ({ manifest: { id } }: Enrolled): Promise<string[]> =>
     Promise.all(
       nodes.map(async (node) => {
@@ -74,7 +74,7 @@ describe('when backups are in every state as guardians go over', () => {
     );
   const everywhere = (state: string): string[] => nodes.map(() => state);
 
-  it('takes all versions along, also what a guardian had lost and what its owner has given up', async () => {
+  it('carries over all versions, including one that a guardian lost and one pending deletion', async () => {
     for (const version of versions) expect(await statesOf(version)).toEqual(everywhere('committed 2'));
     expect(await statesOf(halfHeld)).toEqual(everywhere('committed 2'));
     expect(await statesOf(deleted)).toEqual(everywhere('committed 2'));
@@ -84,11 +84,11 @@ describe('when backups are in every state as guardians go over', () => {
     }
   });
 
-  it('sets aside what too few guardians had parts of', async () => {
+  it('quarantines a version of which too few guardians had shares', async () => {
     expect(await statesOf(lost)).toEqual(everywhere('quarantined'));
   });
 
-  it('lets its owner enrol that again, and drops the old version then', async () => {
+  it('lets the owner renew a quarantined backup, and schedules the old version’s deletion', async () => {
     expect(await statesOf(await enrolOn(nodes, { after: lost }))).toEqual(everywhere('committed 2'));
     for (const node of nodes) {
       const row = await findRow(node.get(Database), 'backups', { manifest_id: lost.manifest.id });
@@ -96,11 +96,11 @@ describe('when backups are in every state as guardians go over', () => {
     }
   });
 
-  it('throws BACKUP_NOT_FOUND for the commit of what was only staged', async () => {
+  it('throws BACKUP_NOT_FOUND for the commit of a version that was only staged', async () => {
     expect(await codeOf(() => staged.commitOn(nodes[0]))).toBe('BACKUP_NOT_FOUND');
   });
 
-  it('asks nobody about any of them the next time', async () => {
+  it('needs no operator consent in the next reshare', async () => {
     await refresh(nodes);
     for (const node of nodes) await eventually(async () => (await shownBy(node))?.erased.length === 3);
     expect(await shownBy(nodes[0])).toMatchObject({ backups: 11, dealt: 11 });

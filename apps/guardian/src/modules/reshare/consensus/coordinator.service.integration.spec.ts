@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => lifetime.stop());
 
-describe('a conductor that receives no dealing from the others for ten minutes', () => {
+describe('a coordinator that receives no dealing from the others for ten minutes', () => {
   it('keeps waiting, and carries the backup over once they deal', async () => {
     const [conductor, ...others] = lifetime.guardians;
     let isSilent = true;

@@ -7,7 +7,7 @@ import { InviterService } from './inviter.service.js';
 
 const REPLY = { body: { signatures: [], isJoined: false } };
 
-it('says why a guardian to be has not joined, until it answers as it should', async () => {
+it('reports why a newcomer has not joined, until it responds correctly', async () => {
   const before = buildFederation({ guardians: 3 });
   const { config } = nextEpoch(before, { joining: 1 });
   const record = {

@@ -17,10 +17,10 @@ import { ConsentService } from './consent.service.js';
 
 const ALL = [1, 2, 3, 4, 5];
 const WEEK = 7 * 86_400_000;
-/** Every set of guardians that may act. */
+/** Every possible set of active guardians. */
 const SETS = Array.from({ length: 2 ** ALL.length }, (_, set) => ALL.filter((index) => (set >> (index - 1)) % 2 === 1));
 
-describeOnBothEngines('when five guardians have gone over, and the old epoch is to be destroyed', (databases) => {
+describeOnBothEngines('when the old epoch of five guardians is due for erasure', (databases) => {
   const clock = new FakeClock();
   const agreed = {
     id: 'successor',
@@ -45,26 +45,26 @@ describeOnBothEngines('when five guardians have gone over, and the old epoch is 
       proposal: { body: { reason } },
       certificate: decision === null ? null : { decision },
     }) as unknown as ReshareRecord;
-  const whenErasable = async (decision?: string | null): Promise<string[]> => {
+  const erasableSets = async (decision?: string | null): Promise<string[]> => {
     const may = await Promise.all(SETS.map((set) => questions.mayErase(recordOf(set, 'routine', decision), agreed)));
     return SETS.filter((_, at) => may[at]).map((set) => set.join(''));
   };
-  const whenAsked = async (reason?: string): Promise<string[]> => {
+  const setsNeedingConsent = async (reason?: string): Promise<string[]> => {
     const asked = await Promise.all(SETS.map((set) => questions.findQuestion(recordOf(set, reason), true)));
     return SETS.filter((_, at) => asked[at] !== null).map((set) => set.join(''));
   };
 
-  it('is destroyed once all act, and never without a commit certificate', async () => {
-    expect(await whenErasable()).toEqual(['12345']);
-    for (const decision of ['abort', null]) expect(await whenErasable(decision)).toEqual([]);
+  it('erases only once all guardians are active, and never without a commit certificate', async () => {
+    expect(await erasableSets()).toEqual(['12345']);
+    for (const decision of ['abort', null]) expect(await erasableSets(decision)).toEqual([]);
   });
 
-  it('asks operators only once r act and a week has passed, or at once after a theft', async () => {
+  it('asks operators only once four are active and a week has passed, or at once after a theft', async () => {
     const four = ['1234', '1235', '1245', '1345', '2345'];
-    expect(await whenAsked()).toEqual([]);
-    expect(await whenAsked('theft')).toEqual(four);
+    expect(await setsNeedingConsent()).toEqual([]);
+    expect(await setsNeedingConsent('theft')).toEqual(four);
     clock.time += WEEK;
-    expect(await whenAsked()).toEqual(four);
+    expect(await setsNeedingConsent()).toEqual(four);
   });
 
   /** Before the freeze: three guardians lack these backups. */
@@ -77,24 +77,24 @@ describeOnBothEngines('when five guardians have gone over, and the old epoch is 
     return { id: 'reshare', agreed, certificate: null, call: null, proposal, batches, membership } as never;
   }
 
-  it('takes consent only for the backups that the operator was shown', async () => {
+  it('applies consent only to the backups that the operator was shown', async () => {
     const record = lackingOf(['a', 'b']);
     await questions.allow('moving', record, (await questions.findQuestion(record, false))!, ['a']);
     const allowed = [['a'], ['b'], ['a', 'b']].map((names) => questions.mayFreeze(lackingOf(names), agreed));
     expect(await Promise.all(allowed)).toEqual([true, false, false]);
   });
 
-  it('neither asks nor freezes when more backups are lost than a course can name', async () => {
+  it('neither asks nor freezes when more backups are lost than a commit plan can list', async () => {
     const names = Array.from({ length: 201 }, (_, at) => String(at));
     expect(await questions.findQuestion(lackingOf(names.slice(1)), false)).toMatchObject({ leftBehind: 200 });
     expect(await questions.findQuestion(lackingOf(names), false)).toBeNull();
     expect(await questions.mayFreeze(lackingOf(names), agreed)).toBe(false);
   });
 
-  it('goes on without those alone whom the operator has given up', async () => {
+  it('erases without only those guardians that the operator’s consent covers', async () => {
     const record = recordOf([1, 2, 3, 4], 'theft');
     await questions.allow('erasing', record, (await questions.findQuestion(record, true))!);
-    expect(await whenErasable()).toEqual(['1234', '12345']);
-    expect(await whenErasable(null)).toEqual([]);
+    expect(await erasableSets()).toEqual(['1234', '12345']);
+    expect(await erasableSets(null)).toEqual([]);
   });
 });
