@@ -16,12 +16,12 @@ import { type TestResponse, call } from '../../testing/test-node.js';
 
 const log = createLog('silent');
 const PASSPHRASE = 'nine herons over the old mill';
-/** Well-formed, and no key of any node. */
-const STRANGE = encodeBech32m('wu', new Uint8Array(33).fill(7));
+/** A well-formed unseal key that belongs to no node. */
+const FOREIGN_KEY = encodeBech32m('wu', new Uint8Array(33).fill(7));
 
 let folder: string;
 let node: RunningNode;
-/** Those that open the node now. */
+/** The current unseal keys. */
 let keys: string[];
 const keyFile = (): string => join(folder, 'root.key');
 let ownKey: Buffer;
@@ -45,7 +45,7 @@ const atConsole = async (method: string, path: string, body?: unknown) =>
 const unseal = async (secret: string) => (await ask('admin', 'POST', '/admin/v1/unseal', { secret })).body;
 const change = (next: object, present: readonly string[] = []) => atConsole('POST', '/key-source', { present, next });
 
-/** Changes to other unseal keys, and types each of them back. */
+/** Changes to new unseal keys, and verifies each of them. */
 async function useKeys(needed: number, count: number, present: readonly string[] = []): Promise<string[]> {
   const { unsealKeys, change: begun } = await change({ kind: 'unseal-keys', needed, count }, present);
   for (const secret of unsealKeys) await atConsole('POST', '/key-source/verify', { nonce: begun.nonce, secret });
@@ -64,10 +64,10 @@ afterAll(async () => {
   await rm(folder, { recursive: true });
 });
 
-describe('when a node is sealed whose key lies in a file', () => {
+describe('when a node with a key file is sealed', () => {
   let card: unknown;
 
-  it('answers health, its card and how it is opened, and refuses all else with SEALED', async () => {
+  it('serves health checks, hello and its card, and rejects other routes with SEALED', async () => {
     card = await atConsole('GET', '/card');
     const keystore = node.app.get(Keystore);
     const signature = keystore.signingKey(1).sign(new Uint8Array(1));
@@ -95,7 +95,7 @@ describe('when a node is sealed whose key lies in a file', () => {
     }
   });
 
-  it('stays sealed over a restart, and is opened at its console only', async () => {
+  it('stays sealed after a restart, and can be unsealed only at the console', async () => {
     await restart();
     const opening = { kind: 'file', needed: 0, given: 0, nodeName: 'Ada', opensAtStart: false };
     expect((await ask('admin', 'GET', '/admin/v1/seal')).body).toEqual({ opening });
@@ -108,8 +108,8 @@ describe('when a node is sealed whose key lies in a file', () => {
   });
 });
 
-describe('when a node is sealed that can write nothing', () => {
-  it('is sealed, says that a restart would open it, and sees to that as soon as it can', async () => {
+describe('when a node with a full disk is sealed', () => {
+  it('seals, reports that a restart would unseal it, and persists the seal once it can write', async () => {
     const fault = Object.assign(new Error('no room'), { code: 'ENOSPC' });
     const marking = jest.spyOn(KeySource.prototype, 'markSealed').mockRejectedValue(fault);
     const recording = jest.spyOn(AuditRepository.prototype, 'record').mockRejectedValue(fault);
@@ -124,7 +124,7 @@ describe('when a node is sealed that can write nothing', () => {
   });
 });
 
-describe('when a sealed node was never open', () => {
+describe('when a sealed node has never been unsealed', () => {
   const secret = PASSPHRASE;
   let place: string;
   let fresh: RunningNode;
@@ -146,7 +146,7 @@ describe('when a sealed node was never open', () => {
     await rm(place, { recursive: true });
   });
 
-  it('says how it is opened, and that it has no card yet', async () => {
+  it('reports its key source, and throws SEALED for its card', async () => {
     const askFresh = (method: string, path: string, body?: object) =>
       call({ port: fresh.ports.admin }, method, `/admin/v1${path}`, body === undefined ? {} : { body });
     expect((await askFresh('GET', '/seal')).body).toMatchObject({ opening: { kind: 'passphrase', nodeName: 'Bruno' } });
@@ -155,8 +155,8 @@ describe('when a sealed node was never open', () => {
   });
 });
 
-describe('when the key is split among operators', () => {
-  it('keeps the key file until each new key was typed back', async () => {
+describe('when the root key is split into unseal keys', () => {
+  it('keeps the key file until every new unseal key is verified', async () => {
     const begun = await change({ kind: 'unseal-keys', needed: 2, count: 3 });
     expect(begun).toMatchObject({ kind: 'file', change: { kind: 'unseal-keys', needed: 2, count: 3, verified: 0 } });
     keys = begun.unsealKeys;
@@ -165,7 +165,7 @@ describe('when the key is split among operators', () => {
     expect(await change({ kind: 'file' })).toMatchObject({ code: 'KEY_CHANGE_PENDING' });
     expect(await verify(keys[0]!, 'another')).toMatchObject({ code: 'KEY_CHANGE_OVER' });
     expect(await verify(`${keys[0]!.slice(0, -1)}b`)).toMatchObject({ code: 'UNSEAL_KEY_MALFORMED' });
-    expect(await verify(STRANGE)).toMatchObject({ code: 'UNSEAL_REFUSED' });
+    expect(await verify(FOREIGN_KEY)).toMatchObject({ code: 'UNSEAL_REFUSED' });
     expect(await verify(keys[0]!)).toMatchObject({ kind: 'file', change: { verified: 1 } });
     expect(await verify(keys[0]!)).toMatchObject({ kind: 'file', change: { verified: 1 } });
     await restart();
@@ -182,34 +182,34 @@ describe('when the key is split among operators', () => {
     expect(existsSync(keyFile())).toBe(false);
   });
 
-  it('starts sealed, counts neither wrong keys nor repeated ones, and does not tell which they were', async () => {
+  it('starts sealed, and silently ignores wrong and repeated unseal keys', async () => {
     await restart();
     const first = await unseal(keys[2]!);
     const opening = { kind: 'unseal-keys', needed: 2, given: 1, nodeName: 'Ada', opensAtStart: false };
     expect(first).toEqual({ opening });
-    expect(await unseal(STRANGE)).toEqual(first);
+    expect(await unseal(FOREIGN_KEY)).toEqual(first);
     expect(await unseal(keys[2]!)).toEqual(first);
     expect(await unseal('wu1')).toMatchObject({ code: 'UNSEAL_KEY_MALFORMED' });
     expect(await unseal(keys[0]!)).toEqual({ opening: null });
     expect(await atConsole('GET', '/me')).toMatchObject({ name: 'console' });
   });
 
-  it('is opened once by fifty who try at the same time, right and wrong', async () => {
+  it('unseals once for 50 concurrent requests with right and wrong keys', async () => {
     const openings = async (): Promise<number> =>
       (await atConsole('GET', '/audit?limit=500')).entries.filter(
         ({ action }: { action: string }) => action === 'node.unseal',
       ).length;
     const before = await openings();
     await atConsole('POST', '/seal', {});
-    const secrets = Array.from({ length: 50 }, (_, at) => (at % 5 === 0 ? keys[at % 3]! : STRANGE));
+    const secrets = Array.from({ length: 50 }, (_, at) => (at % 5 === 0 ? keys[at % 3]! : FOREIGN_KEY));
     const answers = await Promise.all(secrets.map((secret) => ask('admin', 'POST', '/admin/v1/unseal', { secret })));
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
     expect((await ask('admin', 'GET', '/admin/v1/seal')).body).toEqual({ opening: null });
     expect(await openings()).toBe(before + 1);
   });
 
-  it('takes the present keys to change them; cancelled, they stay, and verified, they end', async () => {
-    expect(await change({ kind: 'unseal-keys', needed: 2, count: 2 }, [keys[0]!, STRANGE])).toMatchObject({
+  it('requires the current keys for a change, and voids them only once the new ones are verified', async () => {
+    expect(await change({ kind: 'unseal-keys', needed: 2, count: 2 }, [keys[0]!, FOREIGN_KEY])).toMatchObject({
       code: 'UNSEAL_REFUSED',
     });
     const begun = await change({ kind: 'unseal-keys', needed: 2, count: 2 }, keys.slice(0, 2));
@@ -226,8 +226,8 @@ describe('when the key is split among operators', () => {
   });
 });
 
-describe('when a passphrase keeps the key, and then a file again', () => {
-  it('opens with the passphrase alone', async () => {
+describe('when the key source changes to a passphrase and back to a file', () => {
+  it('unseals only with the passphrase', async () => {
     const { change: begun } = await change({ kind: 'passphrase', passphrase: PASSPHRASE }, keys.slice(2));
     const verify = (secret: string) => atConsole('POST', '/key-source/verify', { nonce: begun.nonce, secret });
     expect(await verify('nine herons over the new mill')).toMatchObject({ code: 'UNSEAL_REFUSED' });
@@ -240,7 +240,7 @@ describe('when a passphrase keeps the key, and then a file again', () => {
     expect(stored).not.toContain('heron');
   });
 
-  it('says that its key file is left where that holds its own key, and removes it when it opens', async () => {
+  it('reports a leftover key file with its root key, and removes it on unsealing', async () => {
     await writeFile(keyFile(), ownKey);
     expect(await atConsole('GET', '/key-source')).toMatchObject({ kind: 'passphrase', keyFileLeft: true });
     await atConsole('POST', '/seal', {});
@@ -248,7 +248,7 @@ describe('when a passphrase keeps the key, and then a file again', () => {
     expect(existsSync(keyFile())).toBe(false);
   });
 
-  it('throws KEY_FILE_TAKEN where another key lies, and leaves that alone', async () => {
+  it('throws KEY_FILE_TAKEN if the key file holds another key, and leaves it unchanged', async () => {
     const other = Buffer.alloc(32, 9);
     await writeFile(keyFile(), other);
     expect(await atConsole('GET', '/key-source')).toMatchObject({ kind: 'passphrase', keyFileLeft: false });
@@ -258,7 +258,7 @@ describe('when a passphrase keeps the key, and then a file again', () => {
     await rm(keyFile());
   });
 
-  it('throws KEY_FILE_UNUSABLE where none can be, and opens all the same', async () => {
+  it('throws KEY_FILE_UNUSABLE if the key file’s path is a folder, and still unseals', async () => {
     await mkdir(keyFile());
     const refused = await change({ kind: 'file' }, [PASSPHRASE]);
     expect(refused).toMatchObject({ code: 'KEY_FILE_UNUSABLE', detail: expect.stringContaining(keyFile()) });
@@ -267,7 +267,7 @@ describe('when a passphrase keeps the key, and then a file again', () => {
     await rm(keyFile(), { recursive: true });
   });
 
-  it('goes back to a file at once, which opens the node by itself', async () => {
+  it('switches back to a key file at once, and then starts unsealed', async () => {
     expect(await change({ kind: 'file' }, ['a guess'])).toMatchObject({ code: 'UNSEAL_REFUSED' });
     expect(await change({ kind: 'file' }, [PASSPHRASE])).toMatchObject({ kind: 'file', change: null, unsealKeys: [] });
     await restart();
