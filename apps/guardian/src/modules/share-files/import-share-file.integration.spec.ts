@@ -30,7 +30,7 @@ describeOnBothEngines('a share file', (databases) => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  /** Everything that a share file would have of a database. */
+  /** Reads all rows that a share file would contain. */
   const read = async (location: DatabaseLocation): Promise<Record<string, unknown>> => {
     const connection = (await connectForMigration(location, 'read'))!;
     await connection.beginReading();
@@ -62,7 +62,7 @@ describeOnBothEngines('a share file', (databases) => {
   };
   const nothing = () => Promise.resolve();
 
-  it('fills a new database, an old one and one of the other engine with the same rows', async () => {
+  it('imports the same rows into an empty database, a used one and one of the other engine', async () => {
     const own = await databases.createEmpty();
     await importShareFile(own, await fileOf(shared), nothing);
     const rows = await read(own);
@@ -75,7 +75,7 @@ describeOnBothEngines('a share file', (databases) => {
     expect(await read(other)).toEqual(rows);
   });
 
-  it('leaves room for the numbers that come next', async () => {
+  it('advances generated ids past the imported rows', async () => {
     const location = await databases.createEmpty();
     await importShareFile(location, await fileOf(shared), nothing);
     const database = await databases.open(location);
@@ -85,7 +85,7 @@ describeOnBothEngines('a share file', (databases) => {
     expect(await countWhere(database, 'audit_entries', { id: ROWS + 1 })).toBe(1);
   });
 
-  it('leaves what was there when anything fails, however late', async () => {
+  it('leaves the database unchanged when the import fails at any step', async () => {
     const location = await databases.createEmpty();
     await importShareFile(location, await fileOf(shared), nothing);
     const before = await read(location);
@@ -104,7 +104,7 @@ describeOnBothEngines('a share file', (databases) => {
   });
 });
 
-it('says of every table and setting whether it is in the file, and why not', () => {
+it('declares every table and setting as included in the share file, or gives a reason', () => {
   expect(Object.keys(SHARED_TABLES)).toEqual(tables);
   for (const place of [...Object.values(SHARED_TABLES), ...Object.values(SHARED_SETTINGS)])
     expect(place).toMatch(/^(in the file|not needed: [a-z].{10,})$/);

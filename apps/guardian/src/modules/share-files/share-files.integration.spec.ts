@@ -13,7 +13,7 @@ import { ShareScheduleWorker } from './share-schedule.worker.js';
 const PASSPHRASE = 'correct horse battery staple';
 const HOUR = 3_600_000;
 
-describe('when an operator makes share files', () => {
+describe('when an operator creates share files', () => {
   let node: TestNode;
   let folder: string;
   const clock = new FakeClock(Date.UTC(2026, 0, 1));
@@ -32,7 +32,7 @@ describe('when an operator makes share files', () => {
   });
   const run = () => node.running.app.get(ShareScheduleWorker, { strict: false }).work();
 
-  it('is one that opens, and its age is known from then on', async () => {
+  it('downloads a valid share file, and records when it was created', async () => {
     const nothing = { last: null, since: 0, schedule: null, problem: null };
     expect((await console('GET', '')).body).toMatchObject({ ...nothing, setup: { publicUrl: 'http://127.0.0.1:1' } });
     expect((await console('POST', '', { passphrase: 'short' })).body.code).toBe('BODY_INVALID');
@@ -50,13 +50,13 @@ describe('when an operator makes share files', () => {
     expect((await console('GET', '')).body.last).toEqual({ at: clock.now(), to: null, isOutdated: false });
   });
 
-  it('throws FOLDER_UNUSABLE for a schedule whose folder is not there', async () => {
+  it('throws FOLDER_UNUSABLE for a schedule whose folder is missing', async () => {
     const refused = await console('PUT', '/schedule', schedule({ folder: join(folder, 'none') }));
     expect([refused.status, refused.body.code]).toEqual([409, 'FOLDER_UNUSABLE']);
     expect((await console('GET', '')).body.schedule).toBeNull();
   });
 
-  it('makes the first one at once, the next when it is due, and keeps as many as wanted', async () => {
+  it('writes the first scheduled file at once and the next when due, and prunes old ones', async () => {
     const set = await console('PUT', '/schedule', schedule());
     expect(set.body).toMatchObject({ schedule: { folder, everyHours: 24, keep: 2 }, problem: null });
     expect(JSON.stringify(set.body)).not.toContain(PASSPHRASE);
@@ -65,7 +65,7 @@ describe('when an operator makes share files', () => {
     const counts: number[] = [];
     for (const hours of [23, 1, 24, 24]) {
       clock.time += hours * HOUR;
-      // What a browser takes is no reason to make none.
+      // A manual download does not postpone the scheduled file.
       await console('POST', '', { passphrase: null });
       await run();
       counts.push((await readdir(folder)).filter((name) => name !== torn).length);
@@ -77,7 +77,7 @@ describe('when an operator makes share files', () => {
     expect((await readFile(join(folder, names[0]!), 'latin1')).startsWith('age-encryption.org/v1')).toBe(true);
   });
 
-  it('makes none, and removes none, on a machine whose place was taken, nor of a later generation', async () => {
+  it('writes and prunes nothing on a superseded instance, and keeps a later generation’s files', async () => {
     const before = await readdir(folder);
     const later = before[0]!.replace('generation1', 'generation2');
     await writeFile(join(folder, later), '');
@@ -93,7 +93,7 @@ describe('when an operator makes share files', () => {
     await rm(join(folder, later));
   });
 
-  it('stays off when it was ended while a file was made', async () => {
+  it('keeps a schedule off that was turned off during a run', async () => {
     clock.time += 24 * HOUR;
     const running = run();
     await console('PUT', '/schedule', { schedule: null });
@@ -103,7 +103,7 @@ describe('when an operator makes share files', () => {
     expect((await console('PUT', '/schedule', schedule())).status).toBe(200);
   });
 
-  it('says what went wrong until it goes well again', async () => {
+  it('reports a failed run until one succeeds', async () => {
     await rm(folder, { recursive: true });
     clock.time += 24 * HOUR;
     await run();
@@ -122,7 +122,7 @@ describe('when an operator makes share files', () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-shares-'));
   });
 
-  it('is outdated as soon as the guardians have new keys, and one by schedule is then due at once', async () => {
+  it('marks the last file outdated in a new epoch, and writes a scheduled one at once', async () => {
     await console('PUT', '/schedule', schedule());
     const writer = node.running.app.get(ShareFileWriterService, { strict: false });
     const epoch = jest.spyOn(writer, 'epoch').mockResolvedValue(2);
