@@ -16,7 +16,7 @@ const statementOf = (id: string, changes: Partial<NewRow<'statements'>>): NewRow
 });
 
 describeOnBothEngines('StatementRepository', (databases) => {
-  it('lists what is said of the federation by type, also where the database sorts without punctuation', async () => {
+  it('lists federation statements by type, also under a collation that ignores punctuation', async () => {
     const database = await databases.open();
     if (databases.provider === 'postgresql') {
       const collation = "CREATE COLLATION wordy (provider = icu, locale = 'en-u-ka-shifted')";
