@@ -27,7 +27,7 @@ describeOnBothEngines('init', (databases) => {
   });
   afterEach(() => rm(parent, { recursive: true }));
 
-  it('is repeated after it failed with the tables made, or with the keys stored, and names its database', async () => {
+  it('can be rerun after failing with tables or keys already created, and names its database', async () => {
     const brokenClock = {
       now: (): number => {
         throw new Error('interrupted');
@@ -47,7 +47,7 @@ describeOnBothEngines('init', (databases) => {
     );
   });
 
-  it('throws KEY_FILE_INVALID for the database of another node, and is repeated with its root key', async () => {
+  it('throws KEY_FILE_INVALID for an existing database, unless given its root key', async () => {
     await initNode(options);
     const [right, wrong] = [join(parent, 'right.key'), join(parent, 'wrong.key')];
     await writeFile(right, await readFile(join(options.folder, 'root.key')));

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { makeFolder } from './make-folder.js';
 
-describe('when the folder of a node is made', () => {
+describe('when a node’s folder is created', () => {
   let folder: string;
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-folder-'));
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('is made with those above it while others make folders beside it', async () => {
+  it('creates missing parents with mode 0700 under concurrent calls', async () => {
     for (let round = 0; round < 20; round++) {
       const above = join(folder, `nodes-${round}`, 'here');
       const paths = Array.from({ length: 50 }, (_, index) => join(above, `guardian-${index % 25}`));
@@ -20,7 +20,7 @@ describe('when the folder of a node is made', () => {
     }
   });
 
-  it('is refused where a file has its name, or one above it', async () => {
+  it('fails if the path or one of its parents is a file', async () => {
     const file = join(folder, 'file');
     await writeFile(file, '');
     await expect(makeFolder(file)).rejects.toMatchObject({ code: 'EEXIST' });

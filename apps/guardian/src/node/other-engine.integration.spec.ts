@@ -51,7 +51,7 @@ describeOnPostgres('when a guardian is restored to another engine', () => {
     return invites.map(({ label }: { label: string }) => label).sort();
   };
 
-  it('goes on with PostgreSQL, and with SQLite again, and knows all that it knew', async () => {
+  it('keeps its data when moved to PostgreSQL and back to SQLite', async () => {
     expect(await moveTo('on postgresql', await server.createDatabase('moved'))).toEqual(['on postgresql']);
     expect(await moveTo('on sqlite again')).toEqual(['on postgresql', 'on sqlite again']);
   });

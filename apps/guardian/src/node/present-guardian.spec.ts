@@ -20,27 +20,27 @@ function headerOf(changes: Partial<NonNullable<ShareFileHeader['place']>>): Shar
   };
 }
 
-describe('a machine that is a guardian already', () => {
+describe('a machine that already hosts a guardian', () => {
   it.each([
     ['SHARE_OF_OTHER_FEDERATION', { federationId: 'B'.repeat(43) as typeof FEDERATION }],
     ['SHARE_OF_OTHER_GUARDIAN', { index: 1 }],
     ['SHARE_STALE', { epoch: 2, generation: 9 }],
     ['SHARE_SUPERSEDED', { generation: 1 }],
-  ])('refuses a share file with %s', (code, changes) => {
+  ])('rejects a share file with %s', (code, changes) => {
     const attempt = () => {
       requireSuccessor(PRESENT, headerOf(changes), 'Bo');
     };
     expect(attempt).toThrow(expect.objectContaining({ code, message: expect.stringContaining('--replace "Bo"') }));
   });
 
-  it('refuses one whose keys open nothing here with SHARE_OF_OTHER_GUARDIAN', () => {
+  it('throws SHARE_OF_OTHER_GUARDIAN if the file’s keys do not open its database', () => {
     const attempt = () => {
       requireSuccessor({ ...PRESENT, position: null }, headerOf({}), 'Bo');
     };
     expect(attempt).toThrow(expect.objectContaining({ code: 'SHARE_OF_OTHER_GUARDIAN' }));
   });
 
-  it('takes one of its own that is as new, or of a later epoch', () => {
+  it('accepts its own share file of the same generation or a later epoch', () => {
     for (const changes of [{}, { epoch: 4, generation: 1 }])
       expect(() => {
         requireSuccessor(PRESENT, headerOf(changes), 'Bo');

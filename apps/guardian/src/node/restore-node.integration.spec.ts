@@ -36,7 +36,7 @@ describe('when a guardian is restored from its share file', () => {
   let restored: FederationNode;
   let folder: string;
   let file: string;
-  /** Of the second guardian, not encrypted. */
+  /** The second guardian's share file, unencrypted. */
   let other: string;
 
   beforeAll(async () => {
@@ -64,7 +64,7 @@ describe('when a guardian is restored from its share file', () => {
       (error: unknown) => (error as { code?: string }).code ?? 'no code',
     );
 
-  it('is written while the node runs, under its conventional name, and never over another file', async () => {
+  it('writes the share file of a running node under its default name, and never overwrites', async () => {
     const config = await loadConfig({ folder: first.folder });
     const made = await backUpNode(config, folder, PASSPHRASE);
     file = made.file;
@@ -78,7 +78,7 @@ describe('when a guardian is restored from its share file', () => {
     expect((await readFile(file)).includes('for my sister')).toBe(false);
   });
 
-  it('throws KEYS_MISSING where the database has gone, and makes none', async () => {
+  it('throws KEYS_MISSING for a backup without a database, and creates none', async () => {
     const bare = join(folder, '..', 'bare');
     await mkdir(bare);
     await copyFile(join(first.folder, 'node.json'), join(bare, 'node.json'));
@@ -86,7 +86,7 @@ describe('when a guardian is restored from its share file', () => {
     expect(await readdir(bare)).toEqual(['node.json']);
   });
 
-  it('is only looked at with --check', async () => {
+  it('only verifies the file with --check', async () => {
     const target = join(folder, '..', 'nowhere');
     const done: Record<string, number> = {};
     const onProgress = (step: string, share: number): void => {
@@ -98,7 +98,7 @@ describe('when a guardian is restored from its share file', () => {
     expect(await codeOf(readdir(target))).toBe('ENOENT');
   });
 
-  it('throws SHARE_OF_OTHER_GUARDIAN where another one is, and ALREADY_RUNNING where any runs', async () => {
+  it('throws SHARE_OF_OTHER_GUARDIAN over another guardian, and ALREADY_RUNNING over a running node', async () => {
     await expect(restore(second.folder)).rejects.toMatchObject({
       code: 'ALREADY_RUNNING',
       message: expect.stringContaining('another restore'),
@@ -110,12 +110,12 @@ describe('when a guardian is restored from its share file', () => {
     await eventually(() => isActing(second));
   });
 
-  it('keeps the next root key for a restore that is still at work, and makes a whole share file beside it', async () => {
+  it('keeps root.key.next and writes a complete share file while a restore is in progress', async () => {
     await second.stop();
     const next = join(second.folder, 'root.key.next');
     await copyFile(join(first.folder, 'root.key'), next);
     const config = await loadConfig({ folder: second.folder });
-    // As the restore's own transaction does, for as long as it takes.
+    // Blocks writes, as a running restore's transaction does.
     const database = new SqliteConnection(config.database.provider === 'sqlite' ? config.database.path : '');
     database.run("CREATE TRIGGER busy BEFORE INSERT ON settings BEGIN SELECT RAISE(ABORT, 'busy'); END");
     other = (await backUpNode(config, join(folder, 'other'), null)).file;
@@ -129,7 +129,7 @@ describe('when a guardian is restored from its share file', () => {
     await eventually(() => isActing(second));
   });
 
-  it('does not take the place of a guardian whose folder has gone and whose database has not', async () => {
+  it('needs --replace over another guardian’s database, even without its node.json', async () => {
     const target = join(folder, '..', 'half');
     await mkdir(target);
     await second.stop();
@@ -137,12 +137,12 @@ describe('when a guardian is restored from its share file', () => {
     await second.start();
     expect(await codeOf(restore(target))).toBe('SHARE_OF_OTHER_GUARDIAN');
     expect(await codeOf(restore(target, { replace: 'Guardian 2' }))).toBe('none');
-    // Its own it may take back, as after a restore that was cut off.
+    // The guardian's own database needs no --replace, as after an interrupted restore.
     await rm(join(target, 'node.json'));
     expect(await codeOf(restore(target))).toBe('none');
   });
 
-  describe('and its parts are compared', () => {
+  describe('and its shares are verified', () => {
     let target: string;
     let config: NodeConfig;
     beforeAll(async () => {
@@ -161,7 +161,7 @@ describe('when a guardian is restored from its share file', () => {
       await database.close();
     };
 
-    it('leaves what was there until that is done', async () => {
+    it('keeps the existing node if the restore fails during verification', async () => {
       const onProgress = (step: string): void => {
         if (step === 'check') throw new Error('killed');
       };
@@ -169,7 +169,7 @@ describe('when a guardian is restored from its share file', () => {
       expect(await nameOf()).toEqual(['Guardian 2', 'Guardian 2']);
     });
 
-    it('throws KEY_FILE_INVALID where the new root key has gone meanwhile, and is done by the next call', async () => {
+    it('throws KEY_FILE_INVALID if the new root key disappears, and succeeds when rerun', async () => {
       const onProgress = (): void => {
         rmSync(join(target, 'root.key.next'), { force: true });
       };
@@ -178,7 +178,7 @@ describe('when a guardian is restored from its share file', () => {
       expect(await nameOf()).toEqual(['Guardian 1', 'Guardian 1']);
     });
 
-    it('takes a file that was made while a later generation was claimed', async () => {
+    it('accepts a share file written while an instance claim was pending', async () => {
       const database = await openDatabase(config.database);
       const { keystore } = (await openOwn(config, database))!;
       await database.write((tx) => keystore.createSigningKey(tx, { epoch: 1, generation: 2 }, 1));
@@ -188,7 +188,7 @@ describe('when a guardian is restored from its share file', () => {
       expect(await codeOf(restore(target))).toBe('SHARE_SUPERSEDED');
     });
 
-    it('throws SHARE_DAMAGED over a guardian, and says it of a new one', async () => {
+    it('throws SHARE_DAMAGED over an existing guardian, and only reports damage on a new machine', async () => {
       const bytes = new Uint8Array(1);
       const without = { manifest_id: 'a', backup_id: 'a', backup_version: 1, status: 'committed', owner_key: 'a' };
       const lookup = { lookup_tag: bytes, lookup_sealed: bytes, lookup_epoch: 1 };
@@ -205,7 +205,7 @@ describe('when a guardian is restored from its share file', () => {
     });
   });
 
-  it('acts on another machine, and the older copy that still runs says that it does not any more', async () => {
+  it('becomes active on another machine, and the old running instance reports itself superseded', async () => {
     const target = join(folder, '..', 'restored');
     const { port, report } = await restore(target);
     expect(report.opensAtStart).toBe(true);
@@ -230,10 +230,10 @@ describe('when a guardian is restored from its share file', () => {
     expect(mailed?.urls).toEqual([`http://127.0.0.1:${port}`]);
   });
 
-  it('throws SHARE_SUPERSEDED over a machine that was restored since, unless told to replace it', async () => {
+  it('throws SHARE_SUPERSEDED over a later restore, unless --replace is given', async () => {
     await restored.stop();
     expect(await codeOf(restore(restored.folder))).toBe('SHARE_SUPERSEDED');
-    // Whole but for its last line, which only the end of the work shows.
+    // Only the last line is altered, so the restore fails at its very end.
     const { file: plain } = await backUpNode(
       await loadConfig({ folder: restored.folder }),
       join(folder, 'plain'),
@@ -253,7 +253,7 @@ describe('when a guardian is restored from its share file', () => {
     expect(instances).toEqual([{ guardian: 1, generation: 3, isAttended: false }]);
   });
 
-  it('never claims its place again by itself when its database is put back', async () => {
+  it('never lets the superseded instance claim a generation by itself after a rollback', async () => {
     await first.stop();
     const database = new SqliteConnection(join(first.folder, 'guardian.db'));
     database.run("UPDATE settings SET value = '0' WHERE key LIKE 'starts/%'");
@@ -266,7 +266,7 @@ describe('when a guardian is restored from its share file', () => {
     expect(await isActing(restored)).toBe(true);
   });
 
-  it('leaves the root key with what keeps it, whether a restore fails or not', async () => {
+  it('keeps a passphrase key source and writes no key file, whether or not a restore fails', async () => {
     await restored.stop();
     const config = await loadConfig({ folder: restored.folder });
     const { file: own } = await backUpNode(config, join(folder, 'own'), null);
@@ -288,7 +288,7 @@ describe('when a guardian is restored from its share file', () => {
     (await source.open([secret])).wipe();
   });
 
-  it('leaves no key behind where it fails on an empty machine', async () => {
+  it('leaves no root key behind when it fails on an empty machine', async () => {
     const target = join(folder, '..', 'empty');
     const request = { file: join(folder, 'cut'), passphrase: null };
     expect(await codeOf(restore(target, request))).toBe('SHARE_FILE_TRUNCATED');

@@ -38,12 +38,12 @@ describeOnPostgres('several processes of one guardian behind one PostgreSQL data
     return node;
   };
 
-  it('have the same keys, from folders of their own or from one', async () => {
+  it('load the same keys, from separate folders or a shared one', async () => {
     const codes: string[] = [];
     const rootKey = join(folder, '1', 'root.key');
     const onSetupCode = (code: string) => codes.push(code);
     await initNode({ folder: join(folder, '2'), databaseUrl, file, rootKey, onSetupCode });
-    // The code that the first one was shown stays good.
+    // No new setup code is issued, so the first one stays valid.
     expect(codes).toEqual([]);
     const nodes = await Promise.all([start('1'), start('2'), start('1')]);
     const keys = nodes.map(({ app }) => Buffer.from(app.get(Keystore).signingKey(1).publicKey).toString('hex'));
@@ -53,7 +53,7 @@ describeOnPostgres('several processes of one guardian behind one PostgreSQL data
     }
   });
 
-  it('throw DATABASE_UNAVAILABLE where there is no database', async () => {
+  it('throw DATABASE_UNAVAILABLE if the database is unreachable', async () => {
     const nowhere = 'postgresql://postgres:password@127.0.0.1:1/none';
     const lost = initNode({ folder: join(folder, '4'), databaseUrl: nowhere, file });
     await expect(lost).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });

@@ -222,7 +222,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
   );
 
   it(
-    'shares the record and the schedule of share files',
+    'sees the same last share file and schedule in both',
     covering('shareFiles', async () => {
       await ada.act('makeShareFile', { passphrase: null });
       await eventually(async () => (await ada.read('/share-file')).last !== null);
@@ -333,7 +333,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
   it(
     'stops both when one notices a rollback, and resumes both as one new instance',
     covering('rollback', async () => {
-      // Without this guardian's acknowledgement, no claim to go on takes effect.
+      // An instance claim takes no effect without this guardian's acknowledgement.
       await third.stop();
       const [noticing, unaware] = ada.processes;
       const path = join(noticing.folder, 'starts.json');
@@ -436,7 +436,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
   });
 
   it(
-    'keeps a key source for each folder, and opens a process with a passphrase only by that',
+    'keeps a key source per folder, and unseals a passphrase process only with its passphrase',
     covering('keySource', async () => {
       const [guarded, plain] = ada.processes;
       const onGuarded = (name: AdminRoute, body: object) => {
