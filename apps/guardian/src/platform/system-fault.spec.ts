@@ -27,7 +27,7 @@ describe('when the machine or the database fails', () => {
     ['ECONNREFUSED', 'DATABASE_UNAVAILABLE'],
     ['28P01', 'DATABASE_UNAVAILABLE'],
     ['26000', 'DATABASE_UNAVAILABLE'],
-  ])('gives %s the code %s, says what to do and nothing of what was connected to', (code, expected) => {
+  ])('maps %s to %s, with advice and without connection details', (code, expected) => {
     const error = toStartError(fault(code), 'node cannot start');
     expect(error).toMatchObject({ code: expected, message: expect.stringMatching(/^node cannot start: \S.{10}/) });
     expect((error as Error).message).not.toContain('topsecret');
@@ -39,7 +39,7 @@ describe('when the machine or the database fails', () => {
     });
   });
 
-  it('leaves alone what is coded already and what nobody knows', () => {
+  it('returns coded and unknown errors unchanged', () => {
     const coded = new StartError('PORT_IN_USE', 'port');
     const unknown = fault('ESTRANGE');
     expect([toStartError(coded, 'x'), toStartError(unknown, 'x'), toStartError('text', 'x')]).toEqual([

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { ClockWatch } from './clock.js';
 
 describe('ClockWatch', () => {
-  it('notices once that a clock was set back, and not that it runs, is set forward or lags a little', () => {
+  it('reports a clock that was set back once, and ignores forward jumps and small lags', () => {
     const watch = new ClockWatch();
     const asked: readonly (readonly [number, number, boolean])[] = [
       [1_000_000, 0, false],

@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true }));
 
 describe('FolderLock', () => {
-  it('is held by one at a time, and let go of at once', async () => {
+  it('has one holder at a time, and is free immediately after release', async () => {
     for (let times = 0; times < 3; times++) {
       const lock = FolderLock.tryAcquire(folder);
       expect(lock).not.toBeNull();
@@ -21,7 +21,7 @@ describe('FolderLock', () => {
     expect((await stat(join(folder, 'node.lock'))).mode & 0o777).toBe(0o600);
   });
 
-  it('throws what is no lock of another', () => {
+  it('rethrows errors other than a held lock', () => {
     expect(() => FolderLock.tryAcquire(join(folder, 'missing'))).toThrow('unable to open database file');
   });
 });

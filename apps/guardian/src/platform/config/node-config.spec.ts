@@ -22,7 +22,7 @@ describe('NodeConfig', () => {
     ['loopback', { publicUrl: 'http://localhost:7000' }],
     ['tls files', { public: outside, admin: outside, tls }],
     ['a proxy', { public: outside, behindProxy: true }],
-  ])('is content with %s', (_, file) => {
+  ])('satisfies the TLS requirement with %s', (_, file) => {
     expect(() => configOf(file)).not.toThrow();
   });
 
@@ -34,7 +34,7 @@ describe('NodeConfig', () => {
     expect(make).toThrow(expect.objectContaining({ code: 'DATABASE_DIFFERS', message: expect.stringMatching(todo) }));
   });
 
-  it('throws PATH_INVALID for a folder in which no socket fits, to the byte', () => {
+  it('throws PATH_INVALID for a folder path one byte too long for the socket', () => {
     const make = (bytes: number) => new NodeConfig(NodeFile.parse(base), { folder: `/${'x'.repeat(bytes - 1)}` });
     const most = (process.platform === 'linux' ? 107 : 103) - '/node.sock'.length;
     expect(() => make(most)).not.toThrow();
@@ -42,16 +42,16 @@ describe('NodeConfig', () => {
   });
 
   it.each([
-    ['a name that hides its direction', { name: 'A\u202eB' }],
-    ['a name longer than a card takes', { name: 'x'.repeat(81) }],
+    ['a name with a bidi override', { name: 'A\u202eB' }],
+    ['an overlong name', { name: 'x'.repeat(81) }],
     ['a contact of two lines', { contact: 'one\ntwo' }],
     ['an address with a password', { publicUrl: 'https://u:p@guardian.example' }],
     ['an address with a query', { publicUrl: 'https://guardian.example/?x' }],
-  ])('refuses what could not go on a card: %s', (_, file) => {
+  ])('rejects a value that is invalid on a card: %s', (_, file) => {
     expect(NodeFile.safeParse({ ...base, ...file }).success).toBe(false);
   });
 
-  it('keeps everything within the folder unless told otherwise', () => {
+  it('defaults the key file and the database to the node’s folder', () => {
     const config = configOf({});
     expect(config.keyFile).toBe('/n/root.key');
     expect(config.database).toEqual({ provider: 'sqlite', path: '/n/guardian.db' });
@@ -61,7 +61,7 @@ describe('NodeConfig', () => {
     expect(shared.database).toEqual({ provider: 'postgresql', url });
   });
 
-  it('refuses members that it does not know', () => {
+  it('rejects unknown properties', () => {
     expect(NodeFile.safeParse({ ...base, behindproxy: true }).success).toBe(false);
   });
 });

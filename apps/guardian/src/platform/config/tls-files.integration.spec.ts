@@ -8,7 +8,7 @@ import { loadCertificate } from './tls-files.js';
 const loopback = { host: '127.0.0.1', port: 0 };
 const tls = { certFile: 'cert.pem', keyFile: 'key.pem' };
 
-describe('when a node ends TLS itself', () => {
+describe('when a node terminates TLS itself', () => {
   let folder: string;
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-tls-'));
@@ -20,12 +20,12 @@ describe('when a node ends TLS itself', () => {
     return loadCertificate(new NodeConfig(NodeFile.parse(file), { folder }));
   };
 
-  it('throws PATH_INVALID and names the file that is not there', () => {
+  it('throws PATH_INVALID and names the missing file', () => {
     const message = expect.stringContaining(join(folder, 'cert.pem'));
     expect(load).toThrow(expect.objectContaining({ code: 'PATH_INVALID', message }));
   });
 
-  it('throws TLS_INVALID for files that a listener could not use', async () => {
+  it('throws TLS_INVALID for a malformed certificate and key', async () => {
     for (const name of ['cert.pem', 'key.pem']) await writeFile(join(folder, name), 'half a certifica');
     expect(load).toThrow(expect.objectContaining({ code: 'TLS_INVALID' }));
   });

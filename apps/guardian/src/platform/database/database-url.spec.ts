@@ -3,19 +3,19 @@ import { describeDatabase, parseDatabaseUrl } from './database-url.js';
 
 const SECRET = 'topsecret';
 
-describe('when DATABASE_URL can be used', () => {
+describe('when DATABASE_URL is valid', () => {
   it.each([
     'postgresql://user:password@host/database',
     'postgres://host:5432/database?sslmode=require',
     'postgresql://user:p%40ss%2Fword@[::1]:5432/database?application_name=w',
     'postgresql:///database?host=/var/run/postgresql',
     'postgresql://user:password@/database?host=/var/run/postgresql',
-  ])('gives it back: %s', (url) => {
+  ])('returns it unchanged: %s', (url) => {
     expect(parseDatabaseUrl(url)).toBe(url);
   });
 });
 
-describe('when DATABASE_URL cannot be used', () => {
+describe('when DATABASE_URL is invalid', () => {
   it.each([
     ['quotes', `'postgresql://user:${SECRET}@host/database'`],
     ['a Windows line end', `postgresql://user:${SECRET}@host/database\r`],
@@ -26,14 +26,14 @@ describe('when DATABASE_URL cannot be used', () => {
     ['/ after letters in the password', `postgresql://user:${SECRET}/word@host/database`],
     ['# in the password', `postgresql://user:12#${SECRET}@host/database`],
     ['? in the password', `postgresql://user:12?${SECRET}@host/database`],
-    ['a percent sign that encodes nothing', `postgresql://user:%${SECRET}@host/database`],
+    ['an invalid percent escape', `postgresql://user:%${SECRET}@host/database`],
     ['no database', `postgresql://user:${SECRET}@host`],
     ['no host', `postgresql:///${SECRET}`],
     ['no host after a password', `postgresql://user:${SECRET}@/database`],
     ['no host after a password, and options', `postgresql://user:${SECRET}@/database?sslmode=require`],
-    ['a port that none is', `postgresql://user:${SECRET}@host:99999/database`],
-    ['a schema, which nobody would look at', `postgresql://user:${SECRET}@host/database?schema=other`],
-  ])('throws DATABASE_URL_INVALID and says nothing of it: %s', (_, url) => {
+    ['an out-of-range port', `postgresql://user:${SECRET}@host:99999/database`],
+    ['a schema parameter, which would be ignored', `postgresql://user:${SECRET}@host/database?schema=other`],
+  ])('throws DATABASE_URL_INVALID without revealing the password: %s', (_, url) => {
     const parse = () => parseDatabaseUrl(url);
     expect(parse).toThrow(expect.objectContaining({ code: 'DATABASE_URL_INVALID' }));
     expect(parse).toThrow(expect.objectContaining({ message: expect.not.stringContaining(SECRET) }));

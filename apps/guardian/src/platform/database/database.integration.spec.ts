@@ -25,7 +25,7 @@ describeOnBothEngines('Database', (databases) => {
     expect([...found!.wrapped]).toEqual([...wrapped]);
   });
 
-  it('writes over keys that were deleted, and goes on', async () => {
+  it('keeps data and accepts writes after a scrub', async () => {
     const database = await databases.open();
     await database.write((tx) => put(tx, 'a'));
     await database.scrub();
@@ -40,13 +40,13 @@ describeOnBothEngines('Database', (databases) => {
     ]);
   });
 
-  it('counts and sums as numbers', async () => {
+  it('returns a count as a number', async () => {
     const database = await databases.open();
     await database.write((tx) => put(tx, 'a'));
     expect(await countWhere(database, 'settings', {})).toBe(1);
   });
 
-  it('undoes only the unit that throws', async () => {
+  it('rolls back only the unit that throws', async () => {
     const database = await databases.open();
     const outcomes = await Promise.allSettled(
       ['a', 'b', 'c'].map((key) =>
@@ -61,7 +61,7 @@ describeOnBothEngines('Database', (databases) => {
     expect(await settings(database)).toEqual(['a', 'c']);
   });
 
-  it('undoes only the unit whose statement fails', async () => {
+  it('rolls back only the unit whose statement fails', async () => {
     const database = await databases.open();
     await database.write((tx) => put(tx, 'a'));
     const [first, second] = await Promise.allSettled([
@@ -76,7 +76,7 @@ describeOnBothEngines('Database', (databases) => {
     expect(await settings(database)).toEqual(['a', 'c']);
   });
 
-  it('runs statements that were started together in order, each with its own result', async () => {
+  it('runs concurrent statements in order, each with its own result', async () => {
     const database = await databases.open();
     const count = (tx: Tx) => countWhere(tx, 'settings', {});
     const results = await database.write((tx) =>
@@ -85,7 +85,7 @@ describeOnBothEngines('Database', (databases) => {
     expect(results).toEqual([0, 1, 1, 2, 2, 0]);
   });
 
-  it('keeps nothing of statements that were started together with one that fails, and reports its error', async () => {
+  it('rolls back all concurrent statements when one fails, and reports its error', async () => {
     const database = await databases.open();
     // Like a full disk, OR ROLLBACK ends SQLite's transaction.
     const insert = databases.provider === 'sqlite' ? 'INSERT OR ROLLBACK' : 'INSERT';
@@ -113,7 +113,7 @@ describeOnBothEngines('Database', (databases) => {
     expect(await settings(database)).toEqual(acknowledged);
   });
 
-  it('fails only the broken one of reads that were started together', async () => {
+  it('fails only the invalid one of several concurrent reads', async () => {
     const database = await databases.open();
     const read = (sql: string) => database.query(sql, [], {});
     // Twice, because PostgreSQL prepares statements on their first use.
@@ -123,7 +123,7 @@ describeOnBothEngines('Database', (databases) => {
     }
   });
 
-  it('shows nothing of a unit before its commit, neither to reads nor to other units', async () => {
+  it('hides a unit’s writes from reads until its commit', async () => {
     const database = await databases.open();
     let seen: unknown;
     await database.write(async (tx) => {
@@ -148,7 +148,7 @@ describeOnBothEngines('Database', (databases) => {
     expect(await findRow(writers[0]!, 'settings', {})).toMatchObject({ value: '200' });
   });
 
-  it('refuses statements after the end of their unit', async () => {
+  it('rejects statements after the end of their unit', async () => {
     const database = await databases.open();
     let leaked: Tx | undefined;
     await database.write(async (tx) => {
@@ -171,7 +171,7 @@ describeOnBothEngines('Database', (databases) => {
     expect(done).toEqual(['kept']);
   });
 
-  it('finishes the writes under way before it closes', async () => {
+  it('finishes pending writes before it closes', async () => {
     const location = await databases.create();
     const database = await databases.open(location);
     const writes = Array.from({ length: 100 }, (_, i) => database.write((tx) => put(tx, `k${i}`)));
@@ -182,7 +182,7 @@ describeOnBothEngines('Database', (databases) => {
   });
 
   if (databases.provider === 'postgresql') {
-    it('sends reads that were started together in one round trip', async () => {
+    it('sends concurrent reads in one round trip', async () => {
       const database = await databases.open();
       const read = () => database.query('SELECT txid_current() AS id', [], {});
       const [first, second] = await together([read(), read()]);
@@ -190,7 +190,7 @@ describeOnBothEngines('Database', (databases) => {
       expect(await read()).not.toEqual(first);
     });
 
-    it('rejects an integer that a number cannot hold, and goes on', async () => {
+    it('rejects an integer above 2^53, and stays usable', async () => {
       const database = await databases.open();
       await expect(database.query('SELECT 9007199254740993::bigint AS n', [], {})).rejects.toThrow('2^53');
       expect(await settings(database)).toEqual([]);
@@ -199,7 +199,7 @@ describeOnBothEngines('Database', (databases) => {
 
   // Only SQLite has a separate, read-only connection.
   if (databases.provider === 'sqlite')
-    it('cannot write through the reading client', async () => {
+    it('cannot write through the read-only client', async () => {
       const database = await databases.open();
       const prisma = await database.prisma();
       await expect(prisma.setting.create({ data: { key: 'a', value: 'a' } })).rejects.toThrow();

@@ -157,7 +157,7 @@ describeOnBothEngines('migrations of a later release', (databases) => {
   it.each([
     ['after seven days', SNAPSHOT_LIFETIME],
     ['that was dated by a clock far ahead', -SNAPSHOT_LIFETIME],
-  ])('lose a snapshot %s, and keep a younger one', async (_, age) => {
+  ])('delete a snapshot %s, and keep a younger one', async (_, age) => {
     const { location, path, snapshot } = await createUsed();
     const clock = new FakeClock();
     await migrate(location, { clock, migrations: await withLater(SPLIT) });

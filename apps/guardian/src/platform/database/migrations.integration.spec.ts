@@ -44,7 +44,7 @@ async function describeTables(database: Database): Promise<unknown[]> {
 describeOnBothEngines('migrations', (databases) => {
   const allNames = async () => (await readMigrations(databases.provider)).map(({ name }) => name);
 
-  it('give exactly the tables of the model', async () => {
+  it('create exactly the tables of the Prisma schema', async () => {
     const { diffSchema } = (await import(SCHEMA_ENGINE)) as {
       diffSchema(provider: string, from: null): Promise<string>;
     };
@@ -67,7 +67,7 @@ describeOnBothEngines('migrations', (databases) => {
     expect(await migrate(location)).toEqual([]);
   });
 
-  it('are refused when one was changed after it had been applied', async () => {
+  it('throw DATABASE_NEWER when one was changed after it was applied', async () => {
     const location = await databases.create();
     const database = await databases.open(location);
     await database.write((tx) => tx.execute("UPDATE _prisma_migrations SET checksum = 'other'"));
@@ -78,7 +78,7 @@ describeOnBothEngines('migrations', (databases) => {
     await expect(describeMigrations(location)).rejects.toMatchObject(refusal);
   });
 
-  it('are refused when the database comes from a newer version', async () => {
+  it('throw DATABASE_NEWER when the database comes from a newer version', async () => {
     const location = await databases.create();
     const database = await databases.open(location);
     await database.write((tx) =>
@@ -89,7 +89,7 @@ describeOnBothEngines('migrations', (databases) => {
     await expect(describeMigrations(location)).rejects.toMatchObject(refusal);
   });
 
-  it('leave nothing behind when one breaks off in its middle, and are applied at the next try', async () => {
+  it('leave nothing behind when interrupted, and are applied on the next run', async () => {
     const location = await databases.createEmpty();
     const [{ sql } = { sql: '' }] = await readMigrations(databases.provider);
     const connection = await connectForMigration(location, 'write');
@@ -100,11 +100,11 @@ describeOnBothEngines('migrations', (databases) => {
     expect(await migrate(location)).toEqual(await allNames());
   });
 
-  it('begin again where a tool that knows no transaction was killed in the middle of the first', async () => {
+  it('restart after a non-transactional tool was killed during the first migration', async () => {
     const location = await databases.createEmpty();
     await migrate(location, { migrations: (await readMigrations(databases.provider)).slice(0, 1) });
     const database = await databases.open(location);
-    // What is left then: some tables, and an intention.
+    // The state after such a kill: some tables, and an unfinished migration record.
     await database.write(async (tx) => {
       await tx.execute('DROP TABLE settings');
       await tx.execute('UPDATE _prisma_migrations SET finished_at = NULL');
@@ -114,7 +114,7 @@ describeOnBothEngines('migrations', (databases) => {
     expect(await describeMigrations(location)).toEqual({ isEmpty: false, isPending: false });
   });
 
-  it('pass over the intention of a tool that was killed before it did anything', async () => {
+  it('discard the unfinished record of a tool that was killed before it changed anything', async () => {
     const location = await databases.createEmpty();
     await migrate(location);
     const database = await databases.open(location);

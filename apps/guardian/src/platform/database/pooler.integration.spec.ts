@@ -27,7 +27,7 @@ function refusal(name: string): Buffer {
   return Buffer.concat([head, body]);
 }
 
-/** Stands before a server as pgbouncer does, as far as starting a connection goes. */
+/** A proxy that filters startup parameters as pgbouncer does. */
 function startPooler(port: number, passed: readonly string[]): Promise<Server> {
   const pooler = createServer((client: Socket) => {
     client.on('error', () => undefined);
@@ -48,8 +48,8 @@ function startPooler(port: number, passed: readonly string[]): Promise<Server> {
   return new Promise((resolve) => pooler.listen(0, '127.0.0.1', () => resolve(pooler)));
 }
 
-describe('when something else than PostgreSQL answers', () => {
-  it('throws DATABASE_UNAVAILABLE and says where to look', async () => {
+describe('when the server is not PostgreSQL', () => {
+  it('throws DATABASE_UNAVAILABLE and points to the host and port in DATABASE_URL', async () => {
     const other = createServer((client) => client.end());
     await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
     const { port } = other.address() as AddressInfo;
@@ -62,7 +62,7 @@ describe('when something else than PostgreSQL answers', () => {
   });
 });
 
-describeOnPostgres('behind a pooler that refuses start parameters', () => {
+describeOnPostgres('behind a pooler that rejects startup parameters', () => {
   let server: PostgresServer;
   let direct: string;
   const poolers: Server[] = [];
@@ -84,7 +84,7 @@ describeOnPostgres('behind a pooler that refuses start parameters', () => {
     return url.href;
   };
 
-  it('migrates, writes and reads, and a unit that hangs is still ended by the server', async () => {
+  it('migrates, writes and reads, and still sets the idle transaction timeout', async () => {
     const url = await through(PASSED);
     await migrate({ provider: 'postgresql', url });
     const database = new PostgresDatabase(url);
@@ -116,7 +116,7 @@ describeOnPostgres('behind a pooler that refuses start parameters', () => {
       const { rows } = await other.query<{ pid: number }>(
         'SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()',
       );
-      // Held still, so that it is asked before it can say that it ends.
+      // Suspend the backends, so that the query is sent before they can report their termination.
       for (const { pid } of rows) process.kill(pid, 'SIGSTOP');
       for (const { pid } of rows) await other.query('SELECT pg_terminate_backend($1)', [pid]);
       const used = use(database);
@@ -129,7 +129,7 @@ describeOnPostgres('behind a pooler that refuses start parameters', () => {
     }
   });
 
-  it('throws DATABASE_UNAVAILABLE and says what to allow where even the name of the application is refused', async () => {
+  it('throws DATABASE_UNAVAILABLE and mentions the pooler if application_name is rejected', async () => {
     const lost = ensureMigrated({ provider: 'postgresql', url: await through(['user', 'database']) });
     await expect(lost).rejects.toMatchObject({
       code: 'DATABASE_UNAVAILABLE',

@@ -24,7 +24,7 @@ const add = (name: string, bytes: Uint8Array | null = null): number =>
   sqlite.execute('INSERT INTO things (name, bytes) VALUES (?, ?)', [name, bytes]);
 const names = (): unknown[] => sqlite.query('SELECT name FROM things ORDER BY id').map(({ name }) => name);
 
-/** What the work throws. */
+/** Returns the error that `work` throws. */
 function thrownBy(work: () => unknown): unknown {
   try {
     work();
@@ -34,7 +34,7 @@ function thrownBy(work: () => unknown): unknown {
   throw new Error('it did not fail');
 }
 
-describe('SqliteConnection, of values', () => {
+describe('SqliteConnection values', () => {
   it.each<[SqlValue, string, unknown]>([
     [7, 'integer', 7],
     [-1, 'integer', -1],
@@ -51,7 +51,7 @@ describe('SqliteConnection, of values', () => {
     ['none', Uint8Array.of()],
     ['all', Uint8Array.of(0, 1, 254, 255)],
     ['a part of a larger array', Uint8Array.of(1, 2, 3, 4, 5).subarray(1, 3)],
-  ])('keeps bytes: %s', (_, bytes) => {
+  ])('round-trips bytes: %s', (_, bytes) => {
     add('a', bytes);
     const [row] = sqlite.query('SELECT bytes FROM things WHERE bytes = ?', [bytes]);
     expect(Buffer.isBuffer(row?.bytes)).toBe(true);
@@ -59,13 +59,13 @@ describe('SqliteConnection, of values', () => {
   });
 
   it.each([undefined, [], {}, Symbol('a'), () => 1, new Date(0), new ArrayBuffer(1)])(
-    'refuses a value of no known type, by which the driver would end the process: %p',
+    'rejects an unsupported type, which would crash the driver: %p',
     (value) => {
       expect(() => sqlite.query('SELECT ?', [value as unknown as SqlValue])).toThrow(TypeError);
     },
   );
 
-  it('refuses a text that it would read back only in part', () => {
+  it('rejects text with a NUL character, which would be read back truncated', () => {
     expect(() => add('a\0b')).toThrow('must not contain U+0000');
     expect(names()).toEqual([]);
   });
@@ -74,7 +74,7 @@ describe('SqliteConnection, of values', () => {
     expect(sqlite.query('SELECT 7 / ? AS n, CAST(? AS TEXT) AS t', [2, 5])).toEqual([{ n: 3, t: '5' }]);
   });
 
-  it('gives every row of an answer once, however many', () => {
+  it('returns each row once, for results of any size', () => {
     for (const rows of [0, 1, 99, 100, 101, 200, 1000]) {
       const sql = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?) SELECT i FROM n LIMIT ?';
       const found = sqlite.query(sql, [Math.max(rows, 1), rows]).map(({ i }) => i);
@@ -83,8 +83,8 @@ describe('SqliteConnection, of values', () => {
   });
 });
 
-describe('SqliteConnection, of statements', () => {
-  it('counts what a statement changed, and nothing of the one before', () => {
+describe('SqliteConnection statements', () => {
+  it('returns the number of rows that this statement changed, not the previous one', () => {
     expect(add('a')).toBe(1);
     expect(sqlite.execute("UPDATE things SET name = 'b' WHERE name = 'nobody'")).toBe(0);
     expect(sqlite.execute('BEGIN IMMEDIATE')).toBe(0);
@@ -95,13 +95,13 @@ describe('SqliteConnection, of statements', () => {
     expect(sqlite.isInTransaction).toBe(false);
   });
 
-  it('keeps those that give rows and those that give none apart', () => {
+  it('rejects execute() for a statement with rows, and query() for one without', () => {
     expect(() => sqlite.execute("INSERT INTO things (name) VALUES ('a') RETURNING id")).toThrow('gives rows');
     expect(() => sqlite.query("INSERT INTO things (name) VALUES ('a')")).toThrow('gives no rows');
     expect(names()).toEqual([]);
   });
 
-  it('commits after a statement that gave rows, and after one that failed', () => {
+  it('commits after a statement that returned rows, and after one that failed', () => {
     sqlite.execute('BEGIN IMMEDIATE');
     expect(sqlite.query("INSERT INTO things (name) VALUES ('a'), ('b') RETURNING id")).toEqual([{ id: 1 }, { id: 2 }]);
     expect(thrownBy(() => add('a'))).toMatchObject({ code: 'SQLITE_CONSTRAINT_UNIQUE' });
@@ -111,7 +111,7 @@ describe('SqliteConnection, of statements', () => {
     expect(names()).toEqual(['a', 'b']);
   });
 
-  it('gives one row where one was asked for, with its bytes, and none where there is none', () => {
+  it('returns the row of a LIMIT 1 query with its bytes, or no row', () => {
     const one = (name: string) => sqlite.query('SELECT id, bytes FROM things WHERE name = ? LIMIT 1', [name]);
     add('a', Uint8Array.of(7));
     expect([one('a'), one('b'), one('a')]).toEqual([
@@ -130,7 +130,7 @@ describe('SqliteConnection, of statements', () => {
     expect(names()).toEqual(['a']);
   });
 
-  it('refuses everything once it is closed, twice as well', () => {
+  it('rejects statements after close, and can be closed twice', () => {
     expect(names()).toEqual([]);
     sqlite.close();
     sqlite.close();
@@ -140,7 +140,7 @@ describe('SqliteConnection, of statements', () => {
   });
 });
 
-describe('SqliteConnection, of faults', () => {
+describe('SqliteConnection errors', () => {
   it.each([
     ['SQLITE_CONSTRAINT_UNIQUE', "INSERT INTO things (name) VALUES ('taken')"],
     ['SQLITE_CONSTRAINT_PRIMARYKEY', "INSERT INTO things (id, name) VALUES (1, 'b')"],
@@ -151,17 +151,17 @@ describe('SqliteConnection, of faults', () => {
     expect(thrownBy(() => sqlite.execute(sql))).toMatchObject({ code });
   });
 
-  it('throws SQLITE_BUSY at once, or after the time it was given, while another connection writes', () => {
+  it('throws SQLITE_BUSY after its busy timeout while another connection writes', () => {
     sqlite.run('BEGIN IMMEDIATE');
-    for (const patience of [0, 300]) {
+    for (const busyTimeoutMs of [0, 300]) {
       const begun = performance.now();
-      const other = new SqliteConnection(path, patience);
+      const other = new SqliteConnection(path, busyTimeoutMs);
       expect(thrownBy(() => other.run('BEGIN IMMEDIATE'))).toMatchObject({ code: 'SQLITE_BUSY' });
-      expect(performance.now() - begun).toBeGreaterThanOrEqual(patience * 0.9);
+      expect(performance.now() - begun).toBeGreaterThanOrEqual(busyTimeoutMs * 0.9);
     }
   });
 
-  it('throws SQLITE_FULL when the file may not grow, and has ended the transaction', () => {
+  it('throws SQLITE_FULL when the file may not grow, and rolls the transaction back', () => {
     sqlite.query('PRAGMA max_page_count = 10');
     sqlite.run('BEGIN IMMEDIATE');
     add('before');
@@ -170,23 +170,26 @@ describe('SqliteConnection, of faults', () => {
     expect(names()).toEqual([]);
   });
 
-  it('throws SQLITE_READONLY where only reading is allowed', () => {
+  it('throws SQLITE_READONLY for a write in query_only mode', () => {
     sqlite.run('PRAGMA query_only = ON');
     expect(thrownBy(() => add('a'))).toMatchObject({ code: 'SQLITE_READONLY' });
   });
 
-  it('throws SQLITE_NOTADB for a file of something else', async () => {
+  it('throws SQLITE_NOTADB for a file that is not a database', async () => {
     await writeFile(`${path}.txt`, 'x'.repeat(5000));
     const other = new SqliteConnection(`${path}.txt`);
     expect(thrownBy(() => other.query('SELECT * FROM sqlite_master'))).toMatchObject({ code: 'SQLITE_NOTADB' });
   });
 
-  it.each(['', 'missing/a.db'])('throws SQLITE_CANTOPEN for a folder, and for a file in none: %p', (name) => {
-    expect(thrownBy(() => new SqliteConnection(join(folder, name)))).toMatchObject({
-      code: 'SQLITE_CANTOPEN',
-      message: 'unable to open database file',
-    });
-  });
+  it.each(['', 'missing/a.db'])(
+    'throws SQLITE_CANTOPEN for a folder, and for a file in a missing folder: %p',
+    (name) => {
+      expect(thrownBy(() => new SqliteConnection(join(folder, name)))).toMatchObject({
+        code: 'SQLITE_CANTOPEN',
+        message: 'unable to open database file',
+      });
+    },
+  );
 });
 
 describe('SqliteConnection, with a damaged statement', () => {

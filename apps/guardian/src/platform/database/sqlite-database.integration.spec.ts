@@ -7,7 +7,7 @@ import { SqliteConnection } from './sqlite-connection.js';
 import { SqliteDatabase } from './sqlite-database.js';
 import { countWhere, insertRow, listRows } from '../../testing/tables.js';
 
-/** A full disk, as SQLite knows it: the file may not grow. */
+/** Simulates a full disk by capping the file's page count. */
 const limitPages = (database: SqliteDatabase, pages: number): Promise<unknown> =>
   database.write((tx) => tx.query(`PRAGMA max_page_count = ${pages}`, [], {}));
 
@@ -18,7 +18,7 @@ describe('SqliteDatabase', () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('throws DISK_FULL when there is no room, keeps what it has, and goes on once there is', async () => {
+  it('throws DISK_FULL when full, keeps its data, and recovers once there is space', async () => {
     const path = join(folder, 'full.db');
     await migrate({ provider: 'sqlite', path });
     const database = new SqliteDatabase(path);
@@ -35,7 +35,7 @@ describe('SqliteDatabase', () => {
     await database.close();
   });
 
-  it('flushes the log at every commit', async () => {
+  it('uses WAL mode with a full sync at every commit', async () => {
     const path = join(folder, 'flush.db');
     await migrate({ provider: 'sqlite', path });
     const database = new SqliteDatabase(path);
@@ -49,7 +49,7 @@ describe('SqliteDatabase', () => {
     expect(new SqliteConnection(path).pragma('integrity_check')).toBe('ok');
   });
 
-  it('leaves all that it was told in the file itself when it closes', async () => {
+  it('checkpoints all writes into the main file on close', async () => {
     const path = join(folder, 'whole.db');
     await migrate({ provider: 'sqlite', path });
     const database = new SqliteDatabase(path);
@@ -59,7 +59,7 @@ describe('SqliteDatabase', () => {
     expect(new SqliteConnection(`${path}.alone`).query('SELECT key FROM settings')).toEqual([{ key: 'last' }]);
   });
 
-  it('refuses statements once it is closed', async () => {
+  it('rejects statements once it is closed', async () => {
     const path = join(folder, 'closed.db');
     await migrate({ provider: 'sqlite', path });
     const database = new SqliteDatabase(path);
@@ -70,7 +70,7 @@ describe('SqliteDatabase', () => {
     await expect(database.write((tx) => insertRow(tx, 'settings', { key: 'a', value: 'a' }))).rejects.toThrow('closed');
   });
 
-  it('finds a file whose name has signs of an address in it', async () => {
+  it('opens a file whose name contains URI characters', async () => {
     const path = join(folder, 'file:%41 ?#.db');
     await migrate({ provider: 'sqlite', path });
     const database = new SqliteDatabase(path);
@@ -79,7 +79,7 @@ describe('SqliteDatabase', () => {
     await database.close();
   });
 
-  it('lets the reading client open no transaction, which would be on another connection', async () => {
+  it('rejects transactions on the read-only client', async () => {
     const path = join(folder, 'reading.db');
     await migrate({ provider: 'sqlite', path });
     const database = new SqliteDatabase(path);

@@ -80,7 +80,7 @@ describe('the files of a SQLite database', () => {
   });
 
   describe.each(['live.db-wal', 'live.db'])('with data in %s', (file) => {
-    it.each(ERASURES)('lose %s by the time its erasure is acknowledged', async (_, store, erase) => {
+    it.each(ERASURES)('no longer contain %s once its erasure is acknowledged', async (_, store, erase) => {
       await database.write((tx) => store(tx, secret));
       if (file === 'live.db') await database.scrub();
       expect(await filesWithSecret()).toEqual([file]);
@@ -89,7 +89,7 @@ describe('the files of a SQLite database', () => {
     });
   });
 
-  it('lose every key of a large table that is erased in random order', async () => {
+  it('contain no key of a large table that was erased in random order', async () => {
     const ids = Array.from({ length: 3000 }, () => randomBytes(16).toString('hex'));
     await database.write(async (tx) => {
       for (const [at, policy_id] of ids.entries()) {
@@ -101,7 +101,7 @@ describe('the files of a SQLite database', () => {
     expect(await filesWithSecret()).toEqual([]);
   });
 
-  it('lose a replaced value within a minute', async () => {
+  it('no longer contain a replaced value after a minute', async () => {
     await database.write((tx) => insertRow(tx, 'settings', { key: 'a', value: secret.toString() }));
     await database.write((tx) => updateRows(tx, 'settings', { value: 'other' }, { key: 'a' }));
     expect(await filesWithSecret()).not.toEqual([]);
@@ -109,7 +109,7 @@ describe('the files of a SQLite database', () => {
     expect(await filesWithSecret()).toEqual([]);
   });
 
-  it('lose erased data a second after the last reader of it has ended', async () => {
+  it('no longer contain erased data a second after its last reader has ended', async () => {
     await database.write((tx) => storePlanKey(tx, secret));
     const reader = await startReading();
     await database.write(erasePlanKey);
@@ -120,7 +120,7 @@ describe('the files of a SQLite database', () => {
     expect(await filesWithSecret()).toEqual([]);
   });
 
-  it('lose erased data at the next start after a crash before the truncation', async () => {
+  it('are cleared of erased data at the next start after a crash before the truncation', async () => {
     await database.write((tx) => storePlanKey(tx, secret));
     const reader = await startReading();
     await database.write(erasePlanKey);
@@ -132,7 +132,7 @@ describe('the files of a SQLite database', () => {
     await restarted.close();
   });
 
-  it('lose what a restore replaces', async () => {
+  it('no longer contain data that a restore replaced', async () => {
     await database.write((tx) => storePlanKey(tx, secret));
     await database.close();
     // Keeps the restore's connection from being the last one, which would checkpoint when it closes.

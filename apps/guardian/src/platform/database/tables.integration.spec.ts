@@ -30,7 +30,7 @@ describeOnBothEngines('typed tables', (databases) => {
     }
   });
 
-  it('give back what was put in, defaults and nulls filled in', async () => {
+  it('return inserted rows with defaults and nulls filled in', async () => {
     const database = await databases.open();
     const found = await database.write(async (tx) => {
       await insertRow(tx, 'operators', { name: 'ada', role: 'admin', password_hash: 'x', created_at: 2 ** 50 });
@@ -60,7 +60,7 @@ describeOnBothEngines('typed tables', (databases) => {
     expect(newest.map(({ purpose }) => purpose)).toEqual(['c', 'b']);
   });
 
-  it('change, replace and lose only the rows asked for, and say how many', async () => {
+  it('update, replace and delete only matching rows, and return the count', async () => {
     const database = await withSettings('a', 'b', 'c');
     const counts = await database.write(async (tx) => [
       await updateRows(tx, 'settings', { value: 'new' }, { key: ['a', 'b'], value: 'a' }),
@@ -89,14 +89,14 @@ describeOnBothEngines('typed tables', (databases) => {
     ]);
   });
 
-  it('reach no row when a condition has no value', async () => {
+  it('affect no row when a condition has no value', async () => {
     const database = await withSettings('a');
     const query = kysely.deleteFrom('settings').where('key', '=', undefined as unknown as string);
     await expect(database.write((tx) => tx.run(query))).rejects.toThrow('query parameter must be');
     expect(await keysOf(database)).toEqual(['a']);
   });
 
-  it('show only the columns of a shape, and refuse a row that does not fit it', async () => {
+  it('return only the columns of a shape, and reject a row that does not fit it', async () => {
     const database = await withSettings('1', '2', '3');
     const values = selectRows('settings', SETTING);
     expect(await database.first(values.where('key', '=', '1'), SETTING)).toEqual({ value: '1' });
@@ -116,7 +116,7 @@ describeOnBothEngines('typed tables', (databases) => {
     await expect(database.all(joined)).rejects.toThrow('query needs a shape');
   });
 
-  it('are not reachable past the write queue', async () => {
+  it('cannot be written outside the write queue', async () => {
     await expect(kysely.deleteFrom('settings').execute()).rejects.toThrow('must be run by a database');
   });
 

@@ -51,7 +51,7 @@ describe('WriteQueue', () => {
     expect(connection.calls).toEqual(['a', 'bulk', 'b'].flatMap((sql) => ['begin', sql, 'commit', 'release']));
   });
 
-  it('tells nobody of success before the commit, and everybody of its failure', async () => {
+  it('resolves units only after the commit, and rejects all of them if it fails', async () => {
     const connection = new FakeConnection({ commit: () => coded('EIO') });
     const queue = queueOn(connection);
     const outcomes = await Promise.allSettled(['a', 'b'].map((sql) => put(queue, sql)));
@@ -59,7 +59,7 @@ describe('WriteQueue', () => {
     expect(connection.calls.slice(-2)).toEqual(['rollback', 'release']);
   });
 
-  it('undoes the whole transaction of a unit that was alone, and rejects it', async () => {
+  it('rolls back the whole transaction of a single unit that fails, and rejects it', async () => {
     const connection = new FakeConnection({ a: () => coded('EIO') });
     await expect(put(queueOn(connection), 'a')).rejects.toMatchObject({ code: 'EIO' });
     expect(connection.calls).toEqual(['begin', 'a', 'rollback', 'release']);
@@ -73,7 +73,7 @@ describe('WriteQueue', () => {
     expect(connection.calls.filter((call) => call === 'commit')).toHaveLength(1);
   });
 
-  it('takes another connection when the server had closed the one that waited', async () => {
+  it('reconnects when the server has closed the idle connection', async () => {
     const closed = new FakeConnection({ begin: () => coded('57P01') });
     closed.alive = false;
     const open = new FakeConnection();
@@ -84,7 +84,7 @@ describe('WriteQueue', () => {
     expect(open.calls).toEqual(['begin', 'a', 'commit', 'release']);
   });
 
-  it('runs nothing twice on a connection that broke later', async () => {
+  it('does not retry after a connection breaks during the transaction', async () => {
     const connection = new FakeConnection({ commit: () => coded('57P01') });
     connection.alive = false;
     await expect(put(queueOn(connection), 'a')).rejects.toMatchObject({ code: '57P01' });
@@ -97,13 +97,16 @@ describe('WriteQueue', () => {
     expect(connection.calls.filter((call) => call === 'begin')).toHaveLength(5);
   });
 
-  it.each(['SQLITE_FULL', 'ENOSPC', '53100'])('throws DISK_FULL for %s and goes on with the next', async (code) => {
-    const connection = new FakeConnection({ a: () => coded(code) });
-    const queue = queueOn(connection);
-    const [full, next] = await Promise.allSettled([put(queue, 'a'), put(queue, 'b')]);
-    expect(full).toMatchObject({ status: 'rejected', reason: { code: 'DISK_FULL', status: 507 } });
-    expect(next.status).toBe('fulfilled');
-  });
+  it.each(['SQLITE_FULL', 'ENOSPC', '53100'])(
+    'throws DISK_FULL for %s and continues with the next unit',
+    async (code) => {
+      const connection = new FakeConnection({ a: () => coded(code) });
+      const queue = queueOn(connection);
+      const [full, next] = await Promise.allSettled([put(queue, 'a'), put(queue, 'b')]);
+      expect(full).toMatchObject({ status: 'rejected', reason: { code: 'DISK_FULL', status: 507 } });
+      expect(next.status).toBe('fulfilled');
+    },
+  );
 
   it('rejects the whole group when the fault ended the transaction', async () => {
     const connection = new FakeConnection({
@@ -118,7 +121,7 @@ describe('WriteQueue', () => {
     expect(connection.calls).not.toContain('commit');
   });
 
-  it('works again after a connection could not be had', async () => {
+  it('recovers after a failure to connect', async () => {
     const connection = new FakeConnection();
     let isDown = true;
     const queue = new WriteQueue(() => (isDown ? Promise.reject(new Error('down')) : Promise.resolve(connection)));

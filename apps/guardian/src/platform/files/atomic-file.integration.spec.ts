@@ -11,30 +11,34 @@ async function* bytes(beforeEnd: () => Promise<unknown> = () => Promise.resolve(
   await beforeEnd();
 }
 
-describe('when a new file is written where attempts were killed', () => {
+describe('when a new file is written after interrupted attempts', () => {
   let folder: string;
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-new-file-'));
   });
   afterEach(() => rm(folder, { recursive: true }));
 
-  const leave = async (name: string, pid: number | undefined): Promise<string> => {
+  const leaveTemporaryFile = async (name: string, pid: number | undefined): Promise<string> => {
     const torn = `.${name}.${String(pid)}.${randomUUID()}`;
     await writeFile(join(folder, torn), 'part of a key');
     return torn;
   };
 
-  it('removes what they left of it, and nothing that is another file’s or still written', async () => {
+  it('removes dead processes’ temporary files for that path, and keeps all others', async () => {
     const { pid: ended } = spawnSync(process.execPath, ['--version']);
-    await leave('share', ended);
-    // As the next process of a container, which has the same number.
-    await leave('share', process.pid);
-    const kept = [await leave('share', process.ppid), await leave('share.old', ended), await leave('other', ended)];
+    await leaveTemporaryFile('share', ended);
+    // A restarted container's process has the same pid.
+    await leaveTemporaryFile('share', process.pid);
+    const kept = [
+      await leaveTemporaryFile('share', process.ppid),
+      await leaveTemporaryFile('share.old', ended),
+      await leaveTemporaryFile('other', ended),
+    ];
     await writeNewFile(join(folder, 'share'), bytes());
     expect((await readdir(folder)).sort()).toEqual([...kept, 'share'].sort());
   });
 
-  it('throws FILE_EXISTS for the slower of two at once, whose part the other leaves alone', async () => {
+  it('throws FILE_EXISTS for the slower of two concurrent writers, and leaves no temporary file', async () => {
     const path = join(folder, 'share');
     const slower = writeNewFile(
       path,

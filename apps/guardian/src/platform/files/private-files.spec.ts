@@ -11,7 +11,7 @@ function currentMask(): number {
   return mask;
 }
 
-describe('while private files are made', () => {
+describe('while private files are created', () => {
   let before: number;
   beforeEach(() => {
     before = process.umask(USUAL);
@@ -20,17 +20,17 @@ describe('while private files are made', () => {
     process.umask(before);
   });
 
-  it('lets nobody else read them, and puts the mask back', async () => {
+  it('sets the umask to 077, and restores it afterwards', async () => {
     expect(await withPrivateFiles(() => Promise.resolve(currentMask()))).toBe(PRIVATE);
     expect(currentMask()).toBe(USUAL);
   });
 
-  it('puts it back after a failure', async () => {
+  it('restores the umask after a failure', async () => {
     await expect(withPrivateFiles(() => Promise.reject(new Error('disk is full')))).rejects.toThrow('disk is full');
     expect(currentMask()).toBe(USUAL);
   });
 
-  it('keeps it until the last of those that overlap is done, whichever began first', async () => {
+  it('keeps the umask until the last overlapping call ends', async () => {
     const ends: (() => void)[] = [];
     const begin = () => withPrivateFiles(() => new Promise<void>((resolve) => ends.push(resolve)));
     const [first, second] = [begin(), begin()];

@@ -10,10 +10,10 @@ const readinessOf = (database: Database): DatabaseReadiness =>
   new DatabaseReadiness(database, new SettingsRepository(database));
 const lastWrite = (database: Database) => findRow(database, 'settings', { key: 'last-write-check' });
 
-/** Makes a database answer questions and take no writes, as after a failover. */
+/** Makes a database read-only, as after a failover. */
 async function setReadOnly(location: DatabaseLocation, database: Database, isReadOnly: boolean): Promise<void> {
   if (location.provider === 'sqlite') {
-    // Holds for the connection, so opening it again ends it.
+    // The pragma is per connection, so reopening the database clears it.
     if (isReadOnly) await database.write((tx) => tx.execute('PRAGMA query_only = ON'));
     return;
   }
@@ -32,8 +32,8 @@ async function setReadOnly(location: DatabaseLocation, database: Database, isRea
   }
 }
 
-describeOnBothEngines('readiness of a database', (databases) => {
-  it('is what a write says, not what a question says', async () => {
+describeOnBothEngines('database readiness', (databases) => {
+  it('is false while the database is read-only', async () => {
     const location = await databases.create();
     const database = await databases.open(location);
     expect(await readinessOf(database).check()).toBe(true);
@@ -45,7 +45,7 @@ describeOnBothEngines('readiness of a database', (databases) => {
     expect(await readinessOf(await databases.open(location)).check()).toBe(true);
   });
 
-  it('costs one write, however often it is asked', async () => {
+  it('costs one write for repeated checks', async () => {
     const database = await databases.open();
     const readiness = readinessOf(database);
     await Promise.all([readiness.check(), readiness.check()]);

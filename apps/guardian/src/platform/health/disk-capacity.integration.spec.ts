@@ -8,14 +8,14 @@ import { SqliteDatabase } from '../database/sqlite-database.js';
 
 const MEGABYTE = 1024 * 1024;
 
-/** Lies on a disk with so much room, whatever this machine has. */
+/** Reports a fixed amount of free space, regardless of the real disk. */
 class SmallDatabase extends SqliteDatabase {
   override freeBytes(): Promise<number> {
     return Promise.resolve(100 * MEGABYTE);
   }
 }
 
-describe('room on the disk of a node', () => {
+describe('a node’s disk capacity', () => {
   let folder: string;
   let database: SmallDatabase;
   beforeAll(async () => {
@@ -27,7 +27,7 @@ describe('room on the disk of a node', () => {
     await rm(folder, { recursive: true });
   });
 
-  it('throws DISK_FULL once those who came together would take it all, and not before', async () => {
+  it('throws DISK_FULL once concurrent reservations would use the reserved free space', async () => {
     const at = { host: '127.0.0.1', port: 0 };
     const file = NodeFile.parse({ name: 'A', publicUrl: 'http://127.0.0.1:1', public: at, admin: at });
     const room = new DiskCapacityService(

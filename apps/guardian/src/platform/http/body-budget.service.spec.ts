@@ -8,7 +8,7 @@ const overloaded = expect.objectContaining({ code: 'OVERLOADED', status: 503, ex
 
 const setUp = () => {
   const budget = new BodyBudgetService({ file: { loopbackRateFactor: 2 } } as never);
-  /** Begins a body; gives its charge and its end. */
+  /** Starts a body, and returns functions that charge bytes to it and end it. */
   const open = (address = STRANGER, pool: BodyPool = 'anonymous') => {
     const response = new EventEmitter();
     const charge = budget.open(pool, address, response as never);
@@ -20,8 +20,8 @@ const setUp = () => {
   return { open, fill };
 };
 
-describe('when more is being received than fits in memory', () => {
-  it('throws OVERLOADED to strangers, and takes small bodies and those of peers', () => {
+describe('when request bodies exceed the memory budget', () => {
+  it('throws OVERLOADED to anonymous clients, but accepts small bodies and those of peers', () => {
     const { open, fill } = setUp();
     fill();
     const one = open();
@@ -31,7 +31,7 @@ describe('when more is being received than fits in memory', () => {
     expect(() => open('203.0.113.1', 'known').charge(60 * MEBIBYTE)).toThrow(overloaded);
   });
 
-  it('throws OVERLOADED to one address that has more than its share, and to no other', () => {
+  it('throws OVERLOADED only to an address that exceeds its share', () => {
     const { open } = setUp();
     const first = open();
     first.charge(30 * MEBIBYTE);
@@ -42,7 +42,7 @@ describe('when more is being received than fits in memory', () => {
     open('127.0.0.1').charge(60 * MEBIBYTE);
   });
 
-  it('gives room back when a request is over, that of refused chunks too', () => {
+  it('frees the budget when a request ends, including rejected chunks', () => {
     const { open } = setUp();
     for (let at = 0; at < 10; at++) {
       const body = open();

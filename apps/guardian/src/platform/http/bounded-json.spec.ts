@@ -6,13 +6,13 @@ const tooComplex = expect.objectContaining({ code: 'JSON_TOO_COMPLEX' });
 
 describe('when JSON is parsed', () => {
   it.each(['{"a":[1,{"b":"]}[{,"}],"c\\\\":"\\"[[["}', '"\\\\"', '7', '[]', '""', ' [ 1 , 2 ] '])(
-    'takes %s',
+    'accepts %s',
     (text) => {
       expect(parse(text)).toEqual(JSON.parse(text));
     },
   );
 
-  it('throws JSON_TOO_COMPLEX above the bound of values or of depth, whatever the rest is', () => {
+  it('throws JSON_TOO_COMPLEX above the value or depth limit, even for malformed JSON', () => {
     expect(parse(`[${Array(10).fill(1).join()}]`)).toHaveLength(10);
     expect(() => parse(`[${Array(11).fill(1).join()}`)).toThrow(tooComplex);
     expect(() => parse('[]'.repeat(11))).toThrow(tooComplex);
@@ -20,7 +20,7 @@ describe('when JSON is parsed', () => {
     expect(() => parse('['.repeat(13), 100)).toThrow(tooComplex);
   });
 
-  it('counts nothing within texts, however they are escaped', () => {
+  it('ignores brackets and commas inside strings, however they are escaped', () => {
     expect(parse(JSON.stringify('[{,"\\'.repeat(100)))).toBe('[{,"\\'.repeat(100));
   });
 

@@ -7,7 +7,7 @@ const CLAIMS = '/v1/claims';
 const KIBIBYTE = 1024;
 const RATES = { claim: { perMinute: 60_000, burst: 100_000 }, default: { perMinute: 60_000, burst: 100_000 } };
 
-describe('when strangers send what is too much', () => {
+describe('when anonymous clients exceed the HTTP limits', () => {
   let node: TestNode;
   let sockets: Socket[] = [];
   beforeAll(async () => {
@@ -19,7 +19,7 @@ describe('when strangers send what is too much', () => {
   });
   afterAll(() => node.stop());
 
-  /** A connection to the public door, and what comes back on it until it ends. */
+  /** Connects to the public listener, with promises for the first response data and the close. */
   const dial = () => {
     const socket = connect(node.running.ports.public, '127.0.0.1').on('error', () => undefined);
     sockets.push(socket);
@@ -29,7 +29,7 @@ describe('when strangers send what is too much', () => {
     const closed = new Promise<void>((resolve) => socket.on('close', () => resolve()));
     return { socket, answer, closed };
   };
-  /** Announces a body, sends a part of it, and then nothing. */
+  /** Sends the headers and part of the body, then stalls. */
   const begin = (path: string, length: number, part: string) => {
     const dialled = dial();
     dialled.socket.write(
@@ -43,12 +43,12 @@ describe('when strangers send what is too much', () => {
     return { body, code: body.code as string, ms: performance.now() - begun };
   };
 
-  it('parses no JSON of more values or more depth than any request has', async () => {
+  it('throws JSON_TOO_COMPLEX for too many values or too much nesting', async () => {
     for (const raw of [`[${'[],'.repeat(100_000)}0]`, '['.repeat(200_000), `{"a":${'{"a":'.repeat(20)}`])
       expect((await post(CLAIMS, raw)).code).toBe('JSON_TOO_COMPLEX');
   });
 
-  it('takes no JSON of more than half a mebibyte on any public route', async () => {
+  it('throws BODY_TOO_LARGE for JSON above 512 KiB on public routes', async () => {
     const raw = ' '.repeat(512 * KIBIBYTE + 1);
     const paths = ['statements', 'claims', 'claims/query', 'attempts/ticket', 'attempts/evaluate', 'releases'];
     for (const path of ['enrolments/commit', 'owner/check-up', 'federation/currency', ...paths])
@@ -57,7 +57,7 @@ describe('when strangers send what is too much', () => {
       expect((await post(`/ceremony/v1/${path}`, raw)).code).toBe('BODY_TOO_LARGE');
   });
 
-  it('answers in a few KiB, however much is wrong with a request', async () => {
+  it('keeps an error response under 4 KiB, however many fields are invalid', async () => {
     const names = Object.fromEntries(Array.from({ length: 5000 }, (_, at) => [`${'x'.repeat(30)}${at}`, 1]));
     const wrong = { claim: 7, parcels: Array.from({ length: 1500 }, () => ({ index: 'x', sealed: 1 })) };
     for (const value of [names, { ['y'.repeat(200_000)]: 1 }, wrong, { ...wrong, ...names }, [names]]) {
@@ -67,7 +67,7 @@ describe('when strangers send what is too much', () => {
     }
   });
 
-  it('keeps room for small bodies while unfinished ones fill what one address may have', async () => {
+  it('accepts small bodies while unfinished ones fill an address’s budget', async () => {
     const part = ' '.repeat(500 * KIBIBYTE);
     const begun = Array.from({ length: 90 }, () => begin(CLAIMS, 511 * KIBIBYTE, part));
     const refused = await Promise.race(begun.map(({ answer }) => answer));
@@ -85,7 +85,7 @@ describe('when strangers send what is too much', () => {
     expect(code).toBe('BODY_INVALID');
   }, 30_000);
 
-  it('puts a body together that comes byte by byte', async () => {
+  it('reassembles a body that arrives byte by byte', async () => {
     const { socket, answer } = dial();
     const text = JSON.stringify({ claim: 'é'.repeat(5000) });
     const chunks = [...Buffer.from(text)].map((byte) => Buffer.from([0x31, 13, 10, byte, 13, 10]));
@@ -97,14 +97,14 @@ describe('when strangers send what is too much', () => {
     expect([code, issues.map(({ path }) => path)]).toEqual(['BODY_INVALID', ['parcels']]);
   });
 
-  it('throws BODY_TOO_SLOW to a body that does not come', async () => {
+  it('throws BODY_TOO_SLOW for a stalled body', async () => {
     const begunAt = performance.now();
     const { answer } = begin(CLAIMS, 100, '{');
     expect(await answer).toMatch(/^HTTP\/1\.1 408 [^]*"code":"BODY_TOO_SLOW"/);
     expect(performance.now() - begunAt).toBeLessThan(15_000);
   }, 20_000);
 
-  it('has a hundred connections to one address, and goes on when they are closed', async () => {
+  it('limits an address to 100 connections, and accepts more once they close', async () => {
     const dialled = Array.from({ length: 120 }, () => dial());
     let closed = 0;
     for (const each of dialled) void each.closed.then(() => (closed += 1));
@@ -137,21 +137,21 @@ describe('when a node is behind a proxy', () => {
   it.each([
     ['an address with ports', ['203.0.113.8:1', '203.0.113.8:2', '203.0.113.8']],
     ['a /64 with ports', ['[2001:db8::1]:1', '[2001:db8::2]:2', '2001:db8::3']],
-    ['an address written as IPv6', ['::ffff:203.0.113.9', '[::ffff:cb00:7109]:1', '203.0.113.9']],
-    ['what is no address', ['unknown', '_a:1', '<script>']],
-    ['what others wrote before the proxy', ['192.0.2.1, 203.0.113.10', '192.0.2.2, 203.0.113.10', '203.0.113.10']],
-  ])('counts %s as one', async (_, forwarded) => {
+    ['an IPv4 address and its IPv6-mapped forms', ['::ffff:203.0.113.9', '[::ffff:cb00:7109]:1', '203.0.113.9']],
+    ['all unparsable addresses', ['unknown', '_a:1', '<script>']],
+    ['an address with spoofed earlier hops', ['192.0.2.1, 203.0.113.10', '192.0.2.2, 203.0.113.10', '203.0.113.10']],
+  ])('rate-limits %s as one client', async (_, forwarded) => {
     expect(await limited(...forwarded)).toEqual([false, false, true]);
   });
 
-  it('counts addresses that are written as IPv6 apart', async () => {
+  it('rate-limits different IPv4-mapped addresses separately', async () => {
     const forwarded = ['20', '20', '21', '21', '22'].map((host) => `::ffff:203.0.113.${host}`);
     expect(await limited(...forwarded)).toEqual(Array(5).fill(false));
   });
 });
 
 describe('when the wall clock is set back', () => {
-  it('refills allowances all the same', async () => {
+  it('still refills rate limits', async () => {
     const clock = new FakeClock(Date.now());
     const rateLimits = { default: { perMinute: 1200, burst: 1 } };
     const node = await startTestNode({ clock, file: { rateLimits, loopbackRateFactor: 1 } });
@@ -164,7 +164,7 @@ describe('when the wall clock is set back', () => {
   });
 });
 
-describe('when the admin listener is asked under another name', () => {
+describe('when the admin listener checks the Host header', () => {
   let node: TestNode;
   beforeAll(async () => {
     node = await startTestNode({ file: { adminUrl: 'https://admin.guardian.example' } });
@@ -174,13 +174,13 @@ describe('when the admin listener is asked under another name', () => {
   const ask = async (host: string, path = '/admin/v1/login', method = 'POST') =>
     (await node.call('admin', method, path, { raw: '{}', headers: { host } })).body.code as string;
 
-  it('answers to its own names', async () => {
+  it('accepts loopback hosts and the host of adminUrl', async () => {
     const port = String(node.running.ports.admin);
     for (const host of [`localhost:${port}`, `127.0.0.1:${port}`, `[::1]:${port}`, 'admin.guardian.example'])
       expect(await ask(host)).toBe('BODY_INVALID');
   });
 
-  it('throws HOST_REFUSED for any other, on every path', async () => {
+  it('throws HOST_REFUSED for any other host, on every path', async () => {
     const port = String(node.running.ports.admin);
     const names = ['evil.example', `evil.example:${port}`, `localhost.evil.example:${port}`, `10.0.0.1:${port}`];
     for (const host of [...names, 'localhost', 'localhost:1', 'x@localhost', `localhost:${port}/`])

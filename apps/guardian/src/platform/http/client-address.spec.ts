@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { networkOf, subscriberOf } from './client-address.js';
 
-describe('when an address is read', () => {
+describe('when a client address is parsed', () => {
   it.each([
     ['203.0.113.8', '203.0.113.8'],
     ['203.0.113.8:4711', '203.0.113.8'],
@@ -33,7 +33,7 @@ describe('when an address is read', () => {
     '[2001:db8::1',
     '1::2::3',
     'a.example',
-  ])('%j is none', (text) => {
+  ])('%j is not an address', (text) => {
     expect(subscriberOf(text)).toBeNull();
   });
 

@@ -34,8 +34,8 @@ const setUp = (behindProxy = false) => {
   return { limits, connect, refused, request };
 };
 
-describe('when connections are too many', () => {
-  it('refuses those of one address, however it is written, and takes others', () => {
+describe('when there are too many connections', () => {
+  it('limits each IPv4 address or IPv6 /64 separately', () => {
     const { refused } = setUp();
     expect(refused('2001:db8::1', 60)).toBe(0);
     expect(refused('2001:db8::2', 60)).toBe(20);
@@ -56,7 +56,7 @@ describe('when connections are too many', () => {
     expect([peer, busy, gone, newer].map((socket) => socket!.isRefused)).toEqual([false, false, false, true]);
   });
 
-  it('keeps room for addresses from which peers have signed', () => {
+  it('reserves connections for addresses of authenticated peers', () => {
     const { limits, refused } = setUp();
     limits.rememberPeer('198.51.100.1');
     for (let at = 0; at < 20; at++) refused(`192.0.2.${String(at)}`, 60);
@@ -64,12 +64,12 @@ describe('when connections are too many', () => {
     expect(refused('198.51.100.1', 100)).toBe(0);
   });
 
-  it('takes new ones when old ones are closed', () => {
+  it('accepts new connections when accepted ones close', () => {
     const { connect } = setUp();
     const open = Array.from({ length: 100 }, () => connect('192.0.2.1'));
     const late = connect('192.0.2.1');
     expect(late.isRefused).toBe(true);
-    // One that was refused never counted.
+    // Closing a refused connection frees no slot.
     late.emit('close');
     expect(connect('192.0.2.1').isRefused).toBe(true);
     open[0]?.emit('close');
@@ -77,7 +77,7 @@ describe('when connections are too many', () => {
     expect(connect('192.0.2.1').isRefused).toBe(true);
   });
 
-  it('leaves those of a proxy to the proxy', () => {
+  it('applies only the total limit behind a proxy', () => {
     expect(setUp(true).refused('192.0.2.1', 1100)).toBe(100);
   });
 });

@@ -35,7 +35,7 @@ describe('the HTTP interface', () => {
     });
   });
 
-  it('refuses bodies that are not JSON, malformed, compressed or too large, each with its code', async () => {
+  it('rejects non-JSON, malformed, compressed and oversized bodies, each with its code', async () => {
     const post = async (raw: string | Buffer, headers: Record<string, string> = {}): Promise<string> =>
       (await node.call('admin', 'POST', LOGIN, { raw, headers })).body.code as string;
     expect(await post('{"name":')).toBe('JSON_MALFORMED');
@@ -49,7 +49,7 @@ describe('the HTTP interface', () => {
     expect(await post(Buffer.alloc(DEFAULT_BODY_LIMIT + 1, 0x20))).toBe('BODY_TOO_LARGE');
   });
 
-  it('refuses a chunked body once it is too large', async () => {
+  it('rejects a chunked body once it is too large', async () => {
     const answer = await new Promise<string>((resolve) => {
       const socket = connect(node.running.ports.admin, '127.0.0.1');
       let text = '';
@@ -64,7 +64,7 @@ describe('the HTTP interface', () => {
     expect(answer.toLowerCase()).toContain('connection: close');
   });
 
-  it('lets callers hear of a refusal who still send the body', async () => {
+  it('delivers an error response to a caller that is still sending the body', async () => {
     const body = Buffer.alloc(8 * 1024 * 1024, 0x20);
     const refusalOf = (path: string): Promise<string> =>
       new Promise((resolve) => {
@@ -85,7 +85,7 @@ describe('the HTTP interface', () => {
     }
   });
 
-  it('does not wait for a body that never comes', async () => {
+  it('rejects an oversized Content-Length without waiting for the body', async () => {
     const begun = performance.now();
     const socket = connect(node.running.ports.admin, '127.0.0.1');
     const closed = new Promise((resolve) => socket.on('close', resolve));
@@ -102,7 +102,7 @@ describe('the HTTP interface', () => {
     expect(performance.now() - begun).toBeLessThan(3 * LINGER_MS);
   });
 
-  it('lets web pages call public routes and no others', async () => {
+  it('allows CORS on public routes only', async () => {
     const headers = { origin: 'https://wallet.example' };
     const open = await node.call('public', 'GET', '/health/live', { headers });
     expect(open.headers['access-control-allow-origin']).toBe('*');
@@ -118,19 +118,19 @@ describe('the HTTP interface', () => {
     }
   });
 
-  it('sets security headers and says nothing of its software', async () => {
+  it('sets security headers and omits X-Powered-By', async () => {
     const { headers } = await node.call('public', 'GET', '/health/live');
     expect(headers['x-content-type-options']).toBe('nosniff');
     expect(headers['content-security-policy']).toContain("default-src 'none'");
     expect(headers['x-powered-by']).toBeUndefined();
   });
 
-  it('refuses a path that cannot be decoded', async () => {
+  it('rejects a path that cannot be decoded', async () => {
     const { status, body } = await node.call('admin', 'DELETE', '/admin/v1/logins/%E0%A4%A');
     expect([status, body.code]).toEqual([400, 'REQUEST_INVALID']);
   });
 
-  it('limits the rate of an address, and says when to come back', async () => {
+  it('rate-limits an address, and sends Retry-After', async () => {
     // Loopback has a hundred times the allowance: a burst of 100, of which the tests above used some.
     const answers = await Promise.all(
       Array.from({ length: 110 }, () => node.call('admin', 'POST', LOGIN, { raw: 'x' })),
@@ -141,7 +141,7 @@ describe('the HTTP interface', () => {
     expect(Number(limited[0]!.headers['retry-after'])).toBeGreaterThan(0);
   });
 
-  it('describes itself in OpenAPI, from the schemas that check it', async () => {
+  it('serves an OpenAPI document generated from the validation schemas', async () => {
     const { body } = await node.call('public', 'GET', '/openapi.json');
     expect(body.openapi).toBe('3.1.0');
     const login = body.paths['/admin/v1/login'].post;
@@ -150,7 +150,7 @@ describe('the HTTP interface', () => {
     expect(body).toEqual(JSON.parse(JSON.stringify(describeApi(node.running.app))));
   });
 
-  it('tells supervisors that it is live and ready', async () => {
+  it('serves liveness and readiness checks', async () => {
     expect((await node.call('public', 'GET', '/health/live')).body).toEqual({ status: 'live' });
     const { status, body } = await node.call('admin', 'GET', '/health/ready');
     expect(body.checks.database).toBe(true);

@@ -27,7 +27,7 @@ afterEach(() => {
 const limited = expect.objectContaining({ code: 'RATE_LIMITED', extras: { retryAfter: 1 } });
 
 describe('RateLimits', () => {
-  it('throws RATE_LIMITED after a burst, and lets one through for each that is refilled', () => {
+  it('throws RATE_LIMITED after a burst, and allows one request per refilled token', () => {
     const rates = limits();
     rates.take('small', '192.0.2.1');
     rates.take('small', '192.0.2.1');
@@ -37,7 +37,7 @@ describe('RateLimits', () => {
     expect(() => rates.take('small', '192.0.2.1')).toThrow(limited);
   });
 
-  it('counts addresses and buckets apart', () => {
+  it('counts each address and bucket separately', () => {
     const rates = limits();
     for (const address of ['192.0.2.1', '192.0.2.2']) for (let i = 0; i < 2; i++) rates.take('small', address);
     expect(() => rates.take('small', '192.0.2.1')).toThrow(limited);
@@ -45,20 +45,20 @@ describe('RateLimits', () => {
     expect(() => rates.take('other', '192.0.2.1')).not.toThrow();
   });
 
-  it('does not forget one bucket for those who fill another', () => {
+  it('keeps one bucket’s counts when another bucket is flooded', () => {
     const rates = limits();
     for (let i = 0; i < 2; i++) rates.take('small', '192.0.2.1');
     for (let i = 0; i <= 50_000; i++) rates.take('other', `2001:db8:0:${i.toString(16)}::/64`);
     expect(() => rates.take('small', '192.0.2.1')).toThrow(limited);
   });
 
-  it('allows loopback more', () => {
+  it('gives loopback a higher limit', () => {
     const rates = limits();
     for (let i = 0; i < 4; i++) rates.take('small', '127.0.0.1');
     expect(() => rates.take('small', '127.0.0.1')).toThrow(limited);
   });
 
-  it('refills whatever the wall clock is set to', () => {
+  it('refills regardless of the wall clock', () => {
     const rates = limits();
     rates.take('small', '192.0.2.1');
     rates.take('small', '192.0.2.1');

@@ -40,7 +40,7 @@ describe('assertRoutesGuarded', () => {
   it.each([
     ['has no access rule', Forgotten, 'GET /v1/forgotten'],
     ['has no authenticator', Peers, 'GET /peer/v1/x'],
-    ['is for peers and lies elsewhere', Misplaced, 'GET /v1/x'],
+    ['is for peers but outside /peer', Misplaced, 'GET /v1/x'],
   ])('throws ROUTES_UNSAFE when a route %s', async (_, controller, route) => {
     const app = await appWith(controller);
     expect(() => assertRoutesGuarded(app)).toThrow(
@@ -48,7 +48,7 @@ describe('assertRoutesGuarded', () => {
     );
   });
 
-  it('passes a route whose authenticator is there', async () => {
+  it('accepts a route whose authenticator is registered', async () => {
     const app = await appWith(Peers);
     app.get(AuthenticationService).register('peer', async () => ({ caller: 1, bodyDigest: '' }));
     expect(() => assertRoutesGuarded(app)).not.toThrow();

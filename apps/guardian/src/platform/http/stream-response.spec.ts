@@ -3,19 +3,19 @@ import { describe, expect, it } from '@jest/globals';
 import type { Response } from 'express';
 import { streamResponse } from './stream-response.js';
 
-/** An answer whose other side takes a piece whenever it is told to, and the standstill of its connection. */
-function slowAnswer() {
+/** A response whose client reads one piece per `take()`; `stall()` fires its socket timeout. */
+function slowResponse() {
   const taken: string[] = [];
   let take = (): void => undefined;
-  let standStill = (): void => undefined;
+  let stall = (): void => undefined;
   const write = (piece: Buffer, _: unknown, done: () => void): void => {
     taken.push(piece.toString());
     take = done;
   };
   const response = Object.assign(new Writable({ highWaterMark: 1, write }), {
-    setTimeout: (_: number, then: () => void) => (standStill = then),
+    setTimeout: (_: number, then: () => void) => (stall = then),
   });
-  return { response: response as never as Response, taken, take: () => take(), standStill: () => standStill() };
+  return { response: response as never as Response, taken, take: () => take(), stall: () => stall() };
 }
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -28,9 +28,9 @@ async function* pieces(count: number, onEnd: () => void = () => undefined): Asyn
   }
 }
 
-describe('when an answer is long', () => {
-  it('sends a piece only once the one before is taken, and leaves no listener behind', async () => {
-    const { response, taken, take } = slowAnswer();
+describe('when a response is streamed', () => {
+  it('respects backpressure, and leaks no listener', async () => {
+    const { response, taken, take } = slowResponse();
     const sent = streamResponse(response, pieces(20));
     for (let at = 1; at <= 20; at++) {
       await turn();
@@ -42,16 +42,16 @@ describe('when an answer is long', () => {
     expect(response.listenerCount('close')).toBe(0);
   });
 
-  it('gives up one that nobody takes, and lets go of what it reads from', async () => {
-    const { response, taken, standStill } = slowAnswer();
-    let isLetGo = false;
+  it('aborts a stalled response, and closes its source', async () => {
+    const { response, taken, stall } = slowResponse();
+    let isSourceClosed = false;
     const sent = streamResponse(
       response,
-      pieces(20, () => (isLetGo = true)),
+      pieces(20, () => (isSourceClosed = true)),
     );
     await turn();
-    standStill();
+    stall();
     await expect(sent).resolves.toBe(false);
-    expect([taken, isLetGo]).toEqual([['0'], true]);
+    expect([taken, isSourceClosed]).toEqual([['0'], true]);
   });
 });

@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 describe('when a handler takes too long', () => {
-  it('throws REQUEST_TIMEOUT once the time is over, and not before', async () => {
+  it('throws REQUEST_TIMEOUT at the timeout, and not before', async () => {
     jest.useFakeTimers();
     let failure: unknown = null;
     interceptor.intercept(context, { handle: () => NEVER }).subscribe({ error: (error: unknown) => (failure = error) });
@@ -25,7 +25,7 @@ describe('when a handler takes too long', () => {
     expect(failure).toMatchObject({ code: 'REQUEST_TIMEOUT', status: 503 });
   });
 
-  it('waits longer for one that receives a payload itself', async () => {
+  it('allows more time for a handler that receives a payload', async () => {
     jest.useFakeTimers();
     const receiving = {};
     Reflect.defineMetadata(PAYLOAD_LIMIT, 1, receiving);
@@ -38,7 +38,7 @@ describe('when a handler takes too long', () => {
     expect(failure).toMatchObject({ code: 'REQUEST_TIMEOUT' });
   });
 
-  it('lets one go on whose answer has begun', async () => {
+  it('does not time out once the response has started', async () => {
     jest.useFakeTimers();
     const done = new Subject();
     let outcome: unknown = null;
@@ -52,7 +52,7 @@ describe('when a handler takes too long', () => {
     expect(outcome).toBe('all sent');
   });
 
-  it('leaves the answer of one that does not alone', async () => {
+  it('passes on the result of a handler that finishes in time', async () => {
     await expect(firstValueFrom(interceptor.intercept(context, { handle: () => of('done') }))).resolves.toBe('done');
   });
 });

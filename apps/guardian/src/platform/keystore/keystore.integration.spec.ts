@@ -44,7 +44,7 @@ describeOnBothEngines('Keystore', (databases) => {
     await expect(keystoreOn(database, 2)).rejects.toMatchObject({ code: 'KEY_FILE_INVALID' });
   });
 
-  it('throws KEY_FILE_INVALID when a key was put in another one’s place', async () => {
+  it('throws KEY_FILE_INVALID when one wrapped key is substituted for another', async () => {
     const { database } = await create();
     await database.write((tx) =>
       tx.execute(
@@ -54,7 +54,7 @@ describeOnBothEngines('Keystore', (databases) => {
     await expect(keystoreOn(database)).rejects.toMatchObject({ code: 'KEY_FILE_INVALID' });
   });
 
-  it('keeps no key in the clear', async () => {
+  it('stores no key in plaintext', async () => {
     const { database, keystore } = await create();
     const rows = await listRows(database, 'node_keys', {});
     const all = Buffer.concat(rows.map(({ wrapped }) => wrapped));
@@ -70,7 +70,7 @@ describeOnBothEngines('Keystore', (databases) => {
     expect(keystore.signingKey(1).publicKey).toEqual(before);
   });
 
-  it('cannot read what was encrypted in an epoch whose keys are erased, in another context or altered', async () => {
+  it('cannot decrypt data of an erased epoch, of another context, or that was altered', async () => {
     const { database, keystore } = await create();
     const sealed = keystore.encryptAtRest(1, 'shards/7', utf8('secret'));
     expect(() => keystore.decryptAtRest(1, 'shards/8', sealed)).toThrow();
@@ -101,7 +101,7 @@ describeOnBothEngines('Keystore', (databases) => {
     expect(keystore.signingKeyTexts(1)).toHaveLength(3);
   });
 
-  it('signs with an earlier generation as long as that is in force, and with the nearest where it lacks its key', async () => {
+  it('signs with the generation in force, or the nearest earlier one whose key it has', async () => {
     const { database, keystore } = await create();
     const first = keystore.signingKey(1).publicKey;
     await database.write((tx) => keystore.createSigningKey(tx, { epoch: 1, generation: 3 }, 9));
@@ -112,14 +112,14 @@ describeOnBothEngines('Keystore', (databases) => {
     expect(keystore.generationOf(1)).toBe(3);
   });
 
-  it('reads what is its own whichever epochs are erased', async () => {
+  it('decrypts epoch-independent data after the epoch keys are erased', async () => {
     const { database, keystore } = await create();
     const sealed = keystore.encryptAtRest('none', 'settings/x', utf8('own'));
     await database.write((tx) => keystore.eraseEpochKeys(tx, 1));
     expect((await keystoreOn(database)).decryptAtRest('none', 'settings/x', sealed).reveal()).toEqual(utf8('own'));
   });
 
-  it('has no newest epoch before it has keys', async () => {
+  it('throws for newestEpoch before it has keys', async () => {
     const keystore = await keystoreOn(await databases.open());
     expect(() => keystore.newestEpoch).toThrow('node has no keys');
   });
@@ -132,7 +132,7 @@ describe('RootKey', () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('is made once and derives a key for each purpose', async () => {
+  it('is created only once and derives a key for each purpose', async () => {
     const path = join(folder, 'root.key');
     await createRootKeyFile(path, systemRng);
     await expect(createRootKeyFile(path, systemRng)).rejects.toMatchObject({ code: 'ALREADY_INITIALISED' });
@@ -148,11 +148,11 @@ describe('RootKey', () => {
     await expect(RootKey.load(path)).rejects.toMatchObject({ code: 'KEY_FILE_PERMISSIONS' });
   });
 
-  it('throws KEY_FILE_INVALID for a device, and does not ask for another mode of it', async () => {
+  it('throws KEY_FILE_INVALID, not a permissions error, for a device', async () => {
     await expect(RootKey.load('/dev/null')).rejects.toMatchObject({ code: 'KEY_FILE_INVALID' });
   });
 
-  it('throws KEY_FILE_INVALID where another key is, and leaves it', async () => {
+  it('throws KEY_FILE_INVALID instead of overwriting another key', async () => {
     const path = join(folder, 'other.key');
     await createRootKeyFile(path, systemRng);
     const before = await readFile(path);

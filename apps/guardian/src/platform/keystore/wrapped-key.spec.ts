@@ -21,28 +21,28 @@ describe('when a root key is split among operators', () => {
     .integer({ min: 2, max: 8 })
     .chain((count) => fc.tuple(fc.integer({ min: 2, max: count }), fc.constant(count), fc.nat()));
 
-  it('opens with as many keys as are needed, in any order and among wrong ones, and with no fewer', async () => {
-    const strange = (await split(2, 8)).unsealKeys;
+  it('unwraps with a threshold of keys in any order and among wrong ones, but not with fewer', async () => {
+    const foreignKeys = (await split(2, 8)).unsealKeys;
     await fc.assert(
       fc.asyncProperty(sizes, async ([needed, count, turn]) => {
         const { wrapped, unsealKeys } = await split(needed, count);
         expect(sizeOf(wrapped)).toEqual({ needed, count });
         const turned = unsealKeys.map((_, at) => unsealKeys[(at + turn) % count]!).reverse();
         const [first = ''] = turned;
-        expect(await opened(wrapped, [...strange, ...turned.slice(0, needed)])).toEqual(new Uint8Array(32).fill(9));
-        expect(await opened(wrapped, [...strange, first, ...turned.slice(0, needed - 1)])).toBeNull();
+        expect(await opened(wrapped, [...foreignKeys, ...turned.slice(0, needed)])).toEqual(new Uint8Array(32).fill(9));
+        expect(await opened(wrapped, [...foreignKeys, first, ...turned.slice(0, needed - 1)])).toBeNull();
       }),
       { numRuns: 25 },
     );
   });
 
-  it('does not open when what stands beside it was changed', async () => {
+  it('does not unwrap when its digests were altered', async () => {
     const { wrapped, unsealKeys } = await split(2, 3);
     const changed = { ...wrapped, digests: 'digests' in wrapped ? wrapped.digests.toReversed() : [] } as WrappedKey;
     expect(await opened(changed, unsealKeys)).toBeNull();
   });
 
-  it('reads a key however it is written, and throws UNSEAL_KEY_MALFORMED for one that is mistyped', async () => {
+  it('ignores case and separators in a key, and throws UNSEAL_KEY_MALFORMED for a typo', async () => {
     const [key = ''] = (await split(2, 2)).unsealKeys;
     const written = key.toUpperCase().replace(/(.{5})/g, '$1-\n');
     expect(readSecret('unseal-keys', written).equals(readSecret('unseal-keys', key))).toBe(true);
@@ -52,8 +52,8 @@ describe('when a root key is split among operators', () => {
   });
 });
 
-describe('when a root key is kept by a passphrase', () => {
-  it('opens with it, and with no other or none', async () => {
+describe('when a root key is wrapped with a passphrase', () => {
+  it('unwraps only with that passphrase', async () => {
     const { wrapped, unsealKeys } = await wrapKey(rootOf(9), { kind: 'passphrase', passphrase: PASSPHRASE }, systemRng);
     expect(unsealKeys).toEqual([]);
     expect(await opened(wrapped, [` ${PASSPHRASE}\n`])).toEqual(new Uint8Array(32).fill(9));
@@ -62,7 +62,7 @@ describe('when a root key is kept by a passphrase', () => {
   });
 });
 
-/** As released; none of these may ever stop opening. */
+/** Test vectors from released versions, which must always unwrap. */
 const FROZEN = [
   {
     secrets: [PASSPHRASE],
@@ -95,8 +95,8 @@ const FROZEN = [
   },
 ];
 
-describe('when a root key was wrapped by this version', () => {
-  it.each(FROZEN)('opens for ever ($key.kind)', async ({ key, secrets }) => {
+describe('when a root key was wrapped in the released format', () => {
+  it.each(FROZEN)('still unwraps the frozen test vector ($key.kind)', async ({ key, secrets }) => {
     expect(await opened(WrappedKey.parse(key), secrets)).toEqual(new Uint8Array(32).fill(9));
   });
 });

@@ -14,8 +14,8 @@ function logInto(): { readonly log: ReturnType<typeof createLog>; readonly lines
   return { log: createLog('debug', sink), lines };
 }
 
-describe('when Nest logs what is no text', () => {
-  it('keeps an error with its stack, and an object with its members', () => {
+describe('when Nest logs a non-string value', () => {
+  it('keeps an error’s stack and an object’s properties', () => {
     const { log, lines } = logInto();
     const nest = nestLogger(log);
     nest.error(new Error('disk on fire'), 'Context');
@@ -31,7 +31,7 @@ describe('when Nest logs what is no text', () => {
 });
 
 describe('when an error holds a connection string', () => {
-  it('blanks it', () => {
+  it('redacts it', () => {
     const { log, lines } = logInto();
     const url = 'postgresql://user:topsecret@host:port/database';
     try {

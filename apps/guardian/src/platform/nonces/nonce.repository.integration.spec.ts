@@ -5,7 +5,7 @@ import { countWhere } from '../../testing/tables.js';
 import { NonceRepository } from './nonce.repository.js';
 
 describeOnBothEngines('when nonces have expired', (databases) => {
-  it('removes them, though the clock was set back since it last did', async () => {
+  it('deletes them even if the clock was set back since the last cleanup', async () => {
     const database = await databases.open();
     const clock = new FakeClock();
     const nonces = new NonceRepository(database, clock);

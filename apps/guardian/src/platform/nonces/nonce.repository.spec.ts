@@ -8,7 +8,7 @@ const MINUTE = 60_000;
 const MOST_REMEMBERED = 20_000;
 const valueOf = (number: number): Uint8Array => new Uint8Array(new Uint32Array([number]).buffer);
 
-describe('when a request only asks', () => {
+describe('when a read-only request carries a nonce', () => {
   const clock = new FakeClock(0);
   let stored: number;
   let nonces: NonceRepository;
@@ -25,12 +25,12 @@ describe('when a request only asks', () => {
   });
   const ask = (number: number, peer = 2) => nonces.useInMemory(`peer/${peer}`, valueOf(number), clock.now() + MINUTE);
 
-  it('has its nonce taken once from each peer, and nothing is written', async () => {
+  it('accepts the nonce once per peer, without a database write', async () => {
     expect([await ask(1), await ask(1), await ask(2), await ask(1, 3)]).toEqual([true, false, true, true]);
     expect(stored).toBe(0);
   });
 
-  it('has its nonce stored while the process remembers as many as it may, until some expire', async () => {
+  it('stores the nonce in the database while the in-memory set is full', async () => {
     for (let number = 0; number < MOST_REMEMBERED; number += 1) await ask(number);
     expect(stored).toBe(0);
     expect(await ask(MOST_REMEMBERED)).toBe(true);

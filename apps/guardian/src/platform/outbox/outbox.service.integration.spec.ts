@@ -34,7 +34,7 @@ const note = (text: string, more: object = {}) => ({
 const count = (database: Database): Promise<number> => countWhere(database, 'outbox', {});
 
 describeOnBothEngines('Outbox', (databases) => {
-  it('sends at once what a unit enqueued, and nothing of a unit that failed', async () => {
+  it('sends a committed unit’s message at once, and none from a failed unit', async () => {
     const database = await databases.open();
     const sent: string[] = [];
     const outbox = outboxOn(database, async ({ payload }) => void sent.push(Buffer.from(payload).toString()));
@@ -47,13 +47,13 @@ describeOnBothEngines('Outbox', (databases) => {
     const start = Date.now();
     await database.write((tx) => outbox.enqueue(tx, note('kept')));
     await until(async () => sent.length === 1 && (await count(database)) === 0);
-    // Before it would have looked by itself.
+    // Sooner than the next poll.
     expect(Date.now() - start).toBeLessThan(4500);
     expect(sent).toEqual(['kept']);
     await outbox.beforeApplicationShutdown();
   });
 
-  it('tries again after a failure, and remembers why', async () => {
+  it('retries after a failure, and records the error', async () => {
     const database = await databases.open();
     const attempts: number[] = [];
     const outbox = outboxOn(database, async (delivery) => {
@@ -139,7 +139,7 @@ describeOnBothEngines('Outbox', (databases) => {
     await outbox.beforeApplicationShutdown();
   });
 
-  it('drops a duplicate while the first waits, and what has expired', async () => {
+  it('drops a duplicate of a queued message, and expired messages', async () => {
     const database = await databases.open();
     const sent: string[] = [];
     const outbox = outboxOn(database, async ({ payload }) => void sent.push(Buffer.from(payload).toString()));
@@ -153,7 +153,7 @@ describeOnBothEngines('Outbox', (databases) => {
     await outbox.beforeApplicationShutdown();
   });
 
-  it('finishes what it is sending before it stops, and starts nothing new', async () => {
+  it('finishes a running send on shutdown, and starts no new one', async () => {
     const database = await databases.open();
     let sent = 0;
     let aborted = false;

@@ -26,8 +26,8 @@ afterEach(() => rm(folder, { recursive: true }));
 
 const startsFile = (): string => join(folder, 'starts.json');
 
-describeOnBothEngines('StartCount', (databases) => {
-  /** A start of a process, which then is gone without having stopped. */
+describeOnBothEngines('RollbackService', (databases) => {
+  /** Simulates a process that starts and then exits without a clean shutdown. */
   const start = async (database: Database): Promise<RollbackService> => {
     const config = new NodeConfig(NodeFile.parse(file), { folder });
     const settings = new SettingsRepository(database);
@@ -35,7 +35,7 @@ describeOnBothEngines('StartCount', (databases) => {
     await count.raise();
     return count;
   };
-  /** Puts the database back to what it is now. */
+  /** Returns a function that rolls the database back to its current state. */
   const backUp = async (database: Database): Promise<() => Promise<void>> => {
     const rows = await listRows(database, 'settings', {});
     return () =>
@@ -45,7 +45,7 @@ describeOnBothEngines('StartCount', (databases) => {
       });
   };
 
-  it('finds nothing wrong however often a node starts', async () => {
+  it('detects no rollback across ordinary restarts', async () => {
     const database = await databases.open();
     for (let times = 0; times < 3; times++) {
       const count = await start(database);
@@ -56,12 +56,12 @@ describeOnBothEngines('StartCount', (databases) => {
     expect((await stat(startsFile())).mode & 0o777).toBe(0o600);
   });
 
-  it('throws DATABASE_PUT_BACK after the database was put back, at further starts too, until it is released', async () => {
+  it('throws DATABASE_PUT_BACK after a rollback, across restarts, until it is released', async () => {
     const database = await databases.open();
     await start(database);
-    const putBack = await backUp(database);
+    const rollBack = await backUp(database);
     await start(database);
-    await putBack();
+    await rollBack();
     await start(database);
     const count = await start(database);
     expect(count.isRolledBack).toBe(true);
@@ -72,18 +72,18 @@ describeOnBothEngines('StartCount', (databases) => {
     expect(await database.write((tx) => count.release(tx))).toBe(false);
   });
 
-  it('notices a database from before its first start', async () => {
+  it('detects a rollback to before the first start', async () => {
     const database = await databases.open();
-    const putBack = await backUp(database);
+    const rollBack = await backUp(database);
     await start(database);
-    await putBack();
+    await rollBack();
     expect((await start(database)).isRolledBack).toBe(true);
   });
 
-  it('raises no alarm after a crash between the two counts, and still notices what was put back', async () => {
+  it('tolerates a crash between the two counter writes, and still detects a rollback', async () => {
     const database = await databases.open();
     await start(database);
-    const putBack = await backUp(database);
+    const rollBack = await backUp(database);
     await start(database);
     const before = await readFile(startsFile());
     await start(database);
@@ -91,15 +91,15 @@ describeOnBothEngines('StartCount', (databases) => {
     expect((await start(database)).isRolledBack).toBe(false);
     await start(database);
     await writeFile(startsFile(), before);
-    await putBack();
+    await rollBack();
     expect((await start(database)).isRolledBack).toBe(true);
   });
 
-  it('notices it while the node runs, and goes on when another process releases it', async () => {
+  it('detects a rollback at run time, and resumes when another process releases it', async () => {
     const database = await databases.open();
-    const putBack = await backUp(database);
+    const rollBack = await backUp(database);
     const count = await start(database);
-    await putBack();
+    await rollBack();
     await count.raise();
     expect(count.isRolledBack).toBe(true);
     const other = await start(database);
@@ -108,7 +108,7 @@ describeOnBothEngines('StartCount', (databases) => {
     expect(count.isRolledBack).toBe(false);
   });
 
-  it('counts each folder of one database by itself', async () => {
+  it('keeps a separate start count for each folder of one database', async () => {
     const database = await databases.open();
     for (let times = 0; times < 3; times++) await start(database);
     const first = await readFile(startsFile());
@@ -118,7 +118,7 @@ describeOnBothEngines('StartCount', (databases) => {
     expect((await start(database)).isRolledBack).toBe(false);
   });
 
-  it('throws CONFIG_INVALID when the file is damaged', async () => {
+  it('throws CONFIG_INVALID when starts.json is damaged', async () => {
     const database = await databases.open();
     for (const text of ['', '{', '{"folder":"x","count":1}', `{"folder":"${'a'.repeat(22)}","count":0}`]) {
       await writeFile(startsFile(), text);
@@ -127,8 +127,8 @@ describeOnBothEngines('StartCount', (databases) => {
   });
 });
 
-describe('when the file of a SQLite database is put back to yesterday’s copy', () => {
-  it('is noticed at the next start, even where the copy was made during the last run', async () => {
+describe('when a SQLite database file is replaced with an older copy', () => {
+  it('detects the rollback at the next start, even for a copy made during the last run', async () => {
     await initNode({ folder, file });
     const run = async (whileRunning: () => Promise<void> = async () => undefined): Promise<boolean> => {
       const node = await startNode(await loadConfig({ folder }), { log });
@@ -145,7 +145,7 @@ describe('when the file of a SQLite database is put back to yesterday’s copy',
       live.close();
     };
     expect(await run(backUp)).toBe(false);
-    // As the runbook says; and this process still has the old file open.
+    // Replace the files as the runbook says, while this process still has the old one open.
     for (const each of ['', '-wal', '-shm']) await rm(`${path}${each}`, { force: true });
     await copyFile(`${path}.yesterday`, path);
     expect([await run(), await run()]).toEqual([true, true]);

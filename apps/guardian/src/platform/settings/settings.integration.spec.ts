@@ -3,7 +3,7 @@ import { describeOnBothEngines } from '../../testing/databases.js';
 import { SettingsRepository } from './settings.repository.js';
 
 describeOnBothEngines('SettingsRepository', (databases) => {
-  it('keeps one value of each name', async () => {
+  it('stores one value per key', async () => {
     const database = await databases.open();
     const settings = new SettingsRepository(database);
     expect(await settings.find('mail')).toBeNull();
@@ -16,7 +16,7 @@ describeOnBothEngines('SettingsRepository', (databases) => {
     expect([await settings.find('mail'), await settings.find('mail-cursor')]).toEqual(['c', null]);
   });
 
-  it('removes a value only if it is the one named', async () => {
+  it('removes a value only if it matches the expected one', async () => {
     const database = await databases.open();
     const settings = new SettingsRepository(database);
     const removed = await database.write(async (tx) => {

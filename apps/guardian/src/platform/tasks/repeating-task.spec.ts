@@ -28,7 +28,7 @@ afterEach(() => {
 });
 
 describe('when a task is poked', () => {
-  it('runs once for many pokes, as soon as the most urgent asks', async () => {
+  it('runs once for many pokes, at the earliest requested time', async () => {
     const task = taskOf(null);
     task.poke(400);
     task.poke(900);
@@ -37,7 +37,7 @@ describe('when a task is poked', () => {
     expect(runs).toEqual([100]);
   });
 
-  it('runs again by itself when it has a rhythm', async () => {
+  it('repeats at its interval until it is stopped', async () => {
     const task = taskOf(1000);
     task.poke();
     await after(2500);
@@ -47,7 +47,7 @@ describe('when a task is poked', () => {
     expect(runs).toHaveLength(3);
   });
 
-  it('never runs twice at once, and once more when poked meanwhile', async () => {
+  it('never overlaps itself, and runs once more if poked during a run', async () => {
     let running = 0;
     let most = 0;
     const task = new RepeatingTask({
@@ -72,7 +72,7 @@ describe('when a task is poked', () => {
 });
 
 describe('when a task fails', () => {
-  it('tries again ever more seldom, at least once a minute', async () => {
+  it('retries with exponential backoff, capped at one minute', async () => {
     fails = true;
     taskOf(null).poke();
     await after(10 * 60_000);
@@ -82,7 +82,7 @@ describe('when a task fails', () => {
     expect(failures.slice(0, 3)).toEqual([1, 2, 3]);
   });
 
-  it('tries again after the pause that it was given', async () => {
+  it('retries after retryMs if that is set', async () => {
     const task = new RepeatingTask({
       work: async () => {
         runs.push(Date.now());
@@ -98,7 +98,7 @@ describe('when a task fails', () => {
     await task.stop();
   });
 
-  it('does not hammer when poked, but hurries when what was wrong is over', async () => {
+  it('delays a poke by a second, but runs at once on retryNow()', async () => {
     fails = true;
     const task = taskOf(null);
     task.poke();

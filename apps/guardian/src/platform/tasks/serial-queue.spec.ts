@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { SerialQueue } from './serial-queue.js';
 
-describe('when work is taken in turns', () => {
-  it('begins each when the one before has ended, also by a failure', async () => {
+describe('when tasks are queued serially', () => {
+  it('starts each task after the previous one has succeeded or failed', async () => {
     const turns = new SerialQueue();
     const steps: string[] = [];
     const work = (name: string) => async (): Promise<string> => {

@@ -30,13 +30,13 @@ describe('web apps', () => {
   const get = (listener: 'public' | 'admin', path: string, headers: Record<string, string> = {}) =>
     node.call(listener, 'GET', path, { headers });
 
-  it('are served by the listener that they are for', async () => {
+  it('are each served by their own listener', async () => {
     expect((await get('public', '/only.txt')).body).toBe('portal');
     expect((await get('admin', '/only.txt')).body).toBe('admin');
     expect((await node.call('console', 'GET', '/only.txt')).status).toBe(404);
   });
 
-  it('have a page that is never kept, with a nonce of its own', async () => {
+  it('serve the page uncached, with a fresh CSP nonce', async () => {
     const pages = await Promise.all(['/', '/index.html'].map((path) => get('public', path)));
     const nonces = pages.map(({ headers, body }) => {
       expect(headers['cache-control']).toBe('no-store');
@@ -50,7 +50,7 @@ describe('web apps', () => {
     expect(policy).not.toContain('unsafe-inline');
   });
 
-  it('have files that are kept for ever where their name changes with them, workers excepted', async () => {
+  it('serve hashed assets as immutable, except for workers', async () => {
     const script = await get('admin', '/assets/main-AbCdEf12.js', { 'accept-encoding': 'gzip' });
     expect(script.headers).toMatchObject({
       'cache-control': 'public, max-age=31536000, immutable',
@@ -67,14 +67,14 @@ describe('web apps', () => {
     expect([again.status, again.body]).toEqual([304, '']);
   });
 
-  it('give nothing beside themselves away', async () => {
+  it('serve no file outside their folder', async () => {
     for (const path of ['/../secret.txt', '/%2e%2e/secret.txt', '/..%2fsecret.txt', '/assets', '/nothing.js']) {
       expect(await get('public', path)).toMatchObject({ status: 404, body: { code: 'NOT_FOUND' } });
     }
     expect((await node.call('public', 'POST', '/', { body: {} })).status).toBe(404);
   });
 
-  it('are described by hash and digest, as built', async () => {
+  it('are described by a file list and a digest that changes with the build', async () => {
     const { body } = await get('public', '/v1/portal');
     expect(body.files).toHaveLength(4);
     expect(body.digest).toBe(portalDigest(body.files));
@@ -82,7 +82,7 @@ describe('web apps', () => {
     expect((await get('public', '/v1/portal')).body.digest).not.toBe(body.digest);
   });
 
-  it('are missed with a code where they were not built, and the node runs all the same', async () => {
+  it('return error codes if they were not built, while the node keeps running', async () => {
     const bare = await startTestNode({ portalApp: join(folder, 'none'), adminApp: join(folder, 'none') });
     try {
       expect((await bare.call('public', 'GET', '/')).body.code).toBe('NOT_FOUND');
@@ -94,7 +94,7 @@ describe('web apps', () => {
     }
   });
 
-  it('answer RATE_LIMITED to a flood', async () => {
+  it('throw RATE_LIMITED under a flood', async () => {
     const slow = await startTestNode({
       portalApp: join(folder, 'portal'),
       file: { rateLimits: { page: { perMinute: 1, burst: 2 } }, loopbackRateFactor: 1 },
