@@ -31,14 +31,14 @@ describe('routes', () => {
     return [route.method, route.path, status, body.code];
   };
 
-  it('are exactly those of the table', () => {
+  it('match the route table exactly', () => {
     const found = routes.map(
       ({ method, path, rule }) => `${method} ${path} | ${rule!.listener} | ${describeCaller(rule!)}`,
     );
     expect(found).toEqual([...ROUTES]);
   });
 
-  it('are all named in the admin api, as far as they are for operators', () => {
+  it('under /admin/v1 match ADMIN_ROUTES exactly', () => {
     const named = Object.values(ADMIN_ROUTES).map(({ method, path }) => `${method} ${path}`);
     const served = routes.map(({ method, path }) => `${method} ${path}`).filter((each) => each.includes('/admin/v1/'));
     expect(named.sort()).toEqual(served.sort());
@@ -48,7 +48,7 @@ describe('routes', () => {
     ['no login', () => undefined],
     ['a login that does not exist', () => 'A'.repeat(43)],
     ['an expired login', () => expired],
-  ])('of operators are closed to %s', async (_, token) => {
+  ])('for operators throw UNAUTHENTICATED for %s', async (_, token) => {
     const guarded = routes.filter(({ rule }) => rule!.listener === 'admin' && rule!.role !== 'anyone');
     expect(guarded.length).toBeGreaterThan(5);
     for (const route of guarded) {
@@ -56,7 +56,7 @@ describe('routes', () => {
     }
   });
 
-  it('are not there on a listener that they do not belong to', async () => {
+  it('return NOT_FOUND on the wrong listener', async () => {
     expect(routes.length).toBeGreaterThan(5);
     for (const route of routes) {
       const { listener } = route.rule!;
