@@ -9,15 +9,15 @@ import { DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
-/** Guesses that a path has (docs/reference/limits.md). */
+/** The guess limit of a path (docs/reference/limits.md). */
 const GUESSES = 10;
 const APPROVERS = [1, 2, 3] as const;
 const SWITCHED_OFF = [4, 5] as const;
 
-/** Makes three nodes in the scratch folder, any two of which can help, and founds their federation. */
+/** Creates three nodes in the scratch folder and founds a 2-of-3 federation. */
 export async function foundThree(story: Story, scratch: Scratch, delaySeconds: number): Promise<DevFederation> {
   const sizes = { guardians: 3, recoverThreshold: 2, approvalThreshold: 2 };
-  return story.time('three nodes made, started and federated', async () => {
+  return story.time('start three nodes and run the founding ceremony', async () => {
     const federation = await DevFederation.make({ ...sizes, delaySeconds, folder: join(scratch.folder, 'nodes') });
     scratch.atEnd(() => federation.killNow());
     await federation.start();
@@ -26,47 +26,47 @@ export async function foundThree(story: Story, scratch: Scratch, delaySeconds: n
   });
 }
 
-/** Has the first guardian invite one person. */
+/** Creates a single-use invite on the first guardian. */
 export function inviteFrom(federation: DevFederation): Promise<{ readonly code: string }> {
   const request = { method: 'POST', path: '/admin/v1/invites', body: { uses: 1 }, answer: createdInvite } as const;
   return federation.first.console.send(request);
 }
 
-/** @returns how many guardians gave a receipt */
+/** Joins the federation and enrols the seed. Returns the number of receipts. */
 export async function protectSeed(story: Story, anna: DemoPerson, invite: string): Promise<number> {
-  await story.time('Anna joins', () => mustDo('join', invite, '--state', anna.phone));
+  await story.time('join the federation', () => mustDo('join', invite, '--state', anna.phone));
   const files = ['--identity-file', anna.identityFile, '--memorable-file', anna.memorableFile];
   const secret = ['--secret-file', anna.seedFile, '--label', 'wallet seed', '--kind', 'bip39'];
-  const { receipts } = await story.time('Anna enrols (two Argon2id in it)', () =>
+  const { receipts } = await story.time('enrol (two Argon2id hashes)', () =>
     mustDo('enrol', ...files, ...secret, '--state', anna.phone),
   );
   return Number(receipts);
 }
 
 /**
- * Anna enrols her wallet seed, and loses the phone.
+ * Anna enrols her wallet seed and loses her phone. Two nodes are then stopped.
  *
  * @param federation - all its nodes are up
  * @returns the invite, which has been used up
  */
 export async function enrolOnPhone(story: Story, federation: DevFederation, anna: DemoPerson): Promise<string> {
-  story.chapter('Anna enrols the seed of her wallet');
+  story.chapter('Anna enrols her wallet seed');
   const { code: invite } = await inviteFrom(federation);
   story.tell(
-    `${federation.first.plan.name} gives her an invite, one long word: ${invite.slice(0, 24)}…`,
-    `Her seed, made just now: “${anna.seed}”`,
-    `Something only she remembers: “${anna.memorable}”`,
+    `${federation.first.plan.name} gives her an invite code: ${invite.slice(0, 24)}…`,
+    `Her newly generated seed: “${anna.seed}”`,
+    `Her memorable information (a passphrase): “${anna.memorable}”`,
   );
   const receipts = await protectSeed(story, anna, invite);
   story.tell(
-    'Her phone encrypts the seed, splits the key, and leaves one shard with each guardian.',
-    `${String(receipts)} of 5 guardians gave a signed receipt. None of them can read anything.`,
+    'Her phone encrypts the seed, splits the key, and sends one share to each guardian.',
+    `${String(receipts)} of 5 guardians returned a signed receipt. None of them can read the seed.`,
   );
-  story.chapter('The phone falls into the sea, and two guardians are away');
+  story.chapter('Anna loses her phone, and two guardians go offline');
   await anna.losePhone();
   await Promise.all(SWITCHED_OFF.map((index) => federation.at(index).stop()));
   const away = SWITCHED_OFF.map((index) => federation.at(index).plan.name).join(' and ');
-  story.tell('Her folder and the seed file are deleted.', `The nodes of ${away} are switched off.`);
+  story.tell('The phone’s state and the seed file are deleted.', `The nodes of ${away} are stopped.`);
   return invite;
 }
 
@@ -74,8 +74,8 @@ export async function enrolOnPhone(story: Story, federation: DevFederation, anna
  * Anna recovers on a new device.
  *
  * @param federation - two of its nodes are down
- * @param invite - used up, which does not matter
- * @throws Error when anything is not as promised
+ * @param invite - already used, but still valid for finding the federation
+ * @throws Error when a check fails
  */
 export async function claimAndRecover(
   story: Story,
@@ -85,17 +85,17 @@ export async function claimAndRecover(
 ): Promise<void> {
   story.chapter('On a new laptop, Anna opens a claim');
   const state = ['--state', anna.laptop];
-  const opened = await story.time('claim opened (one Argon2id)', () =>
+  const opened = await story.time('open the claim (one Argon2id hash)', () =>
     mustDo('claim', 'open', invite, '--identity-file', anna.identityFile, '--contact', 'call Anna', ...state),
   );
   const words = (opened.words as string[]).join(' ');
   story.tell(
-    'All she needs is who she is. The laptop shows six words that belong to this claim and no other:',
+    'She enters her name and date of birth. The laptop shows six verification words that identify this claim:',
     `“${words}”`,
   );
 
-  story.chapter('Three guardians meet her');
-  await story.time('three guardians approve', async () => {
+  story.chapter('Three guardians verify her identity');
+  await story.time('approve on three guardians', async () => {
     for (const index of APPROVERS) await approve(story, federation, anna, index, words);
   });
   await recover(story, federation, anna, String(opened.claimId));
@@ -111,11 +111,11 @@ async function approve(
   const { plan } = federation.at(index);
   const dir = ['--dir', plan.folder];
   const { case: shown } = (await mustDo('case', 'show', words, ...dir)) as { case: { words: string[] } };
-  if (shown.words.join(' ') !== words) throw new Error(`${plan.name} sees other words`);
+  if (shown.words.join(' ') !== words) throw new Error(`${plan.name} shows different verification words`);
   const met = ['--method', 'in-person', '--document', 'passport', '--identity-file', anna.identityFile];
   await mustDo('case', 'approve', words, ...met, ...dir);
   story.tell(
-    `${plan.name} hears the six words, reads the same on the screen, types the names from her passport, approves.`,
+    `${plan.name} compares the verification words, enters the details from her passport, and approves the claim.`,
   );
 }
 
@@ -124,63 +124,65 @@ async function recover(story: Story, federation: DevFederation, anna: DemoPerson
   const guess = (file: string): Promise<CommandResult> =>
     wardkeep(['claim', 'recover', '--memorable-file', file, '--out', anna.recoveredFile, ...state]);
 
-  story.chapter('A delay, in which the owner of a phone that was not lost could veto');
+  story.chapter('The recovery delay gives the owner time to veto a false claim');
   const early = await guess(anna.memorableFile);
   if (early.code !== EXIT.notApproved) throw new Error(`recovery before the delay ended with ${say(early)}`);
   story.tell(
-    `A day in real life, ${String(federation.delaySeconds)} seconds here. Before it is over: “not approved yet”.`,
+    `The delay is one day by default and ${String(federation.delaySeconds)} seconds here. An attempt before it ends is refused.`,
   );
-  await story.time('the delay', () => untilDelayIsOver(state));
+  await story.time('wait for the recovery delay', () => untilDelayIsOver(state));
 
-  story.chapter('Anna misremembers');
-  const wrong = await story.time('a wrong guess (one Argon2id)', () => guess(anna.wrongFile));
+  story.chapter('Anna enters the wrong passphrase');
+  const wrong = await story.time('make a wrong guess (one Argon2id hash)', () => guess(anna.wrongFile));
   if (wrong.code !== EXIT.wrongMemorable || wrong.json.guessesLeft !== GUESSES - 1) {
     throw new Error(`a wrong guess was not counted: ${say(wrong)}`);
   }
   await expectSpent(federation, claimId, 1);
   story.tell(
-    `Three guardians had to take part in the guess, and counted it: ${String(GUESSES - 1)} guesses are left.`,
-    'Nobody can try without them, so even a short phrase is safe.',
+    `Each guess needs three guardians, and each of them counts it: ${String(GUESSES - 1)} guesses are left.`,
+    'Offline guessing is not possible, so the guess limit protects even a short passphrase.',
   );
 
-  story.chapter('Anna remembers');
-  const right = await story.time('the seed rebuilt (one Argon2id)', () => guess(anna.memorableFile));
+  story.chapter('Anna enters the correct passphrase');
+  const right = await story.time('recover the seed (one Argon2id hash)', () => guess(anna.memorableFile));
   if (right.code !== EXIT.done) throw new Error(`recovery failed: ${say(right)}`);
   const recovered = await readFile(anna.recoveredFile);
-  if (!recovered.equals(Buffer.from(anna.seed))) throw new Error('the recovered bytes are not the seed');
+  if (!recovered.equals(Buffer.from(anna.seed))) throw new Error('the recovered seed differs from the original');
   story.tell(
     `“${recovered.toString('utf8')}”`,
-    'The same, byte for byte, with two of the five guardians switched off.',
+    'The recovered seed matches the original, with two of the five guardians offline.',
   );
 }
 
 /**
- * The two come back, and everything that the lost phone knew becomes worthless.
+ * Restarts the two stopped nodes and rotates the backup's keys, which invalidates those on the lost phone.
  *
  * @param federation - two of its nodes are down
  * @param anna - the owner, on her laptop
- * @throws Error when not all guardians hold their part in the end
+ * @throws Error unless every guardian holds its new share
  */
 export async function makeWhole(story: Story, federation: DevFederation, anna: DemoPerson): Promise<void> {
-  story.chapter('The two guardians come back');
+  story.chapter('The two offline guardians return');
   const away = SWITCHED_OFF.map((index) => federation.at(index));
-  await story.time('two nodes started again', async () => {
+  await story.time('restart two nodes', async () => {
     await Promise.all(away.map((node) => node.start()));
     await federation.untilActing(away);
   });
   const state = ['--state', anna.laptop];
-  const rotated = await story.time('new keys for all five guardians', () => mustDo('rotate', '--resume', ...state));
+  const rotated = await story.time('rotate the keys on all five guardians', () =>
+    mustDo('rotate', '--resume', ...state),
+  );
   const { backups } = (await mustDo('check-up', ...state)) as { backups: { healthy: number }[] };
   const healthy = backups[0]?.healthy;
-  if (healthy !== federation.nodes.length) throw new Error(`only ${String(healthy)} guardians hold their part`);
+  if (healthy !== federation.nodes.length) throw new Error(`only ${String(healthy)} guardians hold their share`);
   story.tell(
-    `They hear from the others what happened. The laptop is the owner now, and enrols version ${String(rotated.backupVersion)}:`,
-    'new keys, new shards. What the lost phone and one laptop have seen opens nothing any more.',
-    `${String(healthy)} of 5 guardians prove that they hold their new part.`,
+    `They catch up with their peers. The laptop now holds the owner key, and enrols version ${String(rotated.backupVersion)}`,
+    'with new keys and shares. The lost phone’s keys and the shares released for this recovery do not open it.',
+    `${String(healthy)} of 5 guardians prove that they hold their new share.`,
   );
 }
 
-/** Each of the three has the guess in its own count. */
+/** Checks that each approving guardian has counted the guesses. */
 async function expectSpent(federation: DevFederation, claimId: string, spent: number): Promise<void> {
   for (const index of APPROVERS) {
     const { console, plan } = federation.at(index);

@@ -3,18 +3,18 @@ import { mustDo } from '../e2e/wardkeep.js';
 import type { DemoFamily, Relative } from './demo-family.js';
 import { until, type DevFederation } from './dev-federation.js';
 
-/** As many as must agree. */
+/** A quorum of the three guardians. */
 const DECIDING = [1, 2] as const;
 
-/** A claim on what Anna has left. */
+/** An inheritance claim on Anna's backups. */
 interface DemoClaim {
   readonly claimId: string;
-  /** As they are read aloud. */
+  /** The verification words, separated by spaces. */
   readonly words: string;
   readonly otherName: Relative | null;
 }
 
-/** Opens a claim for one of the heirs, or for somebody who says so. */
+/** Opens an inheritance claim as an heir, or as an impostor on the thief's device. */
 export async function claimAsHeir(
   invite: string,
   family: DemoFamily,
@@ -29,19 +29,19 @@ export async function claimAsHeir(
   return { claimId: String(claimId), words: (words as string[]).join(' '), otherName };
 }
 
-/** What guardians decide on a claim. */
+/** The inputs for approving and matching a claim. */
 interface Decision {
   readonly heir: Relative;
   readonly backup: string;
   readonly seen: readonly string[];
-  /** How many heirs must have come, and documents arrived, before anybody decides; the claimant alone when left out. */
+  /** The number of heirs to wait for before deciding (default 1). `documents` does the same for evidence (default 0). */
   readonly people?: number;
   readonly documents?: number;
-  /** Who is whom, where names do not say it. */
+  /** Values of `--person`, for heirs who cannot be matched to an executor by name. */
   readonly persons?: readonly string[];
 }
 
-/** Two guardians meet whoever claims, approve, and say which backup was Anna's. */
+/** Two guardians approve the claim and match it to Anna's backup. */
 export async function decideOn(
   federation: DevFederation,
   family: DemoFamily,
@@ -52,7 +52,7 @@ export async function decideOn(
   const dead = [family.papers('anna'), ...(otherName === null ? [] : [family.papers(otherName)])];
   await atBoth(async (index) => {
     const { console, plan } = federation.at(index);
-    await until(`${plan.name} to hear of all heirs and documents`, async () => {
+    await until(`${plan.name} to receive all joins and documents`, async () => {
       const { heirs, evidence } = await console.send(shown);
       return (
         (1 + (heirs?.joins.length ?? 0) >= people && evidence.filter(({ isHere }) => isHere).length >= documents) ||

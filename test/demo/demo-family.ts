@@ -2,10 +2,10 @@ import { systemRng, wordsFromEntropy } from '@wardkeep/crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** As in their papers. */
+/** Identities as they appear in passports. */
 const PEOPLE = {
   anna: { surname: 'Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1944-08-12' },
-  /** As she was named before she married. */
+  /** Anna's birth name. */
   born: { surname: 'Lindqvist', givenNames: 'Anna Maria', dateOfBirth: '1944-08-12' },
   lars: { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '1946-02-03' },
   maja: { surname: 'Lindqvist', givenNames: 'Maja', dateOfBirth: '1941-11-30' },
@@ -14,7 +14,7 @@ const PEOPLE = {
 } as const;
 export type Relative = keyof typeof PEOPLE;
 
-/** What Anna asks of heirs: her will is for the notary, her wallet for her husband and her sister, who must come together. */
+/** Inheritance policies: the will goes to the notary, and the wallet to Anna's husband and sister, who must claim jointly. */
 const POLICIES = {
   will: {
     heirs: { unlock: 'quorum', executors: [{ ...PEOPLE.nils, contact: 'Berg & Co, notaries' }] },
@@ -28,24 +28,24 @@ const POLICIES = {
 } as const;
 type Legacy = keyof typeof POLICIES;
 
-/** A family, what one of them leaves, and the files and devices of all. */
+/** The secrets, input files and device state of the inheritance demo. */
 export interface DemoFamily {
   readonly will: string;
   readonly seed: string;
   readonly phrase: string;
-  /** File with what is left. */
+  /** Path of the secret's file. */
   secret(of: Legacy): string;
-  /** File with what Anna asks of heirs. */
+  /** Path of the policy file. */
   policy(of: Legacy): string;
-  /** File with a person's identity. */
+  /** Path of a person's identity file. */
   papers(of: Relative): string;
-  /** What a person's device remembers. */
+  /** Path of a device's state folder. */
   device(of: Relative | 'thief'): string;
-  /** Any other file or folder. */
+  /** Path of any other file or folder. */
   at(name: string): string;
 }
 
-/** Makes the family, with a fresh wallet. */
+/** Writes the family's input files, with a newly generated seed. */
 export async function makeFamily(folder: string): Promise<DemoFamily> {
   const at = (name: string): string => join(folder, name);
   const will = 'My house is for Lars, my boat for Maja. Anna';

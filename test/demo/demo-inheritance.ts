@@ -12,16 +12,16 @@ import type { DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
-/** What Anna has left, by id. */
+/** The invite, and the ids of Anna's two backups. */
 interface Left {
   readonly invite: string;
   readonly will: string;
   readonly wallet: string;
 }
 
-/** How heirs get what Anna has left, and a liar does not. */
+/** Inheritance: a false claim is vetoed, and the real heirs receive the secrets. */
 export async function tellInheritance(story: Story, scratch: Scratch): Promise<void> {
-  story.chapter('Three people who know Anna each run a guardian; any two of them can help her heirs');
+  story.chapter('Three people whom Anna knows each run a guardian node; any two can release her backups');
   const federation = await foundThree(story, scratch, 3);
   const family = await makeFamily(join(scratch.folder, 'family'));
   const left = await leave(story, federation, family);
@@ -32,7 +32,7 @@ export async function tellInheritance(story: Story, scratch: Scratch): Promise<v
 }
 
 async function leave(story: Story, federation: DevFederation, family: DemoFamily): Promise<Left> {
-  story.chapter('Anna leaves a will for her notary, and her wallet for her husband and her sister');
+  story.chapter('Anna leaves a will to her notary, and her wallet to her husband and her sister');
   const { code: invite } = await inviteFrom(federation);
   const anna = ['--state', family.device('anna')];
   await mustDo('join', invite, ...anna);
@@ -42,45 +42,47 @@ async function leave(story: Story, federation: DevFederation, family: DemoFamily
     return String(backupId);
   };
   const words = ['--memorable-file', family.at('memorable'), '--phrase-file', family.at('phrase')];
-  const left = await story.time('two backups enrolled', async () => ({
+  const left = await story.time('enrol two backups', async () => ({
     will: await enrol('will', '--path', 'inheritance'),
     wallet: await enrol('wallet', '--path', 'both', ...words),
   }));
   story.tell(
-    'The will opens for Nils Berg, the notary, and never while she lives.',
-    'The wallet she can recover herself. After her death it opens for Lars and Maja together, who know a phrase:',
+    'The will has only an inheritance path. Its executor is Nils Berg, the notary.',
+    'The wallet also has a recovery path for Anna. To inherit it, Lars and Maja must claim jointly and enter a secret phrase:',
     `“${family.phrase}”`,
   );
   return { invite, ...left };
 }
 
 async function stopLiar(story: Story, federation: DevFederation, family: DemoFamily, left: Left): Promise<void> {
-  story.chapter('Somebody with forged papers says that he is the notary, and that Anna is dead');
+  story.chapter('An impostor with forged documents poses as the notary and reports Anna’s death');
   const { will, invite } = left;
   const thief = ['--state', family.device('thief')];
-  const words = await story.time('a false claim, believed by two guardians', async () => {
+  const words = await story.time('open and approve a false claim', async () => {
     const claim = await claimAsHeir(invite, family, { heir: 'nils', device: 'thief' });
     await decideOn(federation, family, claim, { heir: 'nils', backup: will, seen: ['death', 'identity'] });
     return claim.words;
   });
-  story.tell('Two guardians fall for it. But heirs wait for weeks (seconds here), and Anna looks at her backups.');
+  story.tell(
+    'Two guardians approve the claim. During the waiting period (weeks, but seconds here), Anna runs a check-up.',
+  );
   const anna = ['--state', family.device('anna')];
   const { claims } = await mustDo('check-up', ...anna);
   const isSeen = (claims as { words: string[]; kind: string }[]).some(
     (each) => each.words.join(' ') === words && each.kind === 'inheritance',
   );
   if (!isSeen) throw new Error('the check-up does not show the false claim');
-  await story.time('the veto', () => mustDo('veto', words, '--backup', will, ...anna));
+  await story.time('veto the claim', () => mustDo('veto', words, '--backup', will, ...anna));
   const taken = await wardkeep(['claim', 'recover', '--backup', will, '--out', family.at('stolen'), ...thief]);
   if (taken.code !== EXIT.refused && taken.code !== EXIT.notApproved)
     throw new Error(`a vetoed claim ended with ${String(taken.code)} ${JSON.stringify(taken.json)}`);
-  story.tell('Her check-up shows a claim of heirs. She says no, and it gets nothing, whoever has approved it.');
+  story.tell('The check-up shows the inheritance claim. Anna vetoes it, so nothing is released despite the approvals.');
 }
 
 async function inherit(story: Story, federation: DevFederation, family: DemoFamily, left: Left): Promise<void> {
   const { invite, will, wallet } = left;
-  story.chapter('Years later Anna dies. Her sister Maja has died before her');
-  const [forWallet, forWill] = await story.time('two claims, a stand-in, and documents', async () => {
+  story.chapter('Years later Anna dies. Her sister Maja has already died');
+  const [forWallet, forWill] = await story.time('open two claims, add a stand-in and upload evidence', async () => {
     const [lars, nils] = await Promise.all([
       claimAsHeir(invite, family, { heir: 'lars', otherName: 'born' }),
       claimAsHeir(invite, family, { heir: 'nils' }),
@@ -94,11 +96,11 @@ async function inherit(story: Story, federation: DevFederation, family: DemoFami
     return [lars, nils] as const;
   });
   story.tell(
-    'Lars claims the wallet, with her name from before they married too; Nils Berg claims the will.',
-    'A court has appointed Nora Sandberg in Maja’s place: she joins from her own phone, with six words of her own.',
-    'Death certificate and probate go to every guardian, encrypted, once one of them has talked to Lars.',
+    'Lars claims the wallet and also gives Anna’s birth name. Nils Berg claims the will.',
+    'A court has appointed Nora Sandberg as Maja’s stand-in. She joins from her own phone, with her own verification words.',
+    'After one guardian admits the claim, Lars uploads the encrypted death certificate and probate document to all guardians.',
   );
-  await story.time('two guardians meet them all', async () => {
+  await story.time('approve and match on two guardians', async () => {
     const seen = ['death=1', 'appointment=2', 'identity'];
     const standIn = { people: 2, documents: 2, persons: ['b=stand-in'] };
     await Promise.all([
@@ -107,22 +109,24 @@ async function inherit(story: Story, federation: DevFederation, family: DemoFami
     ]);
   });
   story.tell(
-    'Each guardian types the names off the papers, says how it made sure of the death, and ticks which backup was hers.',
-    'Only then does it read what Anna wrote: “Call my husband before you believe anybody.”',
+    'Each of two guardians enters the names from the documents, records how the death was verified, and selects Anna’s backup.',
+    'A guardian sees Anna’s instruction only after approving: “Call my husband before you believe anybody.”',
   );
 
-  story.chapter('They wait: twice as long, since no notice has reached Anna, and since somebody stands in');
-  await story.time('the waiting time', async () => {
+  story.chapter(
+    'The heirs wait. The waiting period doubles when no notice has reached the owner or a stand-in takes part',
+  );
+  await story.time('wait for the waiting period', async () => {
     for (const heir of ['lars', 'nils'] as const)
       await mustDo('claim', 'status', '--wait', '--state', family.device(heir));
   });
-  await story.time('will and wallet rebuilt', async () => {
+  await story.time('recover the will and the wallet', async () => {
     await Promise.all([
       take(family, 'nils', 'will', family.will),
       take(family, 'lars', 'wallet', family.seed, '--memorable-file', family.at('phrase')),
     ]);
   });
-  story.tell(`“${family.will}”`, `“${family.seed}”`, 'Both the same, byte for byte.');
+  story.tell(`“${family.will}”`, `“${family.seed}”`, 'Both recovered secrets match the originals.');
 }
 
 async function take(
@@ -134,22 +138,23 @@ async function take(
 ): Promise<void> {
   const out = join(family.device(heir), what);
   await mustDo('claim', 'recover', '--out', out, ...more, '--state', family.device(heir));
-  if ((await readFile(out, 'utf8')) !== expected) throw new Error(`the recovered ${what} is another one`);
+  if ((await readFile(out, 'utf8')) !== expected) throw new Error(`the recovered ${what} differs from the original`);
 }
 
-/** Heirs get secrets, and no rights: what they hold must not let them act as Anna. */
+/** Checks that no heir's device holds Anna's owner key, which would let it act as her. */
 async function huntOwnerKey(story: Story, family: DemoFamily): Promise<void> {
-  story.chapter('Have the heirs become Anna?');
+  story.chapter('The heirs do not receive Anna’s owner key');
   const store = await fileStore(family.device('anna'));
   const { owners } = await readState({ store });
   await store.release();
   const keys = owners.map(({ seed }) => ({ name: 'owner key', value: seed.reveal() }));
   const findIn = async (who: 'anna' | 'lars' | 'nils' | 'nora') => hunt(await readFolder(family.device(who)), keys);
-  if ((await findIn('anna')).length === 0) throw new Error('the search itself does not work');
+  if ((await findIn('anna')).length === 0)
+    throw new Error('the search did not find the owner key on Anna’s own device');
   for (const heir of ['lars', 'nils', 'nora'] as const) {
     if ((await findIn(heir)).length > 0) throw new Error(`the device of ${heir} holds an owner key`);
   }
   story.tell(
-    'Her owner key is found on her own phone, and nowhere in what the heirs hold: they have the secrets, not her rights.',
+    'A search finds the owner key on Anna’s phone and on none of the heirs’ devices, so they cannot act as the owner.',
   );
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 const SEED_ENTROPY = 16;
 
-/** Who the demo is about, and the files that she types from. */
+/** An owner in the demo, with her input files. */
 export interface DemoPerson {
   readonly seed: string;
   readonly memorable: string;
@@ -12,15 +12,15 @@ export interface DemoPerson {
   readonly identityFile: string;
   readonly memorableFile: string;
   readonly wrongFile: string;
-  /** What each device remembers. */
+  /** State folders of her two devices. */
   readonly phone: string;
   readonly laptop: string;
   readonly recoveredFile: string;
-  /** The phone falls into the sea. */
+  /** Deletes the phone's state and the seed file. */
   losePhone(): Promise<void>;
 }
 
-/** Makes a person with a fresh wallet. */
+/** Writes an owner's input files, with a newly generated seed. */
 export async function makePerson(folder: string, givenNames = 'Anna Maria'): Promise<DemoPerson> {
   const at = (name: string): string => join(folder, name);
   const seed = wordsFromEntropy(systemRng.bytes(SEED_ENTROPY)).join(' ');

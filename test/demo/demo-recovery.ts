@@ -6,27 +6,27 @@ import { DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
-/** How Anna loses her phone, and gets her wallet back. */
+/** Recovery: Anna loses her phone and recovers her wallet seed on a laptop. */
 export async function tellRecovery(story: Story, scratch: Scratch): Promise<void> {
   const plan = { guardians: 5, recoverThreshold: 3, approvalThreshold: 3, delaySeconds: 5 };
-  story.chapter('Five people who know Anna each run a guardian');
-  const federation = await story.time('five nodes made: folders, keys, databases', () =>
+  story.chapter('Five people whom Anna knows each run a guardian node');
+  const federation = await story.time('create five nodes (folders, keys, databases)', () =>
     DevFederation.make({ ...plan, folder: join(scratch.folder, 'nodes') }),
   );
   scratch.atEnd(() => federation.killNow());
   const begun = performance.now();
-  await story.time('five nodes started', () => federation.start());
-  // A busy machine needs longer for the attempt that comes too early.
+  await story.time('start five nodes', () => federation.start());
+  // On a slow machine the delay must be longer, or it would end before the attempt that is meant to be too early.
   const delaySeconds = Math.max(plan.delaySeconds, Math.ceil((performance.now() - begun) / 1000));
   story.tell(
-    `${federation.nodes.map((node) => node.plan.name).join(', ')}: five processes, five databases, five sets of keys.`,
-    'In real life they are five machines of five people or firms; here all are on this one.',
+    `${federation.nodes.map((node) => node.plan.name).join(', ')}: five processes, each with its own database and keys.`,
+    'In production, each node runs on a different person’s or firm’s machine. Here they all run on this one.',
   );
-  const words = await story.time('federation founded', () => federation.found(() => undefined, delaySeconds));
+  const words = await story.time('run the founding ceremony', () => federation.found(() => undefined, delaySeconds));
   story.tell(
-    'They exchange cards, one proposes the federation, and all read the same twelve words aloud before they sign:',
+    'They exchange public keys, one proposes the federation, and all compare its twelve-word fingerprint before signing:',
     `“${words.join(' ')}”`,
-    'Any three of the five can help Anna. Any two of them can do nothing.',
+    'Recovery needs any three of the five guardians. Two are not enough.',
   );
 
   const anna = await makePerson(join(scratch.folder, 'anna'));

@@ -13,11 +13,11 @@ import type { Story } from './story.js';
 const LIST = { method: 'GET', path: '/admin/v1/reshares', answer: resharesResponse } as const;
 const NEWCOMERS = ['Farah', 'Goran', 'Hana'] as const;
 
-/** How five guardians, one of them dead, become seven, while one person enrols and another recovers. */
+/** A reshare from five guardians, one of them lost, to seven, during an enrolment and a recovery. */
 export async function tellReshare(story: Story, scratch: Scratch): Promise<void> {
   const at = (name: string): string => join(scratch.folder, name);
-  story.chapter('Five guardians keep the seed of Anna’s wallet; any three can help');
-  const federation = await story.time('five nodes made, started and federated', async () => {
+  story.chapter('Five guardians store Anna’s wallet seed; recovery needs any three');
+  const federation = await story.time('start five nodes and run the founding ceremony', async () => {
     const sizes = { guardians: 5, recoverThreshold: 3, approvalThreshold: 3, delaySeconds: 2 };
     const made = await DevFederation.make({ ...sizes, folder: at('nodes') });
     scratch.atEnd(() => made.killNow());
@@ -33,9 +33,9 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
   );
   const share = String(made.file);
 
-  story.chapter('Elif dies, and Farah, Goran and Hana are to come');
+  story.chapter('Elif’s node is lost, and Farah, Goran and Hana will join');
   await federation.at(5).stop();
-  const newcomers = await story.time('three new nodes', () => startNewcomers(scratch, at('new')));
+  const newcomers = await story.time('start three new nodes', () => startNewcomers(scratch, at('new')));
   const cards = await Promise.all(
     newcomers.map(({ console }) => console.send({ method: 'GET', path: '/admin/v1/card', answer: cardResponse })),
   );
@@ -53,40 +53,40 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
     answer: reshareView,
   });
   story.tell(
-    'Ada proposes it, and all of them see the same: who goes, who comes, four of seven from now on, and twelve words:',
+    'Ada proposes a reshare. Every guardian sees who leaves, who joins, the new threshold (4 of 7) and the fingerprint:',
     `“${successor.fingerprint.join(' ')}”`,
   );
 
-  story.chapter('Meanwhile Anna recovers on a new laptop, and Ben enrols');
+  story.chapter('During the reshare, Anna starts a recovery on a new laptop and Ben enrols');
   const opened = await mustDo('claim', 'open', invite, '--identity-file', anna.identityFile, '--state', anna.laptop);
   const words = (opened.words as string[]).join(' ');
   for (const index of [1, 2]) await approve(federation.at(index), anna, words);
   const enrolling = enrolLate(federation, ben);
-  await story.time('agreed, dealt, decided, moved', async () => {
+  await story.time('agree on and complete the reshare', async () => {
     for (const index of [2, 3, 4]) await agree(federation.at(index), reshareId);
     for (const node of newcomers) await accept(node, reshareId);
     await Promise.all([...federation.nodes.slice(0, 4), ...newcomers].map((node) => untilDone(node)));
   });
   const receipts = await enrolling;
   story.tell(
-    'Nobody was asked for a seed or a word. The old parts are destroyed, and fit no new ones.',
-    `Ben’s backup is with ${String(receipts)} guardians.`,
+    'The reshare needed no action from any owner. The old shares are retired and cannot be combined with the new ones.',
+    `${String(receipts)} guardians store Ben’s backup.`,
   );
 
-  story.chapter('Anna’s claim goes on, with new guardians');
+  story.chapter('Anna’s claim continues with the new guardians');
   for (const node of newcomers) await approve(node, anna, words);
   await Promise.all([1, 2].map((index) => federation.at(index).stop()));
   await mustDo('claim', 'status', '--wait', '--state', anna.laptop);
   const files = ['--memorable-file', anna.memorableFile];
   const out = at('recovered');
-  await story.time('the seed rebuilt (one Argon2id)', () =>
+  await story.time('recover the seed (one Argon2id hash)', () =>
     mustDo('claim', 'recover', ...files, '--out', out, '--state', anna.laptop),
   );
   const seed = (await readFile(out, 'utf8')).trim();
-  if (seed !== anna.seed) throw new Error('another seed came back');
+  if (seed !== anna.seed) throw new Error('the recovered seed differs from the original');
   story.tell(
     `“${seed}”`,
-    'With Chen, Dara and the three new guardians: Ada and Bruno, who had approved, are switched off.',
+    'Anna recovered the seed from Chen, Dara and the three new guardians. Ada and Bruno, who approved earlier, are offline.',
   );
 
   story.chapter('The old share files must be destroyed');
@@ -94,8 +94,8 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
   const stale = await wardkeep(['guardian', 'restore', share, '--dir', folder, '--unencrypted']);
   if (stale.json.code !== 'SHARE_STALE') throw new Error(`an old share file ended with ${JSON.stringify(stale.json)}`);
   story.tell(
-    'Ada’s machine refuses its own file of yesterday: it fits none of the new parts.',
-    'Enough old files together still open Anna’s backup, so every guardian destroys theirs.',
+    'Ada’s node refuses to restore her old share file, because it belongs to the previous epoch.',
+    'Enough old share files together can still open Anna’s backup, so every guardian must destroy theirs.',
   );
   await Promise.all([...federation.nodes, ...newcomers].map((node) => node.stop()));
 }
@@ -114,7 +114,7 @@ async function startNewcomers(scratch: Scratch, folder: string): Promise<readonl
 
 async function approve({ plan }: DevNode, person: DemoPerson, words: string): Promise<void> {
   const met = ['--method', 'in-person', '--document', 'passport', '--identity-file', person.identityFile];
-  await until(`${plan.name} to know the claim`, async () => {
+  await until(`${plan.name} to receive the claim`, async () => {
     const { code } = await wardkeep(['case', 'show', words, '--dir', plan.folder]);
     return code === 0 || null;
   });
@@ -138,12 +138,12 @@ async function accept({ console, plan }: DevNode, reshareId: string): Promise<vo
 }
 
 const untilDone = ({ console, plan }: DevNode): Promise<ReshareView> =>
-  until(`${plan.name} to be done`, async () => {
+  until(`${plan.name} to finish the reshare`, async () => {
     const [reshare] = (await console.send(LIST)).reshares;
     return reshare?.stage === 'done' ? reshare : null;
   });
 
-/** Ben joins and enrols while the guardians go over: his phone waits for them. */
+/** Ben joins and enrols during the reshare. His client waits while enrolments are frozen. */
 async function enrolLate(federation: DevFederation, ben: DemoPerson): Promise<number> {
   const { code } = await inviteFrom(federation);
   await mustDo('join', code, '--state', ben.phone);

@@ -4,17 +4,17 @@ import type { DemoPerson } from './demo-person.js';
 import type { DevFederation } from './dev-federation.js';
 import type { Story } from './story.js';
 
-/** As many nodes as a thief may have without getting anything. */
+/** The largest number of stolen nodes that must reveal nothing: t − 1. */
 const HARMLESS = 2;
 
 /**
- * A thief with everything on two nodes and the memorable information must get nothing; with a third node the very same
- * attempt succeeds, which shows that it is a real one.
+ * Checks that a thief with two nodes' files and the memorable information cannot open the backup. As a control, the same
+ * attack must succeed with three nodes.
  *
  * @param federation - all its nodes may be down
  * @param anna - whose memorable information the thief knows
- * @param folder - for the loot
- * @throws Error when the promise does not hold
+ * @param folder - where the stolen copies go
+ * @throws Error when a check fails
  */
 export async function proveTheft(
   story: Story,
@@ -22,28 +22,29 @@ export async function proveTheft(
   anna: DemoPerson,
   folder: string,
 ): Promise<void> {
-  story.chapter('A thief copies the files of two guardians, root keys and all, and knows the memorable information');
+  story.chapter('A thief copies two guardians’ files, including their root keys, and knows the memorable information');
   const seed = Buffer.from(anna.seed);
-  await story.time('theft tried with every two nodes, then with three', async () => {
+  await story.time('attack with every pair of nodes, then with three', async () => {
     const stolen = await Promise.all(
       federation.nodes.map(({ plan }, at) => stealFiles(plan.folder, join(folder, `loot-${String(at + 1)}`))),
     );
     const codes = new Set<string>();
     for (const pair of pairsOf(stolen)) {
       const { nodes, secret, code } = await tryToOpen(pair, anna.memorable);
-      if (nodes !== HARMLESS) throw new Error(`the thief found ${String(nodes)} parts, not two`);
-      if (secret !== null || code === null) throw new Error('two nodes gave away the seed');
+      if (nodes !== HARMLESS) throw new Error(`the thief found shares on ${String(nodes)} nodes instead of two`);
+      if (secret !== null || code === null) throw new Error('two nodes were enough to recover the seed');
       codes.add(code);
     }
     story.tell(
-      'With the project’s own code: combine the two shares of every key, derive the keys, open the backup.',
-      `It fails for each of the ten pairs: ${[...codes].join(', ')}. Two shares fit every possible key equally well.`,
+      'The attack uses Wardkeep’s own code to combine the two shares of each key, derive the keys and decrypt the backup.',
+      `It fails for each of the ten pairs: ${[...codes].join(', ')}. Two shares reveal nothing about a key.`,
     );
     const opened = await tryToOpen(stolen.slice(0, HARMLESS + 1), anna.memorable);
-    if (opened.secret === null || !seed.equals(opened.secret)) throw new Error('the attempt itself does not work');
+    if (opened.secret === null || !seed.equals(opened.secret))
+      throw new Error('the control attack with three nodes failed');
     story.tell(
-      'With the files of a third guardian the same attempt opens it. So it was a real attempt, and three is the line:',
-      'whoever holds three of these five and the memorable information is Anna, as far as the keys can tell.',
+      'As a control, the same attack succeeds with a third guardian’s files. Three is the threshold:',
+      'anyone with the files of three of these five guardians and the memorable information can recover the seed.',
     );
   });
 }

@@ -8,10 +8,15 @@ import { Story } from './story.js';
 
 const USAGE = `usage: npm run demo [-- inheritance | restore | emergency | reshare]
 
-Tells, with real processes on this machine, how a wallet seed is enrolled with five guardians, lost, and rebuilt; or how heirs
-get a will and a wallet; or how a guardian's dead machine is replaced; or how a seed comes back with no server left;
-or how guardians are replaced while everything goes on. Takes about a minute, leaves nothing behind, and ends with a failure unless everything that it says
-came true.
+Runs a scenario with real guardian processes on this machine:
+
+  (default)     enrol a wallet seed with five guardians, lose it, and recover it
+  inheritance   release a will and a wallet to heirs
+  restore       restore a guardian on a new machine
+  emergency     recover a seed from share files, without any server
+  reshare       replace guardians while the federation is in use
+
+Takes about a minute and removes its temporary files. Exits with a non-zero status if a check fails.
 `;
 
 const STORIES = {
@@ -30,7 +35,7 @@ async function demo(tell: (typeof STORIES)[StoryName]): Promise<void> {
   await tell(story, scratch);
   story.showTimings();
   scratch.clean();
-  story.chapter('Everything came true. Nothing is left behind.');
+  story.chapter('All checks passed. Temporary files were removed.');
 }
 
 const [chosen = 'recovery'] = process.argv.slice(2);

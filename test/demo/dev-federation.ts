@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DevNode, type DevNodePlan } from './dev-node.js';
 
-/** What a development federation is made with. */
+/** Options of a development federation. */
 interface DevFederationPlan {
   readonly folder: string;
   readonly guardians: number;
@@ -14,7 +14,7 @@ interface DevFederationPlan {
 }
 
 const NAMES = ['Ada', 'Bruno', 'Chen', 'Dara', 'Elif', 'Farah', 'Goran', 'Hana', 'Ivo', 'Jun', 'Kofi', 'Lena'];
-/** Starting a node takes most of a processor core for a moment. */
+/** Limits concurrent starts, because each one briefly uses most of a core. */
 const AT_ONCE = 3;
 const POLL = 250;
 const PATIENCE = 60_000;
@@ -30,13 +30,13 @@ export class DevFederation {
     this.#delaySeconds = plan.delaySeconds;
   }
 
-  /** How long people wait once they are approved. */
+  /** The waiting time after approval, for owners and heirs. */
   get delaySeconds(): number {
     return this.#delaySeconds;
   }
 
   /**
-   * Makes the nodes, or finds those that are in the folder already. None is started.
+   * Creates the nodes, or reuses those already in the folder. Does not start them.
    *
    * @param plan - sizes and folder
    */
@@ -63,12 +63,12 @@ export class DevFederation {
     await Promise.all(this.nodes.map((node) => node.stop()));
   }
 
-  /** Ends every process at once. */
+  /** Kills every process, synchronously. */
   killNow(): void {
     for (const node of this.nodes) node.killNow();
   }
 
-  /** The first node, through which things are done that any guardian may do. */
+  /** The node used for actions that any guardian can perform. */
   get first(): DevNode {
     return this.at(1);
   }
@@ -80,18 +80,18 @@ export class DevFederation {
     return node;
   }
 
-  /** @returns whether the ceremony is over, as the first node sees it */
+  /** @returns whether the first node reports the founding ceremony as complete */
   async isSealed(): Promise<boolean> {
     const status = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
     return (await this.first.console.send(status)).sealed;
   }
 
   /**
-   * The ceremony, step by step as operators do it: collect the cards, propose, compare the words on every node, sign.
+   * Runs the founding ceremony as operators do: collect the cards, propose, compare the fingerprint on every node, sign.
    *
-   * @param onStep - told what happens
-   * @param delaySeconds - as planned when left out
-   * @returns the words that all nodes showed
+   * @param onStep - receives progress messages
+   * @param delaySeconds - defaults to the plan's delay
+   * @returns the fingerprint
    */
   async found(onStep: (what: string) => void, delaySeconds = this.#delaySeconds): Promise<readonly string[]> {
     const { recoverThreshold, approvalThreshold } = this.plan;
@@ -108,14 +108,14 @@ export class DevFederation {
         cards: cards.map(({ card }) => card),
         recoverThreshold,
         approvalThreshold,
-        // Nobody who tries something out has a month to wait for an inheritance.
+        // The default waiting period for heirs is too long for development.
         policies: { recoveryDelaySeconds: delaySeconds, inheritanceWaitingSeconds: delaySeconds, trial: true },
       },
       answer: proposalView,
     });
-    onStep(`${this.first.plan.name} proposes ${String(recoverThreshold)} of ${String(cards.length)}`);
+    onStep(`${this.first.plan.name} proposes a ${String(recoverThreshold)}-of-${String(cards.length)} federation`);
     await Promise.all(this.nodes.slice(1).map((node) => this.#compareAndSign(node, configId, fingerprint)));
-    onStep(`all nodes show the same words and sign: ${fingerprint.join(' ')}`);
+    onStep(`all nodes show the same fingerprint and have signed: ${fingerprint.join(' ')}`);
     await this.untilActing(this.nodes);
     return fingerprint;
   }
@@ -130,17 +130,17 @@ export class DevFederation {
       const { proposals } = await node.console.send(list);
       return proposals.find((proposal) => proposal.configId === configId) ?? null;
     });
-    if (shown.fingerprint.join(' ') !== fingerprint.join(' ')) throw new Error('nodes show different words');
+    if (shown.fingerprint.join(' ') !== fingerprint.join(' ')) throw new Error('nodes show different fingerprints');
     const path = '/admin/v1/federation/sign';
     await node.console.send({ method: 'POST', path, body: { configId }, answer: proposalView });
   }
 
-  /** Waits until nodes have caught up with their peers, and so vote, count guesses and release. */
+  /** Waits until the nodes have caught up with their peers and are ready to vote, issue tickets and release. */
   async untilActing(nodes: readonly DevNode[]): Promise<void> {
     const status = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
     await Promise.all(
       nodes.map(({ console, plan }) =>
-        until(`${plan.name} to act`, async () => {
+        until(`${plan.name} to be ready`, async () => {
           const { sealed, acting } = await console.send(status);
           return (sealed && acting) || null;
         }),
@@ -150,9 +150,9 @@ export class DevFederation {
 }
 
 /**
- * Asks again and again.
+ * Polls until `look` returns a value.
  *
- * @param look - null while it is not so yet
+ * @param look - returns null while the condition does not hold
  * @throws Error after a minute
  */
 export async function until<T>(what: string, look: () => Promise<T | null>): Promise<T> {
@@ -160,7 +160,7 @@ export async function until<T>(what: string, look: () => Promise<T | null>): Pro
   for (;;) {
     const found = await look();
     if (found !== null) return found;
-    if (Date.now() > end) throw new Error(`waited a minute for ${what}`);
+    if (Date.now() > end) throw new Error(`timed out after a minute waiting for ${what}`);
     await sleep(POLL);
   }
 }

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** What a development node is made with. */
+/** Options of a development node. */
 export interface DevNodePlan {
   readonly name: string;
   readonly folder: string;
@@ -12,7 +12,7 @@ export interface DevNodePlan {
   readonly adminPort: number;
 }
 
-/** A guardian node of its own process and folder on this machine. */
+/** A local guardian node with its own process and folder. */
 export class DevNode {
   readonly console: NodeConsole;
   #running: StartedNode | null = null;
@@ -22,7 +22,7 @@ export class DevNode {
   }
 
   /**
-   * Makes a node, or finds the one that is in the folder already.
+   * Creates a node, or reuses the one already in the folder.
    *
    * @param plan - name, folder and ports
    */
@@ -54,7 +54,7 @@ export class DevNode {
     return this.#running !== null;
   }
 
-  /** Starts its process; its log goes into its folder. */
+  /** Starts the process, which logs to `node.log` in the node's folder. */
   async start(): Promise<void> {
     const log = join(this.plan.folder, 'node.log');
     let written = Promise.resolve();
@@ -65,7 +65,7 @@ export class DevNode {
     this.#running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal);
   }
 
-  /** Asks its process to stop and waits for that. */
+  /** Sends SIGTERM and waits for the process to exit. */
   async stop(): Promise<void> {
     const running = this.#running;
     this.#running = null;
@@ -74,13 +74,13 @@ export class DevNode {
     await running.ended;
   }
 
-  /** Ends its process at once, from a handler that may not wait. */
+  /** Sends SIGKILL. Synchronous, so that an exit handler can call it. */
   killNow(): void {
     if (this.#running === null) return;
     try {
       process.kill(this.#running.pid, 'SIGKILL');
     } catch {
-      // It has ended by itself.
+      // The process has already exited.
     }
     this.#running = null;
   }

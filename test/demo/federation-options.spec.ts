@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseFederationOptions } from './federation-options.js';
 
-describe('when a development federation is asked for', () => {
-  it('has a majority of five by default', () => {
+describe('parseFederationOptions', () => {
+  it('defaults to five guardians with majority thresholds', () => {
     expect(parseFederationOptions([])).toMatchObject({
       guardians: 5,
       recoverThreshold: 3,
@@ -14,7 +14,7 @@ describe('when a development federation is asked for', () => {
     });
   });
 
-  it('takes other numbers, and keeps a folder that was named', () => {
+  it('accepts other sizes, and keeps the folder given by --dir', () => {
     const argv = [
       '--guardians',
       '4',
@@ -45,7 +45,7 @@ describe('when a development federation is asked for', () => {
     [['--down', '5'], '--down must be'],
     [['--sealed', '--before-ceremony'], 'not both'],
     [['--colour'], 'colour'],
-  ])('refuses %j', (argv, message) => {
+  ])('rejects %j', (argv, message) => {
     expect(() => parseFederationOptions(argv)).toThrow(message);
   });
 });

@@ -4,19 +4,19 @@ import { parseArgs } from 'node:util';
 /** Help of `npm run federation`. */
 export const FEDERATION_USAGE = `usage: npm run federation -- [options]
 
-Starts a federation of guardian nodes on this machine and keeps it up until Ctrl-C. For development only: all its
-guardians are one operator. Their email is printed instead of delivered.
+Starts a federation of guardian nodes on this machine and runs until Ctrl-C. For development only: one operator
+controls all guardians. Their email is printed instead of delivered.
 
-  --guardians N            how many guardians; 5
-  --recover-threshold T    parts that rebuild a key; a majority
-  --approval-threshold Q   guardians that approve a claim; as many as rebuild a key
-  --delay SECONDS          waiting time after approval, for owners and heirs; 60
-  --sealed                 drive the ceremony to its end (the default)
-  --before-ceremony        only start the nodes; found the federation by hand
-  --down N                 switch off the last N guardians afterwards; 0
-  --dir DIR                where to keep it; started again from there if it is there already
-  --keep                   leave the folder in place at the end (implied by --dir)
-  --json                   print one JSON object when it is up
+  --guardians N            number of guardians (default: 5)
+  --recover-threshold T    shares needed to recover a key (default: a majority)
+  --approval-threshold Q   approvals needed for a claim (default: T)
+  --delay SECONDS          waiting time after approval, for owners and heirs (default: 60)
+  --sealed                 complete the founding ceremony (default)
+  --before-ceremony        only start the nodes, so that you can run the ceremony yourself
+  --down N                 stop the last N guardians after startup (default: 0)
+  --dir DIR                data folder; an existing federation in it is restarted
+  --keep                   keep the data folder on exit (implied by --dir)
+  --json                   print one JSON object when the federation is ready
 `;
 
 /** Options of `npm run federation`. */
@@ -37,9 +37,9 @@ const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
 
 /**
- * Reads the options.
+ * Parses the command-line options.
  *
- * @throws Error with a message for whoever typed them
+ * @throws Error with a message for the user
  */
 export function parseFederationOptions(argv: readonly string[]): FederationOptions {
   const { values } = parseArgs({

@@ -14,7 +14,7 @@ const OPERATOR = 'dev';
 
 interface Login {
   readonly node: DevNode;
-  /** Null for a node that was there before: its password was shown then. */
+  /** Null for an existing node, whose password was printed when it was created. */
   readonly password: string | null;
 }
 
@@ -44,14 +44,14 @@ function show(federation: DevFederation, logins: readonly Login[], invite: strin
     `${String(at + 1)} ${node.plan.name}${node.isUp ? '' : ' (down)'}`,
     node.url,
     node.adminUrl,
-    password === null ? 'as before' : `${OPERATOR} / ${password}`,
+    password === null ? 'unchanged' : `${OPERATOR} / ${password}`,
   ]);
-  const lines = ['', ...table([['guardian', 'for clients', 'for operators', 'login'], ...rows]), ''];
+  const lines = ['', ...table([['guardian', 'public URL', 'admin URL', 'login'], ...rows]), ''];
   if (invite !== null) {
-    lines.push('Invite, for as many people as you like:', '', invite, '', ...qrLines(invite.toUpperCase()), '');
+    lines.push('Invite code (valid for 1,000 uses):', '', invite, '', ...qrLines(invite.toUpperCase()), '');
   } else lines.push('The federation is not founded yet. See wardkeep federation --help.', '');
   lines.push(
-    `Folders of the nodes (--dir): ${join(federation.plan.folder, 'guardian-1')} and so on`,
+    `Node folders (for --dir): ${join(federation.plan.folder, 'guardian-1')} and so on`,
     'Email from the guardians is shown below and is not delivered. Ctrl-C stops the federation.',
   );
   process.stdout.write(`${lines.join('\n')}\n`);
@@ -74,7 +74,9 @@ async function run(options: FederationOptions): Promise<void> {
   const there = countNodes(scratch.folder);
   const isNew = there === 0;
   say(
-    isNew ? `making ${String(options.guardians)} nodes in ${scratch.folder} …` : `starting ${scratch.folder} again …`,
+    isNew
+      ? `creating ${String(options.guardians)} nodes in ${scratch.folder} …`
+      : `restarting the nodes in ${scratch.folder} …`,
   );
   const federation = await DevFederation.make({
     ...options,
@@ -102,7 +104,7 @@ async function run(options: FederationOptions): Promise<void> {
   scratch.clean();
 }
 
-/** How many nodes an earlier federation left in a folder. */
+/** Counts the nodes that an earlier run left in a folder. */
 function countNodes(folder: string): number {
   let count = 0;
   while (existsSync(join(folder, `guardian-${String(count + 1)}`, 'node.json'))) count += 1;

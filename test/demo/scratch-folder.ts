@@ -3,25 +3,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-/** Signals this soon after the first are the same Ctrl-C, which reaches this process from the terminal and from npm. */
+/** Signals within this many milliseconds count as one Ctrl-C, which arrives from both the terminal and npm. */
 const SAME_KEY = 1000;
 
-/** Something that must be ended and removed whatever happens. */
+/** A working folder with cleanup that runs however the process exits. */
 export interface Scratch {
   readonly folder: string;
-  /** Done on the way out, also when the process is told to end; must not wait. */
+  /** Registers a synchronous cleanup callback, which also runs on a signal. */
   atEnd(work: () => void): void;
-  /** Ends everything now. */
+  /** Runs the cleanup now. */
   clean(): void;
-  /** Until somebody wants the process to end, who from now on may be patient; the next time it ends at once. */
+  /** Resolves on the first signal, so that the caller can shut down gracefully. A second signal exits immediately. */
   untilStopped(): Promise<void>;
 }
 
 /**
- * Makes a folder that goes when the process does: after success, failure, or Ctrl-C.
+ * Creates a folder that is removed when the process exits: on success, failure or Ctrl-C.
  *
- * @param name - part of the name of a temporary one
- * @param choice - a folder of the caller's own, and whether it stays
+ * @param name - part of the temporary folder's name
+ * @param choice - a folder to use instead, and whether to keep it
  */
 export function makeScratch(name: string, choice: { readonly folder?: string; readonly keep?: boolean } = {}): Scratch {
   const folder = choice.folder ?? mkdtempSync(join(tmpdir(), `wardkeep-${name}-`));
@@ -43,7 +43,7 @@ export function makeScratch(name: string, choice: { readonly folder?: string; re
 }
 
 /**
- * The listeners stay from beginning to end: a signal that comes in while one listener is exchanged for another is lost.
+ * The listeners are installed once and never replaced, because a signal that arrives during a swap would be lost.
  */
 function catchSignals(end: (signal: NodeJS.Signals) => void): () => Promise<void> {
   let onFirst: (() => void) | null = null;

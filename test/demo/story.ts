@@ -1,34 +1,34 @@
 import { table } from '@wardkeep/cli/dist/terminal/table.js';
 import { performance } from 'node:perf_hooks';
 
-/** One thing that took time. */
+/** The duration of one step. */
 interface Timing {
   readonly what: string;
   readonly ms: number;
 }
 
-/** Tells a story as it happens, and how long each part took. */
+/** Prints the demo's narration and records the duration of each step. */
 export class Story {
   readonly #timings: Timing[] = [];
   readonly #begun = performance.now();
 
-  /** @param write - where it is told */
+  /** @param write - receives the output */
   constructor(private readonly write: (text: string) => void) {}
 
-  /** Begins a chapter. */
+  /** Prints a section heading. */
   chapter(title: string): void {
     this.write(`\n▍ ${title}\n`);
   }
 
-  /** Says something. */
+  /** Prints indented lines. */
   tell(...lines: readonly string[]): void {
     for (const line of lines) this.write(`  ${line}\n`);
   }
 
   /**
-   * Does something and remembers how long it took.
+   * Runs a step and records its duration.
    *
-   * @param what - for the table of timings
+   * @param what - the step's label in the table of timings
    */
   async time<T>(what: string, work: () => Promise<T>): Promise<T> {
     const begun = performance.now();
@@ -40,8 +40,8 @@ export class Story {
   /** Shows the table of timings. */
   showTimings(): void {
     const rows = this.#timings.map(({ what, ms }) => [what, seconds(ms)]);
-    const all = ['all of it', seconds(performance.now() - this.#begun)];
-    this.chapter('How long it took');
+    const all = ['total', seconds(performance.now() - this.#begun)];
+    this.chapter('Timings');
     this.write(`${table([...rows, all]).join('\n')}\n`);
   }
 }

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-/** Runs the demo with a temporary folder of its own; ends it as soon as it has said something. */
+/** Runs the demo in the test's temporary folder. Sends SIGINT once its output matches `interruptAt`. */
 async function demo(
   interruptAt?: RegExp,
   ...args: string[]
@@ -35,34 +35,34 @@ async function demo(
   return { code, said, errors };
 }
 
-describe('when somebody watches the demo', () => {
-  it('comes true, shows the timings, and leaves nothing behind', async () => {
+describe('npm run demo', () => {
+  it('recovers the seed, prints timings and removes its temporary files', async () => {
     const { code, said, errors } = await demo();
     expect(errors).toBe('');
     expect(code).toBe(0);
-    const [, made] = /Her seed, made just now: “(.*)”/.exec(said) ?? [];
+    const [, made] = /Her newly generated seed: “(.*)”/.exec(said) ?? [];
     expect(made?.split(' ')).toHaveLength(12);
     expect(said.split(made!)).toHaveLength(3);
     expect(said).toContain('9 guesses are left');
     expect(said).toContain('fails for each of the ten pairs');
-    expect(said).toContain('How long it took');
+    expect(said).toContain('▍ Timings');
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it('comes true for heirs too, and leaves nothing behind', async () => {
+  it('passes the inheritance scenario and removes its temporary files', async () => {
     const { code, said, errors } = await demo(undefined, 'inheritance');
     expect(errors).toBe('');
     expect(code).toBe(0);
     expect(said).toContain('My house is for Lars, my boat for Maja.');
-    expect(said).toContain('nowhere in what the heirs hold');
+    expect(said).toContain('on none of the heirs’ devices');
     expect(await readdir(folder)).toEqual([]);
   });
 
   it.each([
-    ['restore', 'The old copy comes back to life'],
-    ['emergency', 'and nobody was asked'],
-    ['reshare', 'it fits none of the new parts'],
-  ])('comes true for guardians too: %s', async (name, ending) => {
+    ['restore', 'Someone starts the copy of the old node'],
+    ['emergency', 'No server was contacted'],
+    ['reshare', 'it belongs to the previous epoch'],
+  ])('passes the %s scenario and removes its temporary files', async (name, ending) => {
     const { code, said, errors } = await demo(undefined, name);
     expect(errors).toBe('');
     expect(code).toBe(0);
@@ -70,18 +70,18 @@ describe('when somebody watches the demo', () => {
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it('leaves nothing behind when it is interrupted', async () => {
+  it('removes its temporary files on SIGINT', async () => {
     const { code } = await demo(/five processes/);
     expect(code).toBe(130);
     expect(await readdir(folder)).toEqual([]);
   });
 });
 
-describe('when somebody wants a federation to play with', () => {
+describe('npm run federation', () => {
   const start = (...more: string[]) =>
     background('test/dist/demo/federation.js', ['--guardians', '3', '--dir', join(folder, 'f'), '--json', ...more]);
 
-  it('starts one with a node down, and starts it again from its folder', async () => {
+  it('starts with one node down, and restarts from the same folder', async () => {
     const first = await start('--down', '1');
     expect(first.json).toMatchObject({ ok: true, guardians: [{ up: true }, { up: true }, { up: false }] });
     expect(first.json.invite).toMatch(/^wk1/);
@@ -93,7 +93,7 @@ describe('when somebody wants a federation to play with', () => {
     expect(await again.stop('SIGTERM')).toBe(0);
   });
 
-  it('leaves the ceremony to others when asked to', async () => {
+  it('skips the founding ceremony with --before-ceremony', async () => {
     const options = ['--guardians', '3', '--before-ceremony', '--dir', join(folder, 'b'), '--json'];
     const before = await background('test/dist/demo/federation.js', options);
     expect(before.json).toMatchObject({ ok: true, invite: null });
