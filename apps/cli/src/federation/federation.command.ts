@@ -9,7 +9,7 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
-import { configLines, fingerprintLines, windingDownLines } from '../membership/config.view.js';
+import { configLines, fingerprintLines, sizeAdviceLines, windingDownLines } from '../membership/config.view.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { confirmFingerprint, matchesWords } from '../terminal/confirm.js';
 import type { Terminal } from '../terminal/terminal.js';
@@ -34,7 +34,10 @@ export function addFederationCommands(program: Command, session: Session): void 
   defineCommand(group, session, {
     usage: 'propose',
     summary: "propose a federation from the guardians' cards, and sign it as this node",
-    help: "First collect every guardian's card (wardkeep guardian card). This node's own card is optional.",
+    help: [
+      "First collect every guardian's card (wardkeep guardian card). This node's own card is optional.",
+      'Four guardians are recommended, and get 3-of-4 by default. In 2-of-3 and 3-of-5, one corrupt guardian can double the guesses at memorable information.',
+    ].join('\n'),
     options: { ...DIR_OPTION, ...PROPOSE_OPTIONS },
     schema: z.strictObject({
       dir: dirField,
@@ -68,7 +71,7 @@ export function addFederationCommands(program: Command, session: Session): void 
       });
       const next =
         'The proposal was sent. Read the fingerprint to the other guardians; each signs with: wardkeep federation sign --dir DIR';
-      return { json: { proposal }, text: [...configLines(proposal), '', next] };
+      return { json: { proposal }, text: [...configLines(proposal), ...sizeAdviceLines(proposal), '', next] };
     },
   });
 
@@ -178,6 +181,7 @@ function proposalLines(proposals: readonly ProposalView[]): string[] {
     `Proposed by guardian ${String(proposal.proposedBy)}, signed by ${proposal.signedBy.join(', ')}; config ${proposal.configId}`,
     ...configLines(proposal),
     ...(proposal.preflight?.failures ?? []).map(({ detail }) => `  not ready: ${detail}`),
+    ...sizeAdviceLines(proposal),
     '',
   ]);
 }

@@ -1,5 +1,11 @@
 import type { EpochFingerprint } from '@wardkeep/client/internal';
-import type { ConfigView, FederationPolicies, TermsProposalView, WindingDownView } from '@wardkeep/protocol/internal';
+import {
+  type ConfigView,
+  type FederationPolicies,
+  FederationSize,
+  type TermsProposalView,
+  type WindingDownView,
+} from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { table } from '../terminal/table.js';
 
@@ -22,6 +28,23 @@ export function configLines(config: ConfigView): string[] {
     ),
     '',
     ...fingerprintLines(config.fingerprint),
+  ];
+}
+
+/** A warning for founders. Empty unless one corrupt guardian could exceed the guess limit. */
+export function sizeAdviceLines({ guardians, recoverThreshold, approvalThreshold }: ConfigView): string[] {
+  const size = FederationSize.of(guardians.length, recoverThreshold, approvalThreshold);
+  if (size.maxGuesses(1, 1) === 1) return [];
+  // One more approval also helps, unless it would leave no guardian to spare.
+  const remedy =
+    size.tolerableAbsences > 1
+      ? `Four guardians (3-of-4) are recommended, or --approval-threshold ${String(approvalThreshold + 1)} with these guardians.`
+      : 'Four guardians (3-of-4) are recommended.';
+  return [
+    '',
+    `In ${size.toString()}, one corrupt guardian can double the guesses at an owner's memorable information.`,
+    remedy,
+    'To change the proposal, everyone who has signed it runs: wardkeep federation abandon --dir DIR',
   ];
 }
 

@@ -70,6 +70,7 @@ function Preparing(): React.JSX.Element {
         )}
       </SectionCard>
       <SectionCard title={t('founding.steps.cards')} text={t('founding.steps.cardsText')}>
+        <Hint>{t('founding.sizeAdvice')}</Hint>
         <ExchangeCards card={card.data} draft={draft} />
       </SectionCard>
       {isAdmin ? (

@@ -64,6 +64,7 @@ export function StrengthMeter({ strength: typed, federation }: StrengthMeterProp
               {t('strength.collusion', { needed, cores: RENTED_CORES, time: t(`strength.times.${unit}`, { count }) })}
             </Text>
           )}
+          <Text size="sm">{t('strength.stolenFiles', { needed })}</Text>
           <Hint>{t('strength.credit')}</Hint>
         </Stack>
       </details>
