@@ -29,10 +29,10 @@ const OWN_DATE_BITS = 2;
  *
  * The threshold OPRF limits even a weak choice to ten guesses, each visible to the guardians. Fewer than t corrupt
  * guardians can multiply that number (`FederationSize.maxGuesses`): one doubles it in 2-of-3 and 3-of-5. The level
- * describes the protection that remains against t guardians, or t share files of one epoch. They allow an offline search,
- * limited only by Argon2id (64 MiB, three passes) to about ten guesses per second per core. 30 bits take about three
- * core-years, which anyone can rent; 50 bits take about three million. At level `name` they, or a thief of their data,
- * can decrypt the backup at once.
+ * describes the protection that remains against t guardians, or t share files of one epoch. They allow an offline
+ * search, limited only by Argon2id (64 MiB, three passes) to about ten guesses per second per core. 30 bits take about
+ * three core-years, which anyone can rent; 50 bits take about three million. At level `name` they, or a thief of their
+ * data, can decrypt the backup at once.
  *
  * @param identity - the owner's identity, to detect its use in the text
  * @throws ProtocolError as `normalizeMemorable`
