@@ -95,6 +95,7 @@ describe('when five operators found a federation in their browsers', () => {
     tabs[0] = await person.reopen(tabAt(0));
     const first = tabAt(0);
     await expect(first.getByText('4 cards added')).toBeVisible();
+    await expect(first.getByText('Four guardians are recommended')).toBeVisible();
     await first.getByLabel('Federation name').fill('Valley mint');
     await first.getByLabel('Recovery waiting period').fill('0.01');
     await expect(first.getByText('The owner has 36 seconds to veto a claim.')).toBeVisible();

@@ -97,7 +97,7 @@ describe('when a guardian was restored on its operator’s word', () => {
     await lookTwice('backups-attended');
     await backupsWhere({ fields: { attended: { guardians: [2], moreGuesses: 0 } } });
     await says(HOLD);
-    expect(await notice().innerText()).not.toContain('guesses');
+    expect(await notice().innerText()).not.toContain('extra attempts');
   });
 });
 

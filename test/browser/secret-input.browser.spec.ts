@@ -138,6 +138,8 @@ describe('when a seed is typed', () => {
     await says('Weak');
     await page.getByText('What this means').click();
     await says('they would need less than a minute');
+    await says('it can be up to 20');
+    await says('even old ones, could also guess without limit');
     await reviewer.look(page, 'strength');
   });
 
