@@ -1,14 +1,17 @@
+import { listSpecs, PROJECTS } from './scripts/test/projects.mjs';
+
 /**
- * Test kinds by suffix: `.spec.ts` has no I/O, `.integration.spec.ts` a real database, `.e2e.spec.ts` real node processes,
- * `.browser.spec.ts` a real browser. `scripts/test/suites.mjs` says which command runs which.
+ * Test kinds by suffix: `.spec.ts` starts no node and opens no database, `.integration.spec.ts` has a real database,
+ * `.e2e.spec.ts` nodes that listen on loopback, `.browser.spec.ts` a real browser. `scripts/test/tiers.mjs` says when each file runs.
  *
  * Files run outside Jest's VM, and those of one worker share their modules: a file leaves globals as it found them.
  */
 const support = (name) => `<rootDir>/test/support/${name}.mjs`;
+const specs = listSpecs();
 
-const project = (displayName, testMatch, { setupFiles = [], ...rest } = {}) => ({
+const project = (displayName, { setupFiles = [], ...rest } = {}) => ({
   displayName,
-  testMatch: testMatch.map((glob) => `<rootDir>/${glob}`),
+  testMatch: specs.filter(PROJECTS[displayName]).map((path) => `<rootDir>/${path}`),
   runner: support('runner'),
   cacheDirectory: '<rootDir>/node_modules/.cache/jest',
   transform: {},
@@ -21,25 +24,17 @@ export default {
   reporters: [support('reporter')],
   testSequencer: support('sequencer'),
   projects: [
-    project('unit', ['{libs,apps,test}/**/*.spec.ts'], {
-      setupFiles: [support('argon2-memoized')],
-      testPathIgnorePatterns: ['/node_modules/', '\\.(integration|e2e|browser)\\.spec\\.ts$'],
-    }),
+    project('unit', { setupFiles: [support('argon2-light')] }),
+    project('crypto', { setupFiles: [support('argon2-memoized')] }),
     // The browser half of the crypto package, under the same tests and vectors as the server half.
-    project('portable', [
-      'libs/crypto/src/*.spec.ts',
-      'test/vectors/{crypto-formats,enrolment,rfc8032,rfc9106,rfc9180,rfc9497}.spec.ts',
-    ]),
-    project('integration', ['{libs,apps,test}/**/*.integration.spec.ts'], {
+    project('portable'),
+    project('integration', {
       setupFiles: [support('argon2-light')],
       globalSetup: support('start-postgres'),
       globalTeardown: support('stop-postgres'),
     }),
-    project('e2e', ['test/**/*.e2e.spec.ts'], {
-      setupFiles: [support('argon2-light')],
-      globalSetup: support('set-up-e2e'),
-    }),
-    project('browser', ['test/**/*.browser.spec.ts'], {
+    project('e2e', { setupFiles: [support('argon2-light')], globalSetup: support('set-up-e2e') }),
+    project('browser', {
       setupFiles: [support('argon2-light')],
       setupFilesAfterEnv: ['<rootDir>/test/browser/harness/matchers.ts'],
       globalSetup: '<rootDir>/test/browser/harness/global-setup.mjs',

@@ -4,7 +4,7 @@ import { run, runCompiler, runTool } from '../processes.mjs';
 const UNBUILT_PROJECTS = ['test/tsconfig.specs.json', 'libs/ui', 'apps/admin', 'apps/portal'];
 const IMPORT_RULES = 'test/repository/dependency-cruiser.mjs';
 
-/** Checks that only read the sources, and so run beside the tests. Each gives an exit code. */
+/** Checks that only read, and so can run beside the tests. Each gives an exit code. */
 export const CHECKS = Object.freeze({
   async types() {
     let code = 0;
@@ -15,4 +15,6 @@ export const CHECKS = Object.freeze({
   imports: () =>
     runTool('dependency-cruiser/bin/dependency-cruise.mjs', ['--config', IMPORT_RULES, 'libs/*/src', 'apps/*/src']),
   lint: () => run(process.execPath, ['scripts/lint/main.mjs']),
+  /** Reads which error codes the tests reached, and so runs after them. */
+  codes: () => run(process.execPath, ['scripts/test/codes.mjs']),
 });

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { ROOT } from '../processes.mjs';
-import { readRecord } from './reached.mjs';
-import { listFiles } from '../stamp.mjs';
+import { listFiles, readStamp } from '../stamp.mjs';
+import { fingerprintTree, Results } from './results.mjs';
 
 const CODE = /^[A-Z][A-Z0-9_]+$/;
 const LIST_NAME = /(_CODES|Codes|_STATUSES)$/;
@@ -150,10 +150,10 @@ export function judgeCodes(reached) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  const record = readRecord();
   try {
-    if ('missing' in record) throw new Error(record.missing);
-    judgeCodes(record.codes);
+    const reached = readStamp(new Results(fingerprintTree()).codes);
+    if (reached === null) throw new Error('no test has run on this tree: run `npm run test:full`');
+    judgeCodes(new Set(reached.split('\n')));
   } catch (error) {
     process.stderr.write(`${error.message}\n`);
     process.exitCode = 1;

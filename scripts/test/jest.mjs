@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isAlive, ROOT, runTool } from '../processes.mjs';
 import { STAMPS } from '../stamp.mjs';
-import { emptyTally, failuresOfReport, tallyOfReport } from './tally.mjs';
+import { failedResult, resultOfFile, sumResults } from './tally.mjs';
 
 const PREFIX = 'wardkeep-tests-';
 const IN_MEMORY = '/dev/shm';
@@ -14,64 +14,50 @@ const MEMORY_BYTES = 8 * 2 ** 30;
 const REPORTS = join(STAMPS, 'reports');
 
 /**
- * @typedef {import('./tally.mjs').Tally & {
- *   failures: { file: string, text: string }[], skips: string[], files: { file: string, seconds: number }[] }} SuiteResult
- */
-
-/** @returns {SuiteResult} the result of running nothing */
-export const emptyResult = () => ({ ...emptyTally(), failures: [], skips: [], files: [] });
-
-/**
- * Runs one project of jest.config.js, once. A failed test is never run again.
+ * Runs files of one project of jest.config.js, once. A failed test is never run again.
  * @param {string} name names the report
- * @param {{ project: string, args: string[], env: NodeJS.ProcessEnv, node?: string }} run `node` also starts the tests' processes
- * @returns {Promise<SuiteResult>} a run that leaves no report counts as one failure
+ * @param {{ project: string, paths: string[], args: string[], isWholeSuite: boolean, env: NodeJS.ProcessEnv, node?: string }} run
+ *   `node` also starts the tests' processes
+ * @returns {Promise<import('./tally.mjs').SuiteResult>} a run that leaves no report, or leaves out a file, has failed
  */
-export async function runJest(name, { project, args, env, node = process.execPath }) {
+export async function runJest(name, { project, paths, args, isWholeSuite, env, node = process.execPath }) {
   const scratch = makeScratchFolder();
-  const output = join(REPORTS, `${name}.json`);
+  const output = join(REPORTS, `${name.match(/[\w-]+/g).join('-')}.json`);
   mkdirSync(REPORTS, { recursive: true });
   rmSync(output, { force: true });
   try {
-    const options = ['--selectProjects', project, '--json', '--outputFile', output, '--passWithNoTests'];
-    const code = await runTool('jest/bin/jest.js', [...options, ...args], {
+    const options = ['--selectProjects', project, '--json', '--outputFile', output];
+    const code = await runTool('jest/bin/jest.js', [...options, ...args, '--runTestsByPath', ...paths], {
       node,
       env: { ...env, TMPDIR: scratch, NODE_OPTIONS: nodeOptionsOf(project, env) },
       stdio: ['ignore', 'ignore', 'inherit'],
     });
-    if (!existsSync(output)) return { ...emptyResult(), failed: 1 };
-    const isFiltered = args.some((arg) => /^(-t$|--testNamePattern)/.test(arg));
-    const result = resultOf(JSON.parse(readFileSync(output, 'utf8')));
-    // Jest reports the tests that a name pattern leaves out as skipped.
-    return { ...result, ...(isFiltered && { skipped: 0, skips: [] }), failed: result.failed || Math.sign(code) };
+    if (!existsSync(output)) return failedResult(name, `jest ended with exit code ${code}, and left no report`);
+    const isFiltered = args.some((arg) => /^(-t|--testNamePattern)/.test(arg));
+    const { testResults } = JSON.parse(readFileSync(output, 'utf8'));
+    const result = sumResults(testResults.map((each) => resultOfFile(fileOf(each), { isFiltered, isWholeSuite })));
+    if (result.failed > 0 || (code === 0 && testResults.length === paths.length)) return result;
+    const text = `jest ended with exit code ${code}, after ${testResults.length} of ${paths.length} files`;
+    return sumResults([result, failedResult(name, text)]);
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
+const fileOf = ({ name, startTime, endTime, assertionResults, status, message }) => ({
+  file: relative(ROOT, name),
+  seconds: (endTime - startTime) / 1000,
+  tests: assertionResults,
+  failure: status === 'failed' ? message || 'failed without a message' : '',
+});
+
 /** Unit tests check the cryptography itself, so they get the runtime as it is. */
 function nodeOptionsOf(project, { NODE_OPTIONS = '' }) {
-  if (['unit', 'portable'].includes(project)) return NODE_OPTIONS;
+  if (['unit', 'crypto', 'portable'].includes(project)) return NODE_OPTIONS;
   const imports = ['cheaper-runtime', 'fatal-warnings'].map(
     (name) => `--import=${pathToFileURL(join(ROOT, `test/support/${name}.mjs`)).href}`,
   );
   return [NODE_OPTIONS, ...imports].join(' ').trim();
-}
-
-function resultOf(report) {
-  const skipsOf = ({ name, assertionResults }) =>
-    assertionResults
-      .filter(({ status }) => status === 'pending')
-      .map(({ ancestorTitles, title }) => [relative(ROOT, name), ...ancestorTitles, title].join(' › '));
-  return {
-    ...tallyOfReport(report),
-    failures: failuresOfReport(report),
-    skips: report.testResults.flatMap(skipsOf),
-    files: report.testResults.map(({ name, startTime, endTime }) => ({
-      file: relative(ROOT, name),
-      seconds: (endTime - startTime) / 1000,
-    })),
-  };
 }
 
 /** Every commit of every node waits for the disk, so tests write to memory where there is plenty. */

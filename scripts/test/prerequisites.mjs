@@ -1,15 +1,29 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { ROOT } from '../processes.mjs';
 
-/* Finds the programs that the extended tests need. Only `.ci/run` installs them. */
+/* Finds the programs that the later tiers need. Only `.ci/prerequisites` installs them. */
 
 const CHROMIUM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 /** The first version that copies databases as the tests do. */
 const OLDEST_POSTGRES = 15;
 
-/** Set by `.ci/run`: a missing prerequisite fails the run instead of skipping its tests. */
+/** Set by `.ci/run` and `npm run test:full`: a missing prerequisite fails the run instead of skipping its tests. */
 export const arePrerequisitesRequired = () => process.env['WARDKEEP_REQUIRE_PREREQUISITES'] === '1';
+
+/**
+ * Lets tests find what `.ci/prerequisites` has installed, and the outside test vectors beside the checkout.
+ * @param {NodeJS.ProcessEnv} env is changed, except where it already names a folder
+ */
+export function useInstalledPrerequisites(env) {
+  const tools = join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'wardkeep/tools');
+  const fixtures = join(ROOT, '../shared/fixtures');
+  env['PATH'] = [...pathOf(env), join(tools, 'bin')].join(delimiter);
+  env['WARDKEEP_NODES'] ||= join(tools, 'nodes');
+  if (existsSync(fixtures)) env['WARDKEEP_FIXTURES'] ||= fixtures;
+}
 
 const pathOf = (env) => (env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
 

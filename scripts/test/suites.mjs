@@ -1,27 +1,26 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../processes.mjs';
-import { listFiles } from '../stamp.mjs';
 import { findChromium, findNode, findPostgres } from './prerequisites.mjs';
+import { listSpecs, PROJECTS } from './projects.mjs';
+import { TIERS, tiersOf } from './tiers.mjs';
 
 /**
  * @typedef {object} Suite one run of Jest
  * @property {string} project its name in jest.config.js
  * @property {number} workers test files that run at once
- * @property {RegExp} [files] selects among the project's files; all when left out
- * @property {RegExp} [except] files that another suite runs
- * @property {RegExp} [containing] selects files by their text
- * @property {string} [titles] selects tests by their title
- * @property {() => Needs} [needs] looks for its prerequisites
+ * @property {(path: string) => boolean} [files] selects among the project's files; all when left out
+ * @property {string} [titles] selects tests by their title; each file must have one
+ * @property {(paths: string[]) => Needs} [needs] looks for the prerequisites of these files
  *
  * @typedef {{ env?: NodeJS.ProcessEnv, node?: string, missing?: string, isPartial?: boolean }} Needs
  *   `missing` names an absent prerequisite; with `isPartial` the tests that do not need it still run
+ *
+ * @typedef {{ name: string, suite: Suite, paths: string[] }} Step a suite with the files that it is to run
  */
 
-/** The main flows through real processes, which `npm test` runs. They need nothing but Node.js. */
-const MAIN_FLOWS =
-  /^test\/e2e\/(ceremony|enrolment|recovery|vetoes|inheritance|reshare|quick-start)\.e2e|^test\/compatibility\/(released|early-format)\.e2e/;
-const MODELS = /^test\/models\//;
+const matching = (pattern) => (path) => pattern.test(path);
+const containing = (pattern) => (path) => pattern.test(readFileSync(join(ROOT, path), 'utf8'));
 
 function postgres() {
   const folder = findPostgres();
@@ -29,10 +28,14 @@ function postgres() {
   return { missing: 'PostgreSQL 15 or newer (on the PATH, or its folder in WARDKEEP_POSTGRES_BIN)' };
 }
 
-const postgresWherePresent = () => ({ ...postgres(), isPartial: true });
+const usesPostgres = containing(/\b(describeOnPostgres|isPostgresTested)\(/);
+const postgresIfUsed = (paths) => (paths.some(usesPostgres) ? { ...postgres(), isPartial: true } : {});
 const chromium = () => (findChromium() === null ? { missing: 'Chromium (on the PATH, or in CHROMIUM)' } : {});
 
-/** On the other supported versions of Node.js: the native packages, and everything that the demo touches. */
+/** Whether a spec declares all its tests with `describeOnPostgres`, so that SQLite has nothing to run. */
+const isForPostgresOnly = (path) => usesPostgres(path) && !containing(/^(it|describe(?!OnPostgres))/m)(path);
+
+/** On the other supported versions of Node.js: the cryptography, the native packages, and everything that the demo touches. */
 const RUNTIMES = ['20', '22', '24', '26']
   .filter((major) => major !== process.versions.node.split('.')[0])
   .flatMap((major) => {
@@ -40,70 +43,87 @@ const RUNTIMES = ['20', '22', '24', '26']
       const node = findNode(major);
       return node === null ? { missing: `Node.js ${major} (as ${major}/bin/node in WARDKEEP_NODES)` } : { node };
     };
-    const database = { files: /^apps\/guardian\/src\/platform\/(database|config)\//, titles: 'sqlite|lock' };
-    const demo = { files: /^test\/e2e\/demo\./, titles: 'comes true, shows the timings' };
-    return [
-      [`node-${major}-database`, { project: 'integration', workers: 2, ...database, needs }],
-      [`node-${major}-demo`, { project: 'e2e', workers: 2, ...demo, needs }],
-    ];
+    const suites = {
+      crypto: { project: 'crypto', files: matching(/^(libs\/crypto|test\/vectors)\//) },
+      portable: { project: 'portable' },
+      database: {
+        project: 'integration',
+        files: (path) => /^apps\/guardian\/src\/platform\/(database|config)\//.test(path) && !isForPostgresOnly(path),
+      },
+      demo: { project: 'e2e', files: matching(/^test\/e2e\/demo\./), titles: 'recovers the seed, prints timings' },
+    };
+    return Object.entries(suites).map(([name, suite]) => [`node-${major}-${name}`, { ...suite, workers: 2, needs }]);
   });
 
 /** @type {Readonly<Record<string, Suite>>} */
 export const SUITES = Object.freeze({
   'unit-node': { project: 'unit', workers: 2 },
+  'unit-crypto': { project: 'crypto', workers: 2 },
   'unit-portable': { project: 'portable', workers: 2 },
-  integration: { project: 'integration', workers: 3 },
-  flows: { project: 'e2e', workers: 3, files: MAIN_FLOWS },
+  integration: { project: 'integration', workers: 3, files: (path) => !isForPostgresOnly(path) },
+  e2e: { project: 'e2e', workers: 3, needs: postgresIfUsed },
+  browser: { project: 'browser', workers: 3, needs: chromium },
   postgresql: {
     project: 'integration',
     workers: 3,
-    containing: /describeOnBothEngines|describeOnPostgres/,
-    titles: 'postgresql',
+    files: containing(/\b(describeOnBothEngines|describeOnPostgres)\(/),
+    titles: 'on postgresql',
     needs: postgres,
   },
-  scenarios: { project: 'e2e', workers: 4, except: MAIN_FLOWS, needs: postgresWherePresent },
-  browser: { project: 'browser', workers: 3, needs: chromium },
   ...Object.fromEntries(RUNTIMES),
-  e2e: { project: 'e2e', workers: 3, needs: postgresWherePresent },
-  upgrade: { project: 'e2e', workers: 2, files: /^test\/compatibility\/upgrade\./ },
-  models: { project: 'e2e', workers: 2, files: MODELS },
+  upgrade: { project: 'e2e', workers: 2, files: matching(/^test\/compatibility\/upgrade\./) },
+  models: { project: 'e2e', workers: 2, files: matching(/^test\/models\//) },
   kills: {
     project: 'e2e',
     workers: 3,
-    files: /^test\/e2e\/((heirs-)?restarts|killed-|cut-off|two-copies|parted-|many-epochs)/,
+    files: matching(/^test\/e2e\/((heirs-)?restarts|killed-|interrupted-enrolment|cloned-|partitioned-|many-epochs)/),
     needs: () => ({ env: { WARDKEEP_KILLS: 'all' } }),
   },
 });
 
+const UNIT = ['unit-node', 'unit-crypto', 'unit-portable'];
+const STATIC = ['lint', 'types', 'format', 'imports'];
 const runtimes = RUNTIMES.map(([name]) => name);
 
-/** Names for several steps: suites, and the checks of `checks.mjs`. */
+/** These run each spec file in its own tier. */
+export const TIERED = Object.freeze([...UNIT, 'integration', 'e2e', 'browser']);
+/** These repeat files on another engine or runtime, and belong to the last tier. */
+const REPEATS = ['postgresql', ...runtimes];
+
+/**
+ * What each command runs: checks of `checks.mjs`, and either tiers or whole suites.
+ * @type {Readonly<Record<string, { checks?: string[], tiers?: readonly string[], suites?: string[] }>>}
+ */
 export const GROUPS = Object.freeze({
-  default: ['lint', 'types', 'format', 'imports', 'unit-node', 'unit-portable', 'integration', 'flows'],
-  extended: ['postgresql', 'scenarios', 'browser', ...runtimes],
-  unit: ['unit-node', 'unit-portable'],
-  runtimes,
+  default: { checks: STATIC, tiers: ['quick'] },
+  ci: { tiers: ['ci'] },
+  full: { checks: STATIC, tiers: TIERS },
+  extended: { tiers: ['ci', 'full'] },
+  unit: { suites: UNIT },
+  runtimes: { suites: runtimes },
 });
 
 /**
- * Jest's arguments for a suite.
- * @param {Suite} suite
- * @param {string[]} given the caller's arguments: path patterns first, then options for Jest
- * @returns {string[] | null} null when the path patterns leave no file
+ * @param {readonly string[]} names of suites
+ * @param {string[]} [specs] the files to choose from
+ * @returns {Step[]} each suite with its files, which may be none
  */
-export function argumentsOf({ workers, files, except, containing, titles }, given) {
-  const firstOption = given.findIndex((arg) => arg.startsWith('-'));
-  const patterns = firstOption === -1 ? given : given.slice(0, firstOption);
-  const options = given.slice(patterns.length);
-  const paths = listFiles(ROOT, ['libs', 'apps', 'test'], /\.spec\.ts$/).filter(
-    (path) =>
-      (files?.test(path) ?? true) &&
-      except?.test(path) !== true &&
-      (patterns.length === 0 || patterns.some((pattern) => new RegExp(pattern).test(path))) &&
-      (containing?.test(readFileSync(join(ROOT, path), 'utf8')) ?? true),
-  );
-  if (paths.length === 0) return null;
-  const byTitle = titles === undefined ? [] : ['--testNamePattern', titles];
-  const byCount = options.some((option) => option.startsWith('--maxWorkers')) ? [] : ['--maxWorkers', String(workers)];
-  return [...byCount, ...byTitle, ...options, '--runTestsByPath', ...paths];
+export const stepsOfSuites = (names, specs = listSpecs()) =>
+  names.map((name) => {
+    const suite = SUITES[name];
+    return { name, suite, paths: specs.filter(PROJECTS[suite.project]).filter(suite.files ?? (() => true)) };
+  });
+
+/**
+ * @param {readonly string[]} tiers
+ * @param {string[]} [specs] the files to choose from
+ * @returns {Step[]} the steps of these tiers, the earlier tier first
+ */
+export function stepsOfTiers(tiers, specs = listSpecs()) {
+  return tiers.flatMap((tier) => {
+    const own = specs.filter((path) => tiersOf(path).includes(tier));
+    const steps = stepsOfSuites(TIERED, own).filter(({ paths }) => paths.length > 0);
+    const named = steps.map((step) => ({ ...step, name: `${step.name} (${tier})` }));
+    return tier === TIERS.at(-1) ? [...named, ...stepsOfSuites(REPEATS, specs)] : named;
+  });
 }

@@ -1,58 +1,66 @@
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Tally counts of single tests
+ *
+ * @typedef {Tally & {
+ *   failures: { file: string, text: string }[], skips: string[], files: { file: string, seconds: number }[],
+ *   resumed: string[], flaky: string[] }} SuiteResult
+ *   `resumed` lists the files that had passed on this tree, and `flaky` those that passed after they had failed on it
+ *
+ * @typedef {{ status: string, ancestorTitles: string[], title: string }} Test as Jest reports it
  */
 
-/** @returns {Tally} a tally of nothing */
-export function emptyTally() {
-  return { passed: 0, failed: 0, skipped: 0 };
+/** @returns {SuiteResult} the result of running nothing */
+export function emptyResult() {
+  return { passed: 0, failed: 0, skipped: 0, failures: [], skips: [], files: [], resumed: [], flaky: [] };
 }
 
-/**
- * Adds tallies up.
- * @param {Tally[]} tallies
- * @returns {Tally} their sum
- */
-export function sumTallies(tallies) {
-  return tallies.reduce(
-    (sum, next) => ({
-      passed: sum.passed + next.passed,
-      failed: sum.failed + next.failed,
-      skipped: sum.skipped + next.skipped,
-    }),
-    emptyTally(),
-  );
-}
+/** @returns {SuiteResult} one failure */
+export const failedResult = (file, text) => ({ ...emptyResult(), failed: 1, failures: [{ file, text }] });
 
 /**
- * Reads the counts from what `jest --json` wrote. A file that could not run at all counts as one failure.
- * @param {unknown} report the parsed output file
- * @returns {Tally} its counts
- * @throws Error when it is not a report
+ * Adds results up.
+ * @param {SuiteResult[]} results
+ * @returns {SuiteResult} their sum
  */
-export function tallyOfReport(report) {
-  const { numPassedTests, numFailedTests, numPendingTests, numTodoTests, numRuntimeErrorTestSuites } = report ?? {};
-  const counts = [numPassedTests, numFailedTests, numPendingTests, numTodoTests, numRuntimeErrorTestSuites];
-  if (!counts.every(Number.isInteger)) throw new Error('jest left no report with counts');
-  return {
-    passed: numPassedTests,
-    failed: numFailedTests + numRuntimeErrorTestSuites,
-    skipped: numPendingTests + numTodoTests,
-  };
+export function sumResults(results) {
+  const sum = emptyResult();
+  for (const result of results)
+    for (const [name, value] of Object.entries(result)) {
+      if (Array.isArray(value)) sum[name].push(...value);
+      else sum[name] += value;
+    }
+  return sum;
 }
 
 /** Terminal colours, which a saved log does not show. */
 const STYLING = /\u001b\[[0-9;]*m/g;
 const TEXT_LENGTH = 3000;
+/** The mark of `describeOnPostgres` on SQLite. The `postgresql` suite runs those tests, so they are not missed. */
+const ON_POSTGRES = '(needs PostgreSQL)';
 
 /**
- * Lists the failed files of a `jest --json` report.
- * @param {{ testResults?: unknown[] }} report the parsed output file
- * @returns {{ file: string, text: string }[]} each file with the start of its failure messages
+ * Judges one spec file.
+ * @param {{ file: string, seconds: number, tests: Test[], failure: string }} reported `failure` is empty if there was none
+ * @param {{ isFiltered: boolean, isWholeSuite: boolean }} selection whether a title pattern applied, and whether it was the suite's own
+ * @returns {SuiteResult} a file that could not run, or in which its suite selects no test, counts as one failure
  */
-export function failuresOfReport({ testResults = [] }) {
-  return testResults
-    .filter(({ status }) => status === 'failed')
-    .map(({ name, message }) => ({ file: name, text: message.replace(STYLING, '').trim().slice(0, TEXT_LENGTH) }));
+export function resultOfFile({ file, seconds, tests, failure }, { isFiltered, isWholeSuite }) {
+  const count = (wanted) => tests.filter(({ status }) => status === wanted).length;
+  // Jest reports the tests that a title pattern leaves out as skipped.
+  const skips = (isFiltered ? [] : tests)
+    .filter(({ status }) => status !== 'passed' && status !== 'failed')
+    .map(({ ancestorTitles, title }) => [file, ...ancestorTitles, title].join(' › '))
+    .filter((title) => !title.includes(ON_POSTGRES));
+  const selectsNothing = isWholeSuite && isFiltered && count('passed') === 0;
+  const text = failure || (selectsNothing ? "the suite's title pattern selects no test of this file" : '');
+  return {
+    ...(text === '' ? emptyResult() : failedResult(file, text.replace(STYLING, '').trim().slice(0, TEXT_LENGTH))),
+    ...(count('failed') > 0 && { failed: count('failed') }),
+    passed: count('passed'),
+    skipped: skips.length,
+    skips,
+    files: [{ file, seconds }],
+  };
 }
 
 /**

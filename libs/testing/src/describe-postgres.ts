@@ -8,5 +8,5 @@ import { isPostgresTested } from './postgres.js';
  */
 export function describeOnPostgres(title: string, tests: () => void): void {
   if (isPostgresTested()) describe('on postgresql', () => describe(title, tests));
-  else describe.skip(`${title} (runs in the extended tests)`, tests);
+  else describe.skip(`${title} (needs PostgreSQL)`, tests);
 }

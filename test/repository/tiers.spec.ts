@@ -1,0 +1,66 @@
+import { describe, expect, it } from '@jest/globals';
+import { selectSpecs } from '#scripts/test/changed.mjs';
+import { listSpecs } from '#scripts/test/projects.mjs';
+import { stepsOfSuites, stepsOfTiers, SUITES } from '#scripts/test/suites.mjs';
+import { LISTED, TIERS, tiersOf } from '#scripts/test/tiers.mjs';
+
+const specs = listSpecs();
+
+describe('the test tiers', () => {
+  it('have every spec file exactly once', () => {
+    expect(specs.length).toBeGreaterThan(600);
+    expect(specs.filter((path) => tiersOf(path).length !== 1)).toEqual([]);
+  });
+
+  it('have no default for a new end-to-end or browser spec', () => {
+    expect(['test/e2e/new.e2e.spec.ts', 'test/browser/new.browser.spec.ts'].flatMap(tiersOf)).toEqual([]);
+  });
+
+  it('list no file that does not exist', () => {
+    const listed = Object.values(LISTED).flat();
+    expect(listed.filter((beginning) => !specs.some((path) => path.startsWith(beginning)))).toEqual([]);
+  });
+
+  it.each([...TIERS])('run every file of the %s tier in that tier', (tier) => {
+    const run = new Set(stepsOfTiers([tier]).flatMap(({ paths }) => paths));
+    expect(specs.filter((path) => tiersOf(path).includes(tier) && !run.has(path))).toEqual([]);
+  });
+
+  it('have no prerequisite in the quick tier', () => {
+    const needs = stepsOfTiers(['quick']).flatMap(({ suite, paths }) => Object.keys(suite.needs?.(paths) ?? {}));
+    expect(needs).toEqual([]);
+  });
+
+  it('have no suite without a file', () => {
+    const empty = stepsOfSuites(Object.keys(SUITES)).filter(({ paths }) => paths.length === 0);
+    expect(empty.map(({ name }) => name)).toEqual([]);
+  });
+});
+
+describe('the specs that test:changed selects', () => {
+  const [TICKET, LIMIT] = ['ticket', 'guess-limit'].map((name) => `libs/protocol/src/release/${name}.spec.ts`);
+  const NODE = 'apps/guardian/src/modules/release/attempts/new.integration.spec.ts';
+  const CLAIM = 'libs/protocol/src/claims/claim.spec.ts';
+  const VETOES = 'test/e2e/vetoes.e2e.spec.ts';
+  const [DOCS, LINT] = ['test/repository/docs.spec.ts', 'test/repository/new.spec.ts'];
+  const select = (...changed: string[]) => selectSpecs(changed, [TICKET!, LIMIT!, NODE, CLAIM, VETOES, DOCS, LINT]);
+
+  it.each(['libs/protocol/src/release/ticket.ts', 'apps/guardian/src/modules/release/shares/release.service.ts'])(
+    'are those of the same chapter in every package, for %s',
+    (changed) => expect(select(changed)).toEqual([TICKET, LIMIT, NODE]),
+  );
+
+  it('are only the spec itself, in any tier, for a changed spec', () => {
+    expect(select(VETOES, TICKET!)).toEqual([TICKET, VETOES]);
+  });
+
+  it('leave out the slow tiers beside a changed file, unless the spec is named after it', () => {
+    expect(select('test/e2e/wardkeep.ts')).toEqual([]);
+    expect(select('test/e2e/vetoes.ts')).toEqual([VETOES]);
+  });
+
+  it('are the repository checks for a page or a script', () => {
+    expect(select('README.md', 'docs/glossary.md')).toEqual([DOCS]);
+    expect(select('scripts/pack.mjs')).toEqual([DOCS, LINT]);
+  });
+});
