@@ -15,42 +15,42 @@ const noncanonical = 'ecffffffffffffffffffffffffffffffffffffffffffffffffffffffff
  */
 const cases = [
   [
-    '0: small A and R',
+    '0: small-order A and R',
     false,
     small,
     '8c93255d71dcab10e8f379c26200f3c7bd5f09d9bc3068d3ef4edeb4853022b6',
     'c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a0000000000000000000000000000000000000000000000000000000000000000',
   ],
   [
-    '1: small A, mixed R',
+    '1: small-order A, mixed-order R',
     false,
     small,
     '9bd9f44f4dcc75bd531b56b2cd280b0bb38fc1cd6d1230e14861d861de092e79',
     'f7badec5b8abeaf699583992219b7b223f1df3fbbea919844e3f7c554a43dd43a5bb704786be79fc476f91d3f3f89b03984d8068dcf1bb7dfc6637b45450ac04',
   ],
   [
-    '2: mixed A, small R',
+    '2: mixed-order A, small-order R',
     true,
     mixed,
     'aebf3f2601a0c8c5d39cc7d8911642f740b78168218da8471772b35f9d35b9ab',
     'c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac03fa8c4bd45aecaca5b24fb97bc10ac27ac8751a7dfe1baff8b953ec9f5833ca260e',
   ],
   [
-    '3: mixed A and R',
+    '3: mixed-order A and R',
     true,
     other,
     '9bd9f44f4dcc75bd531b56b2cd280b0bb38fc1cd6d1230e14861d861de092e79',
     '9046a64750444938de19f227bb80485e92b83fdb4b6506c160484c016cc1852f87909e14428a7a1d62e9f22f3d3ad7802db02eb2e688b6c52fcd6648a98bd009',
   ],
   [
-    '4: good with cofactor only',
+    '4: valid only with the cofactor',
     false,
     other,
     'e47d62c63f830dc7a6851a0b1f33ae4bb2f507fb6cffec4011eaccd55b53f56c',
     '160a1cb0dc9c0258cd0a7d23e94d8fa878bcb1925f2c64246b2dee1796bed5125ec6bc982a269b723e0668e540911a9a6a58921d6925e434ab10aa7940551a09',
   ],
   [
-    '5: good with cofactor multiplied before reduction only',
+    '5: valid only if the cofactor is applied before reduction',
     false,
     other,
     'e47d62c63f830dc7a6851a0b1f33ae4bb2f507fb6cffec4011eaccd55b53f56c',
@@ -104,7 +104,7 @@ describe.each([
   ['node', node],
   ['browser', browser],
 ])('"Taming the Many EdDSAs" on %s', (_, { verifyEd25519 }) => {
-  it.each(cases)('case %s: %s', (_name, accepted, publicKey, message, signature) => {
+  it.each(cases)('case %s (accepted: %s)', (_name, accepted, publicKey, message, signature) => {
     expect(verifyEd25519(decodeHex(publicKey), decodeHex(message), decodeHex(signature))).toBe(accepted);
   });
 });

@@ -39,7 +39,7 @@ describe.each([
   ['node', node],
   ['browser', browser],
 ])('RFC 8032 §7.1 on %s', (_, { signingKeyPairFromSeed, verifyEd25519 }) => {
-  it.each(vectors)('%s', (_name, secret, publicKey, message, signature) => {
+  it.each(vectors)('derives the key, signs and verifies as in %s', (_name, secret, publicKey, message, signature) => {
     const key = signingKeyPairFromSeed(decodeHex(secret));
     expect(encodeHex(key.publicKey)).toBe(publicKey);
     expect(encodeHex(key.sign(decodeHex(message)))).toBe(signature);

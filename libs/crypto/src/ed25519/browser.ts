@@ -1,4 +1,5 @@
-/** Ed25519 (RFC 8032) for browsers. */
+/** Ed25519 (RFC 8032) for browsers. Node.js uses its verifier for a small-order R (ADR 46). */
+import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { equalBytes, requireLength, type Bytes } from '../bytes.js';
 import { sha512 } from '../hash.js';
@@ -48,22 +49,27 @@ export function generateSigningKeyPair(rng: Rng): SigningKey {
 
 /**
  * Verifies strictly and without cofactor. The library's own `verify` multiplies by the cofactor even with
- * `zip215: false`,
- * and would accept what OpenSSL refuses, so the equation is computed here: the encoding of sB − kA must be R.
+ * `zip215: false`, so the equation is computed here: the encoding of sB − kA must be R.
  *
  * @returns whether the signature is good; false, never an error, for malformed bytes
  */
 export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (!isStrictlyEncoded(publicKey, signature)) return false;
+  const a = findPoint(publicKey);
+  if (a === null) return false;
+  const r = signature.subarray(0, KEY_BYTES);
+  const s = Point.Fn.fromBytes(signature.subarray(KEY_BYTES));
+  const k = Point.Fn.create(littleEndian(sha512(r, publicKey, message)));
+  // One joint multiplication needs no table of multiples of B, which a node would have to build and keep.
+  return equalBytes(mulAddUnsafe(Point, [Point.BASE, a.negate()], [s, k]).toBytes(), r);
+}
+
+/** Returns null if the curve has no point with this y, which the library reports only by throwing. */
+function findPoint(encoded: Uint8Array): InstanceType<typeof Point> | null {
   try {
-    const r = signature.subarray(0, KEY_BYTES);
-    const s = Point.Fn.fromBytes(signature.subarray(KEY_BYTES));
-    const k = Point.Fn.create(littleEndian(sha512(r, publicKey, message)));
-    const a = Point.fromBytes(publicKey);
-    const expected = Point.BASE.multiplyUnsafe(s).subtract(a.multiplyUnsafe(k)).toBytes();
-    return equalBytes(expected, r);
+    return Point.fromBytes(encoded);
   } catch {
-    return false;
+    return null;
   }
 }
 

@@ -1,4 +1,4 @@
-/** Ed25519 by OpenSSL, for platforms without native libsodium and for the signatures that libsodium cannot judge. */
+/** Ed25519 by OpenSSL, for platforms without native libsodium. */
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import { memoize } from '../memoize.js';
@@ -28,12 +28,11 @@ export function opensslSigner(seed: Uint8Array): Omit<SigningKey, 'seed'> {
   };
 }
 
-/** Checks the cofactorless equation. The caller checks the encodings first. */
+/**
+ * Checks the cofactorless equation. The caller must first exclude non-canonical encodings and a key or R of small order,
+ * on which versions of Node.js disagree.
+ */
 export function opensslVerify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
-  try {
-    const bytes = Buffer.from(publicKey.buffer, publicKey.byteOffset, publicKey.byteLength);
-    return verify(null, message, keyObject(bytes.toString('latin1')), signature);
-  } catch {
-    return false;
-  }
+  const bytes = Buffer.from(publicKey.buffer, publicKey.byteOffset, publicKey.byteLength);
+  return verify(null, message, keyObject(bytes.toString('latin1')), signature);
 }

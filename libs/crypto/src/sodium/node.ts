@@ -6,6 +6,11 @@ export interface NativeSodium {
   crypto_sign_seed_keypair(publicKey: Uint8Array, secretKey: Uint8Array, seed: Uint8Array): void;
   crypto_sign_detached(signature: Uint8Array, message: Uint8Array, secretKey: Uint8Array): void;
   crypto_sign_verify_detached(signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array): boolean;
+  /** Whether the bytes are the canonical encoding of a point of prime order. */
+  crypto_core_ed25519_is_valid_point(point: Uint8Array): boolean;
+  crypto_core_ed25519_scalar_reduce(scalar: Uint8Array, wide: Uint8Array): void;
+  crypto_scalarmult_ed25519_base_noclamp(product: Uint8Array, scalar: Uint8Array): void;
+  crypto_scalarmult_ed25519_noclamp(product: Uint8Array, scalar: Uint8Array, point: Uint8Array): void;
   crypto_aead_xchacha20poly1305_ietf_encrypt: AeadFunction<
     [ciphertext: Uint8Array, plaintext: Uint8Array, aad: Uint8Array, unused: null]
   >;
