@@ -57,8 +57,8 @@ export class CryptoError extends Error {
   readonly code: CryptoErrorCode;
 
   /** @param message - lower case; names the field and the bound, never a secret */
-  constructor(code: CryptoErrorCode, message: string) {
-    super(message);
+  constructor(code: CryptoErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.name = 'CryptoError';
     this.code = code;
   }

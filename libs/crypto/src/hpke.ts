@@ -5,6 +5,7 @@ import { concatBytes, requireLength, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 import { hmacSha256 } from './hash.js';
 import { drawBytes, type Rng } from './rng.js';
+import { requireSealingKey } from './sealing-key.js';
 import { SecretBytes } from './secret-bytes.js';
 import { readyCurve } from './ready.js';
 
@@ -113,13 +114,15 @@ export async function hpkeSeal(
   ephemeralSeed?: Uint8Array,
 ): Promise<Bytes> {
   try {
+    // RFC 9180 §7.1.4 forbids an all-zero shared secret. The library leaves that check to the runtime's WebCrypto.
+    requireSealingKey(recipientPublicKey);
     const key = await suite.kem.importKey('raw', bufferOf(recipientPublicKey), true);
     const ekm = ephemeralSeed === undefined ? {} : { ekm: bufferOf(ephemeralSeed) };
     const params = { recipientPublicKey: key, info: bufferOf(info), ...ekm };
     const sealed = await suite.seal(params, bufferOf(plaintext), bufferOf(aad));
     return concatBytes(new Uint8Array(sealed.enc), new Uint8Array(sealed.ct));
-  } catch {
-    throw new CryptoError('HPKE_FAILED', 'x25519 public key is malformed or of small order');
+  } catch (cause) {
+    throw new CryptoError('HPKE_FAILED', 'x25519 public key is malformed or of small order', { cause });
   }
 }
 
@@ -137,11 +140,14 @@ export async function hpkeOpen(
 ): Promise<Bytes> {
   if (sealed.length < hpkeOverhead) throw new CryptoError('HPKE_FAILED', 'sealed bytes are too short');
   try {
-    const recipientKey = await keyPair.recipientKey();
-    const params = { recipientKey, enc: bufferOf(sealed.subarray(0, KEY_BYTES)), info: bufferOf(info) };
+    const enc = sealed.subarray(0, KEY_BYTES);
+    requireSealingKey(enc);
+    const params = { recipientKey: await keyPair.recipientKey(), enc: bufferOf(enc), info: bufferOf(info) };
     return new Uint8Array(await suite.open(params, bufferOf(sealed.subarray(KEY_BYTES)), bufferOf(aad)));
-  } catch {
-    throw new CryptoError('HPKE_FAILED', 'sealed bytes do not open under this key, info and associated data');
+  } catch (cause) {
+    throw new CryptoError('HPKE_FAILED', 'sealed bytes do not open under this key, info and associated data', {
+      cause,
+    });
   }
 }
 
