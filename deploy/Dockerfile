@@ -9,7 +9,7 @@ RUN npm run pack -- /archive
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production WARDKEEP_DIR=/data
 COPY --from=build /archive /archive
-RUN npm install --global --ignore-scripts --no-audit --no-fund /archive/*.tgz \
+RUN npm install --global --ignore-scripts --no-audit --no-fund /archive/wardkeep.tgz \
  && rm -r /archive /root/.npm \
  && install --directory --owner node --group node --mode 700 /data
 USER node

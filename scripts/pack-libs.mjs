@@ -45,6 +45,10 @@ async function packInto(target) {
       runNpm(['pack', ...folders, '--pack-destination', archives, '--loglevel', 'error'], ERRORS_ONLY),
     );
     cpSync(archives, target, { recursive: true });
+    // The docs use the names without a version.
+    const { version } = readManifest(ROOT);
+    for (const name of PACKAGES)
+      copyFileSync(join(archives, `wardkeep-${name}-${version}.tgz`), join(target, `wardkeep-${name}.tgz`));
     return readdirSync(archives).map((name) => join(target, name));
   } finally {
     rmSync(stage, { recursive: true, force: true });

@@ -39,7 +39,8 @@ async function packInto(target) {
     );
     const archive = `${content.name}-${content.version}.tgz`;
     mkdirSync(target, { recursive: true });
-    copyFileSync(join(stage, archive), join(target, archive));
+    // The docs use the name without a version.
+    for (const name of [archive, `${content.name}.tgz`]) copyFileSync(join(stage, archive), join(target, name));
     return join(target, archive);
   } finally {
     rmSync(stage, { recursive: true, force: true });
@@ -48,6 +49,7 @@ async function packInto(target) {
 
 /*
  * `npm run pack [-- [--no-build] FOLDER]`: makes one archive of command line, node and web apps, and prints where it is.
+ * `wardkeep.tgz` beside it is a copy.
  * `--no-build` packs the existing build, which tests may be running from.
  */
 try {

@@ -26,7 +26,7 @@ const DIR = '/var/lib/wardkeep';
 const FILE = 'guardian.wkshare';
 const COMPOSE = 'docker compose -f deploy/compose.yaml';
 
-export const archiveOf = ({ software }: Setup): string => `wardkeep-${software}.tgz`;
+export const ARCHIVE = 'wardkeep.tgz';
 
 /** A test compares these commands with `deploy/runbook.md` and `docs/operations/share-files.md`. */
 function onServer(setup: Setup): RestoreStep[] {
@@ -39,7 +39,7 @@ function onServer(setup: Setup): RestoreStep[] {
       lines: [
         `useradd --system --user-group --home-dir ${DIR} --shell /usr/sbin/nologin wardkeep`,
         `install --directory --owner wardkeep --group wardkeep --mode 700 ${DIR}`,
-        `npm install --global --ignore-scripts --prefix /opt/wardkeep ./${archiveOf(setup)}`,
+        `npm install --global --ignore-scripts --prefix /opt/wardkeep ./${ARCHIVE}`,
         'ln --symbolic --force /opt/wardkeep/bin/wardkeep /usr/local/bin/wardkeep',
         'cp /opt/wardkeep/lib/node_modules/wardkeep/deploy/wardkeep-guardian.service /etc/systemd/system/',
         'systemctl daemon-reload',

@@ -8,7 +8,7 @@ import { useAdminQuery } from '../../api/queries.js';
 import { send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
 import { MakeShareFile } from './make-share-file.js';
-import { archiveOf, restoreSteps } from './restore-steps.js';
+import { ARCHIVE, restoreSteps } from './restore-steps.js';
 import { ShareScheduleForm } from './share-schedule.js';
 
 /** Instructions for restoring this guardian on another machine, to keep with the share file. */
@@ -17,7 +17,7 @@ function RestoreCard({
   emergencyDigest,
 }: Pick<ShareFilesResponse, 'setup' | 'emergencyDigest'>): React.JSX.Element {
   const { t } = useTranslation();
-  const values = { url: setup.publicUrl, port: setup.port, software: setup.software, archive: archiveOf(setup) };
+  const values = { url: setup.publicUrl, port: setup.port, software: setup.software, archive: ARCHIVE };
   const steps = restoreSteps(setup).map(({ name, lines = [] }) => ({
     text: t(`shareFiles.steps.${name}`, values),
     commands: lines.join('\n'),
