@@ -36,7 +36,13 @@ function replaceLinksByCopies() {
   }
 }
 
-if (isTemporaryClone) {
+// `npm pack` runs this script too. A `prepack` script would also run before `npm run pack`.
+if (process.env['npm_command'] === 'pack') {
+  process.stderr.write(
+    'npm pack would bundle the native packages of this machine only: use "npm run pack" for an archive that works on every platform\n',
+  );
+  process.exitCode = 1;
+} else if (isTemporaryClone) {
   try {
     if (process.env['npm_config_global'] === 'true' || process.env['npm_config_location'] === 'global')
       undoGlobalLink();
