@@ -5,17 +5,21 @@ import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT, run, runNpm } from '#scripts/processes.mjs';
+import { ROOT, run } from '#scripts/processes.mjs';
 import { RunningFederation } from './harness/index.js';
+import { linkBuiltClone, runScriptAsUser } from './packaging/as-a-user.js';
+import { getInstallBlock } from './packaging/documented-commands.js';
+import { startLocalRegistry } from './packaging/local-registry.js';
 
 jest.setTimeout(300_000);
 
+const README = 'libs/client/README.md';
 const execute = promisify(execFile);
 let folder = '';
 let project = '';
 
 async function codeOfReadme(mark: 'node' | 'browser'): Promise<string> {
-  const readme = await readFile(join(ROOT, 'libs/client/README.md'), 'utf8');
+  const readme = await readFile(join(ROOT, README), 'utf8');
   const [, block] = new RegExp(`<!-- ${mark}: [^>]*-->\\s*\`\`\`js\\n(.*?)\\n\`\`\``, 's').exec(readme) ?? [];
   if (block === undefined) throw new Error(`README has no example for ${mark}`);
   return block;
@@ -30,15 +34,20 @@ beforeAll(async () => {
   project = join(folder, 'wallet');
   await mkdir(project);
   await writeFile(join(project, 'package.json'), '{ "name": "wallet", "private": true, "type": "module" }');
-  const { stdout } = await execute(process.execPath, [
-    join(ROOT, 'scripts/pack-libs.mjs'),
-    '--no-build',
-    join(folder, 'archives'),
-  ]);
-  const archives = stdout.trim().split('\n');
-  expect(archives).toHaveLength(3);
-  const options = ['--prefix', project, '--prefer-offline', '--no-audit', '--no-fund'];
-  expect(await runNpm(['install', ...options, ...archives], ['ignore', 2, 2])).toBe(0);
+  const clone = join(folder, 'clone');
+  linkBuiltClone(clone);
+  // Other archives that `dist` can hold. They are empty, so installing one fails.
+  await mkdir(join(clone, 'dist'));
+  for (const name of ['wardkeep.tgz', 'wardkeep-client-0.0.1.tgz']) await writeFile(join(clone, 'dist', name), '');
+  const registry = await startLocalRegistry(folder);
+  try {
+    const options = { prefix: join(folder, 'prefix'), env: registry.env };
+    const { stdout } = await runScriptAsUser(clone, getInstallBlock(README, 'npm run pack:libs'), options);
+    expect(stdout.match(/\.tgz$/gm)).toHaveLength(3);
+    await runScriptAsUser(project, getInstallBlock(README, 'npm install').replaceAll('/path/to/clone', clone), options);
+  } finally {
+    registry.close();
+  }
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 

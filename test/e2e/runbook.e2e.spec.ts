@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ROOT } from '#scripts/processes.mjs';
+import { requireIntendedSpecs } from './packaging/documented-commands.js';
+import { startLocalRegistry, type LocalRegistry } from './packaging/local-registry.js';
 
 jest.setTimeout(300_000);
 
@@ -57,7 +59,10 @@ async function stepsOfRunbook(way: 'walked' | 'restored'): Promise<Step[]> {
   const page = way === 'walked' ? 'deploy/runbook.md' : 'docs/operations/share-files.md';
   const runbook = await readFile(join(ROOT, page), 'utf8');
   const marked = new RegExp(`<!-- ${way} as (root|wardkeep) -->\\s*\`\`\`sh\\n(.*?)\\n *\`\`\``, 'gs');
-  return [...runbook.matchAll(marked)].map(([, who, commands]) => ({ who: who!, commands: commands! }));
+  return [...runbook.matchAll(marked)].map(([, who, commands]) => ({
+    who: who!,
+    commands: requireIntendedSpecs(commands!),
+  }));
 }
 
 /** After the last step: whose the folders are, and what answers where the proxy and the tunnel look. */
@@ -89,16 +94,21 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
   'when somebody follows the runbook to the letter on a fresh machine',
   () => {
     let folder = '';
+    let registry: LocalRegistry;
 
     beforeAll(async () => {
       folder = await mkdtemp(join(tmpdir(), 'wardkeep-runbook-'));
       await chmod(folder, 0o755);
+      registry = await startLocalRegistry(folder);
       await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
       await mkdir(join(folder, 'bin'));
       await copyFile(join(ROOT, 'test/e2e/runbook/systemctl'), join(folder, 'bin/systemctl'));
       await chmod(join(folder, 'bin/systemctl'), 0o755);
     });
-    afterAll(() => rm(folder, { recursive: true, force: true }));
+    afterAll(async () => {
+      registry.close();
+      await rm(folder, { recursive: true, force: true });
+    });
 
     /** Each walk begins on a fresh machine, of which only the folder is left afterwards. */
     async function walk(steps: readonly Step[]): Promise<string> {
@@ -107,7 +117,7 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
         await writeFile(join(folder, `${String(at)}.${who}.sh`), commands);
       }
       const walker = ['bash', join(ROOT, 'test/e2e/runbook/walk.sh'), folder];
-      const env = { ...process.env, npm_config_prefer_offline: 'true' };
+      const env = { ...process.env, ...registry.env };
       return (await execute('unshare', [...NAMESPACES, ...walker], { env })).stdout;
     }
 
