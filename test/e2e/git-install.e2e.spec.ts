@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
-import { copyCheckout, runAsUser } from './packaging/as-a-user.js';
+import { copyCheckout, runAsUser, runScriptAsUser } from './packaging/as-a-user.js';
+import { getInstallBlock } from './packaging/documented-commands.js';
 import { enrolAndRecover, SEED } from './packaging/enrol-and-recover.js';
 
 jest.setTimeout(900_000);
@@ -18,6 +19,9 @@ interface Manifest {
 
 const readManifest = async (folder: string) =>
   JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Manifest;
+
+/** The lock file's packages are in npm's cache since this checkout was installed. npm 12 needs permission for git. */
+const NPM_SETTINGS = { npm_config_offline: 'true', npm_config_allow_git: 'all' };
 
 let folder = '';
 let url = '';
@@ -45,14 +49,10 @@ describe.each([
     installed = join(prefix, modules, 'wardkeep');
     await mkdir(prefix);
     if (!isGlobal) await writeFile(join(prefix, 'package.json'), '{ "private": true }');
-    await runAsUser(
-      prefix,
-      'npm',
-      'install',
-      '--allow-git=all',
-      ...(isGlobal ? ['--global', '--prefix', prefix] : []),
-      url,
-    );
+    const block = getInstallBlock('docs/getting-started.md', `npm install ${isGlobal ? '--global ' : ''}git+`);
+    const script = block.replace('git+file:///path/to/wardkeep', url);
+    const { stdout } = await runScriptAsUser(prefix, script, { prefix, env: NPM_SETTINGS });
+    expect(stdout).toContain('Usage: wardkeep');
   });
 
   it('gives a wardkeep that enrols and recovers outside the checkout', async () => {
