@@ -60,7 +60,7 @@ async function putBack(): Promise<void> {
   await node.start();
   await node.untilReady();
   await node.stop();
-  await federation.killAll([3]);
+  await federation.stopAll([3]);
   for (const name of await databaseIn(node.folder)) await rm(join(node.folder, name));
   for (const name of await databaseIn(earlier)) await cp(join(earlier, name), join(node.folder, name));
   await node.start();

@@ -70,7 +70,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   });
 
   it('opens a claim from the address of a guardian alone, and shows one that is off as offline', async () => {
-    await federation.at(3).kill9();
+    await federation.at(3).stop();
     claimId = await openClaim(page, federation.at(2).url, IDENTITY);
     await expect(page.getByText('0 of 2 approvals')).toBeVisible();
     await expect(page.getByText('Offline')).toBeVisible();

@@ -79,7 +79,7 @@ describe('when guardians think better of a reshare', () => {
   });
 
   it('says what to do about a guardian that does not answer', async () => {
-    await federation.killAll([3]);
+    await federation.stopAll([3]);
     const { code, stderr } = await wardkeepForPeople(propose('--yes'));
     expect(code).toBe(7);
     expect(stderr).toContain('guardian 3 is not responding');

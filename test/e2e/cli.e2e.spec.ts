@@ -97,7 +97,7 @@ describe('when an owner enrols', () => {
   });
 
   it('ends with 6 and says which guardian is missing, then resumes', async () => {
-    await federation.killAll([3]);
+    await federation.stopAll([3]);
     const cut = await enrol('phone');
     expect(cut).toMatchObject({ code: 6, json: { ok: false, code: 'TOO_FEW_GUARDIANS', needed: 3, got: 2 } });
     expect(cut.json.guardians).toContainEqual({ index: 3, outcome: 'unreachable', code: 'GUARDIAN_UNREACHABLE' });
@@ -246,7 +246,7 @@ describe('when the device is lost', () => {
   });
 
   it('ends with 6 when too few guardians are up', async () => {
-    await federation.killAll([1, 3]);
+    await federation.stopAll([1, 3]);
     expect(await recover('laptop', 'right', 'out')).toMatchObject({ code: 6, json: { code: 'TOO_FEW_GUARDIANS' } });
     await federation.startAll([1, 3]);
   });

@@ -96,7 +96,7 @@ describe('when guardians have decided two things, since one of them has signed f
     const promiseIds = (await heardBy(4, 'reshare-promise')).map((text) => parseEnvelope(text).id);
     await tell(STAYED, liar.sign(config, 'reshare-abort', { reshareId, ballot: 1, promiseIds } as never));
     await untilSo(STAYED, 'aborted', async (node) => (await shownBy(node, reshareId)).stage === 'aborted');
-    await federation.killAll(away);
+    await federation.stopAll(away);
     for (const index of [...MOVED, ...STAYED]) federation.proxyAt(index).reset();
     await federation.at(LIAR).start();
     const here = ALL.filter((index) => !away.includes(index));
@@ -182,11 +182,11 @@ describe('when guardians have decided two things, since one of them has signed f
       ] as const)
         await settle(index, outcome);
       // The last one is gone for good.
-      await federation.at(5).kill9();
+      await federation.at(5).stop();
       await expect(settle(4, null)).rejects.toMatchObject({ code: 'RESHARE_ASKS_NOTHING' });
       const restored = federation.world.path('restored');
       await restoreElsewhere(federation.at(4), restored);
-      await federation.at(4).kill9();
+      await federation.at(4).stop();
       await federation.at(4).restoreData(restored);
       await federation.at(4).start();
       await federation.at(4).untilReady(MINUTE);

@@ -30,7 +30,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
   };
 
   it('never commits with fewer than min(n, max(t + 1, q)) receipts', async () => {
-    await federation.killAll([4, 5]);
+    await federation.stopAll([4, 5]);
     const device = await joinedDevice(federation);
     expect(await failureOf(enrolPerson(federation, { device, minReceipts: 3 }))).toBe('InputError INPUT_INVALID');
     const failure = await enrolPerson(federation, { device, minReceipts: 4 }).catch((error: unknown) => error);
@@ -87,7 +87,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
     });
 
     it('recovers while a holder and the absent guardian stay down', async () => {
-      await federation.killAll([1]);
+      await federation.stopAll([1]);
       const claim = await claimAs(federation, person.identity, { approvedBy: [2, 3, 4] });
       await untilReleasable(claim);
       const { secrets, culprits } = await recover(claim.device, { ...person, afterwards: 'nothing' });
@@ -96,7 +96,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
 
     it('gives the absent guardian its parcel from those that are left, and recovers with it', async () => {
       // The two holders that deliver first are down for ever; the third waits for its turn, which comes after 40 seconds.
-      await federation.killAll([2]);
+      await federation.stopAll([2]);
       for (const index of [3, 4, 5]) federation.at(index).shiftClock(120_000);
       await federation.startAll([5]);
       const later = federation.device({ store: person.device.store, clockShiftMs: 120_000 });

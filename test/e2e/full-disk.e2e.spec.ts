@@ -110,7 +110,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     });
 
     it('finishes the work that it has begun', async () => {
-      await federation.killAll([1, 5]);
+      await federation.stopAll([1, 5]);
       for (const index of [FULL, 3, 4]) await approve(federation, index, claim.claimId, before.identity);
       await untilReleasable(claim);
       const { secrets } = await recover(claim.device, { ...before, afterwards: 'nothing' });

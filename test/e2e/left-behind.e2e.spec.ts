@@ -71,7 +71,7 @@ describe('when all founders have left, one of them without hearing of it', () =>
   it(
     'has an owner that knows only founders find the new guardians through the one that is left',
     async () => {
-      await Promise.all(founders.slice(0, 2).map((node) => node.kill9()));
+      await Promise.all(founders.slice(0, 2).map((node) => node.stop()));
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
     },
     MINUTE,

@@ -111,7 +111,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     ['given another number', 'UPDATE statements SET log_index = log_index + 1000 WHERE log_index = 5'],
   ])('notices when a row was %s', async (name, sql) => {
     const node = federation.at(2);
-    await node.kill9();
+    await node.stop();
     const untouched = federation.world.path(`before-${name.replaceAll(' ', '-')}`);
     await node.copyData(untouched);
     const { database } = await openNode(node.folder);
@@ -122,7 +122,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     await database.close();
     await node.start();
     expect(await isWhole(2)).toBe(false);
-    await node.kill9();
+    await node.stop();
     await node.restoreData(untouched);
     await federation.startAll([2]);
     expect(await isWhole(2)).toBe(true);

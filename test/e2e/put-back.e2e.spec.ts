@@ -72,7 +72,7 @@ describe('when a guardian comes back from an earlier day', () => {
   it('throws DATABASE_PUT_BACK until enough others have taken note of it, then acts by itself', async () => {
     // Of this one the earlier database knows nothing.
     await enrolPerson(federation);
-    await federation.killAll([3, 4]);
+    await federation.stopAll([3, 4]);
     const node = federation.at(1);
     await node.stop();
     for (const name of await readdir(node.folder)) if (isOfDatabase(name)) await rm(join(node.folder, name));
@@ -159,7 +159,7 @@ describe('when a guardian comes back from an earlier day', () => {
         shares.push((await mustDo(...backup, out, '--passphrase-file', passphrase)).file);
         open.push((await mustDo(...backup, federation.world.path(`open-${String(index)}`), '--unencrypted')).file);
       }
-      await federation.killAll([1, 2, 3, 4, 5]);
+      await federation.stopAll([1, 2, 3, 4, 5]);
       files = { identity: federation.world.path('identity'), memorable: federation.world.path('memorable') };
       await writeFile(files.identity, JSON.stringify(person.identity));
       await writeFile(files.memorable, person.memorable);

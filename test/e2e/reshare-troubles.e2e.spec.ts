@@ -148,7 +148,7 @@ describe('when a guardian that stays is away while the others go over', () => {
     'has its parts then',
     async () => {
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 5 }]);
-      await federation.killAll([1, 2]);
+      await federation.stopAll([1, 2]);
       await giveBack(federation, person, [3, 4, 5]);
     },
     2 * MINUTE,

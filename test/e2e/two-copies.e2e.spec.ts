@@ -28,7 +28,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     await untilApproved(federation, claim, all, needed);
     await untilReleasable(claim);
     claimant = await RawClaimant.of(claim.device, claim.claimId);
-    await Promise.all(all.map((index) => federation.at(index).stop()));
+    await federation.stopAll(all);
     const node = federation.at(1);
     for (const index of all) await federation.at(index).copyData(kept(index));
     await restoreElsewhere(node, kept(0));
@@ -51,7 +51,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     const answers = await Promise.allSettled(
       up.map((index) => claimant.evaluate(index, attempt, guess.alpha, tickets)),
     );
-    await federation.killAll(up);
+    await federation.stopAll(up);
     return answers.some(({ status }) => status === 'fulfilled');
   }
 
@@ -61,13 +61,13 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     const guess = RawClaimant.guess('under way');
     const attempt = claimant.attempt(manifestId, 1, guess.alpha);
     const tickets = await claimant.ticketsOf(all, attempt);
-    await federation.killAll(all);
+    await federation.stopAll(all);
     await federation.at(1).restoreData(kept(0));
     await federation.startAll(all);
     const other = claimant.attempt(manifestId, 1, RawClaimant.guess('another').alpha);
     expect(await failureOf(claimant.ticket(1, other))).toBe('RefusedError ATTEMPT_TAKEN');
     expect(await failureOf(claimant.evaluate(1, attempt, guess.alpha, tickets))).toBe('ok');
-    await federation.killAll(all);
+    await federation.stopAll(all);
   });
 
   it.each(all.map((_, size) => [size, guardians - 1 - size]))(

@@ -102,7 +102,7 @@ describe('when a conductor sets one course for some guardians and another for th
       await untilStage(federation.nodes, reshareId, 'done');
       for (const node of federation.nodes) node.shiftClock(0);
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 5 }]);
-      await federation.killAll([1, 2]);
+      await federation.stopAll([1, 2]);
       await giveBack(federation, person, [3, 4, 5]);
     },
     4 * MINUTE,

@@ -79,7 +79,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
       return true;
     });
 
-    await federation.killAll([1, ...OTHERS]);
+    await Promise.all([node.kill9(), federation.stopAll(OTHERS)]);
     await node.restoreData(federation.world.path('yesterday'));
   }, 240_000);
   afterAll(() => federation?.close());
@@ -179,7 +179,7 @@ describe('when a guardian was down all the while', () => {
       guardians: 5,
       policies: { recoveryDelaySeconds: 0 },
     });
-    await federation.killAll([5]);
+    await federation.stopAll([5]);
     person = await enrolPerson(federation, { minReceipts: 4 });
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2, 3] });
     await untilApproved(federation, claim, [1, 2, 3, 4]);
@@ -204,7 +204,7 @@ describe('when a guardian was down all the while', () => {
   });
 
   it('is needed, and good enough, for the recovery', async () => {
-    await federation.killAll([1, 2]);
+    await federation.stopAll([1, 2]);
     const { secrets } = await recover(claim.device, { memorable: person.memorable, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
   });

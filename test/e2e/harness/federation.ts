@@ -146,9 +146,14 @@ export class RunningFederation {
     return clientContext({ store: memoryStore(), clock, ...rest, patience: { ...PATIENCE, ...rest.patience } });
   }
 
-  /** Kills guardians and leaves them down. */
+  /** Kills guardians and leaves them down. Each needs a process of its own. */
   async killAll(indexes: readonly number[]): Promise<void> {
     await Promise.all(indexes.map((index) => this.at(index).kill9()));
+  }
+
+  /** Stops guardians gracefully and leaves them down. */
+  async stopAll(indexes: readonly number[]): Promise<void> {
+    await Promise.all(indexes.map((index) => this.at(index).stop()));
   }
 
   /** Starts guardians that are down and waits until they act. */

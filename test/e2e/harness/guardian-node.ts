@@ -146,8 +146,13 @@ export class GuardianNode {
     if (state === 'ended') throw new Error(`${this.name} ended while starting: ${this.#tail()}`);
   }
 
-  /** Ends its process at once, as a power cut would. An in-process node can only be stopped. */
+  /**
+   * Ends its process at once, as a power cut would.
+   *
+   * @throws Error for an in-process node, which can only be stopped
+   */
   async kill9(): Promise<void> {
+    if (this.plan.inProcess === true) throw new Error(`${this.name} needs a process of its own to crash`);
     await this.#end('SIGKILL');
   }
 
@@ -158,7 +163,6 @@ export class GuardianNode {
 
   /** Kills it and starts it again. */
   async restart(): Promise<void> {
-    if (this.plan.inProcess === true) throw new Error(`${this.name} needs a process of its own to crash`);
     await this.kill9();
     await this.start();
   }

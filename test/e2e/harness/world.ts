@@ -121,7 +121,7 @@ export class World {
   /** Ends every process and removes every file. */
   async close(): Promise<void> {
     try {
-      await Promise.all(this.nodes.map((node) => node.kill9()));
+      await Promise.all(this.nodes.map((node) => (node.plan.inProcess === true ? node.stop() : node.kill9())));
       await Promise.all([...this.proxies.values()].map((proxy) => proxy.close()));
       if (this.#postgres !== null) await (await this.#postgres).stop();
     } finally {

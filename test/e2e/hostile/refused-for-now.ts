@@ -76,7 +76,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
   it('lets a guardian that was away hear the veto before it helps the thief', async () => {
     const { federation } = siege();
     const victim = await enrolPerson(federation);
-    await federation.killAll([CORRUPT]);
+    await federation.stopAll([CORRUPT]);
     const claim = await claimAs(federation, victim.identity, { approvedBy: HONEST });
     await untilApproved(federation, claim, HONEST, HONEST.length);
     await veto(victim.device, { claimId: claim.claimId, backupId: victim.backupId });
