@@ -29,7 +29,13 @@ const SUCCESS_TTL_MS = 60_000;
 const FAILURE_TTL_MS = 2000;
 const MAX_MEASURED = 8;
 
-type Measured = { readonly at: number; freshMs: number; readonly reached: Promise<PeerProbeResult[]> };
+type Measured = {
+  readonly at: number;
+  freshMs: number;
+  /** A running round is shared whatever its age. Another would slow a busy peer further, and replace its result. */
+  isRunning: boolean;
+  readonly reached: Promise<PeerProbeResult[]>;
+};
 
 /** Checks connectivity and clocks between every pair of guardians in a proposed config. */
 @Injectable()
@@ -61,12 +67,17 @@ export class PreflightService {
   async report(config: ProposedConfig): Promise<PreflightResponse> {
     const now = this.clock.now();
     let measured = this.#measured.get(config.id);
-    if (measured === undefined || Math.abs(now - measured.at) > measured.freshMs) {
-      measured = { at: now, freshMs: FAILURE_TTL_MS, reached: this.#reachAll(config) };
+    if (measured === undefined || (!measured.isRunning && Math.abs(now - measured.at) > measured.freshMs)) {
+      measured = { at: now, freshMs: FAILURE_TTL_MS, isRunning: true, reached: this.#reachAll(config) };
       if (this.#measured.size >= MAX_MEASURED) this.#measured.clear();
       this.#measured.set(config.id, measured);
     }
-    const found = await measured.reached;
+    let found: PeerProbeResult[];
+    try {
+      found = await measured.reached;
+    } finally {
+      measured.isRunning = false;
+    }
     if (found.every(({ ok, clockDifferenceMs }) => ok && isClose(clockDifferenceMs))) measured.freshMs = SUCCESS_TTL_MS;
     const reached = found.map(({ index, ok, code, clockDifferenceMs }) => ({
       index,
