@@ -73,7 +73,7 @@ const globals = (...names) => Object.fromEntries(names.map((name) => [name, 'rea
 
 /** Oxlint finds only JSON and TypeScript configurations by itself, so `npm run lint` names this file. Later overrides win. */
 export default {
-  plugins: ['typescript', 'react'],
+  plugins: ['typescript', 'react', 'jest'],
   categories: { correctness: 'off' },
   options: { typeAware: true, denyWarnings: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['**/dist/**', '**/node_modules/**', '**/generated/**', '**/coverage/**', '**/.wardkeep/**'],
@@ -113,6 +113,8 @@ export default {
     {
       files: TESTS,
       rules: {
+        // Without an argument, `toThrow` also accepts a mistake in the test.
+        'jest/require-to-throw-message': 'error',
         'max-lines': ['error', { max: 500 }],
         'no-empty-function': 'off',
         'typescript/no-non-null-assertion': 'off',

@@ -84,7 +84,7 @@ describe('when a process runs under the recorder', () => {
 
   it('writes it down although the process is killed at once', () => {
     const killed = `${refuse('Refusal', 'SOME_CODE')} setImmediate(() => process.kill(process.pid, 'SIGKILL'));`;
-    expect(() => recordOf('product.mjs', killed)).toThrow();
+    expect(() => recordOf('product.mjs', killed)).toThrow(expect.objectContaining({ signal: 'SIGKILL' }));
     expect(readFileSync(join(folder, 'record'), 'utf8')).toBe('SOME_CODE\n');
   });
 

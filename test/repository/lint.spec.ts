@@ -53,6 +53,7 @@ describe("when a file is checked against the project's own rules", () => {
 });
 
 describe('when lint runs with the real configuration', () => {
+  const EXPECT = "import { expect } from '@jest/globals';";
   const PLANTED = [
     ['libs/crypto/src/upwards.ts', 'no-restricted-imports', "import '@wardkeep/protocol';"],
     ['libs/crypto/src/upwards.spec.ts', 'no-restricted-imports', "import '@wardkeep/testing';"],
@@ -66,11 +67,18 @@ describe('when lint runs with the real configuration', () => {
     ['libs/ui/src/hook.tsx', 'rules-of-hooks', "import { useId } from 'react'; export function f() { useId(); }"],
     ['scripts/global.mjs', 'no-undef', 'missing();'],
     ['test/loose.spec.ts', 'eqeqeq', 'export const a = Date.now() == 1;'],
+    ['test/any-error.spec.ts', 'require-to-throw-message', `${EXPECT} expect(Date.now).toThrow();`],
+    [
+      'libs/client/src/any-rejection.spec.ts',
+      'require-to-throw-message',
+      `${EXPECT} await expect(fetch('')).rejects.toThrow();`,
+    ],
     ['test/enum.ts', 'no-enum', 'export enum Colour { Red }'],
   ] as const;
   const ALLOWED = [
     ['libs/client/src/node/module.ts', "import 'node:fs';"],
     ['apps/guardian/src/testing.spec.ts', "import '@wardkeep/testing';"],
+    ['test/no-error.spec.ts', `${EXPECT} expect(Date.now).not.toThrow();`],
     ['test/long.spec.ts', '// line\n'.repeat(499)],
   ] as const;
 

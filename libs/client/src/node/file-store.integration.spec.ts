@@ -115,7 +115,7 @@ describe('when a save cannot be finished', () => {
     // With a folder in place of the file, the write succeeds and the rename fails.
     await rm(join(root, 'state.json'));
     await mkdir(join(root, 'state.json', 'in-the-way'), { recursive: true });
-    await expect(store.save('a secret')).rejects.toThrow();
+    await expect(store.save('a secret')).rejects.toMatchObject({ code: 'EISDIR', syscall: 'rename' });
     expect((await readdir(root)).filter((name) => name.endsWith('.tmp'))).toEqual([]);
     await store.release();
   });

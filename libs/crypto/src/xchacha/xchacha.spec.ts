@@ -18,7 +18,9 @@ describe('both implementations of XChaCha20-Poly1305', () => {
       expect(native).toEqual(portable);
       for (const each of [node, browser]) expect(each.decrypt(key, nonce, aad, native)).toEqual(plaintext);
       native[length] = native[length]! ^ 1;
-      for (const each of [node, browser]) expect(() => each.decrypt(key, nonce, aad, native)).toThrow();
+      // The messages of libsodium and of noble.
+      for (const each of [node, browser])
+        expect(() => each.decrypt(key, nonce, aad, native)).toThrow(/could not verify data|invalid tag/);
     }
   });
 });

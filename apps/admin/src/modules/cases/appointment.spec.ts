@@ -53,7 +53,7 @@ describe('when an appointment becomes a calendar file', () => {
   });
 
   it('throws for an invalid start time', () => {
-    expect(() => appointmentFile({ ...APPOINTMENT, startsAt: Number.NaN })).toThrow();
+    expect(() => appointmentFile({ ...APPOINTMENT, startsAt: Number.NaN })).toThrow('Invalid time value');
   });
 });
 

@@ -82,7 +82,10 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
       await reaches(third, await invite(first));
       await eventually(() => first.get(PeerStatusService).isUnreachable(2));
       const read = jest.spyOn(first.get(StatementRepository), 'listShared');
-      await expect(first.get(PushService).push(2, AbortSignal.timeout(10_000))).rejects.toThrow();
+      await expect(first.get(PushService).push(2, AbortSignal.timeout(10_000))).rejects.toMatchObject({
+        name: 'PeerUnreachableError',
+        code: 'CONNECTION_FAILED',
+      });
       expect(read.mock.calls.filter(([, , , peer]) => peer === 2)).toEqual([]);
       read.mockRestore();
       await second.start();

@@ -202,7 +202,9 @@ describeOnBothEngines('Database', (databases) => {
     it('cannot write through the read-only client', async () => {
       const database = await databases.open();
       const prisma = await database.prisma();
-      await expect(prisma.setting.create({ data: { key: 'a', value: 'a' } })).rejects.toThrow();
-      await expect(database.query("INSERT INTO settings VALUES ('a', 'a')", [], {})).rejects.toThrow();
+      await expect(prisma.setting.create({ data: { key: 'a', value: 'a' } })).rejects.toThrow('readonly database');
+      const insert = "INSERT INTO settings (key, value) VALUES ('a', 'a')";
+      await expect(database.query(insert, [], {})).rejects.toThrow('statement gives no rows');
+      await expect(database.query(`${insert} RETURNING key`, [], {})).rejects.toThrow('readonly database');
     });
 });

@@ -148,14 +148,16 @@ describe('the files of a SQLite database', () => {
     const crashed = await crash();
     const reading = await openDatabase(crashed, 'read');
     const checkpoint = 'PRAGMA wal_checkpoint(TRUNCATE)';
+    // What SQLite reports when a checkpoint writes to a file that is open for reading only.
+    const refusal = 'disk I/O error';
     const prisma = await reading.prisma();
     expect(await prisma.planKey.count()).toBe(1);
     await expect(reading.write(erasePlanKey)).rejects.toThrow('opened for reading');
-    await expect(reading.query(checkpoint, [], {})).rejects.toThrow();
-    await expect(prisma.$queryRawUnsafe(checkpoint)).rejects.toThrow();
+    await expect(reading.query(checkpoint, [], {})).rejects.toThrow(refusal);
+    await expect(prisma.$queryRawUnsafe(checkpoint)).rejects.toThrow(refusal);
     await reading.close();
     const connection = (await connectForMigration(crashed, 'read'))!;
-    await expect(async () => connection.execute(checkpoint)).rejects.toThrow();
+    await expect(async () => connection.execute(checkpoint)).rejects.toThrow(refusal);
     await connection.close();
     expect(await filesWithSecret('crashed.db')).toEqual(['crashed.db-wal']);
   });

@@ -110,7 +110,9 @@ describe('when anonymous clients exceed the HTTP limits', () => {
     for (const each of dialled) void each.closed.then(() => (closed += 1));
     for (let waited = 0; closed < 20 && waited < 100; waited++) await new Promise((resolve) => setTimeout(resolve, 20));
     expect(closed).toBe(20);
-    await expect(node.call('public', 'GET', '/health/live')).rejects.toThrow();
+    await expect(node.call('public', 'GET', '/health/live')).rejects.toMatchObject({
+      code: expect.stringMatching(/^(ECONNRESET|EPIPE)$/),
+    });
     for (const { socket } of dialled) socket.destroy();
     await Promise.all(dialled.map((each) => each.closed));
     await new Promise((resolve) => setTimeout(resolve, 50));

@@ -73,10 +73,14 @@ describeOnBothEngines('Keystore', (databases) => {
   it('cannot decrypt data of an erased epoch, of another context, or that was altered', async () => {
     const { database, keystore } = await create();
     const sealed = keystore.encryptAtRest(1, 'shards/7', utf8('secret'));
-    expect(() => keystore.decryptAtRest(1, 'shards/8', sealed)).toThrow();
+    expect(() => keystore.decryptAtRest(1, 'shards/8', sealed)).toThrow(
+      expect.objectContaining({ code: 'AEAD_FAILED' }),
+    );
     const altered = Uint8Array.from(sealed);
     altered[altered.length - 1]! ^= 1;
-    expect(() => keystore.decryptAtRest(1, 'shards/7', altered)).toThrow();
+    expect(() => keystore.decryptAtRest(1, 'shards/7', altered)).toThrow(
+      expect.objectContaining({ code: 'AEAD_FAILED' }),
+    );
     await database.write(async (tx) => {
       await keystore.createEpochKeys(tx, 2, 9);
       await keystore.eraseEpochKeys(tx, 1);
@@ -84,7 +88,9 @@ describeOnBothEngines('Keystore', (databases) => {
     await keystore.refresh();
     expect(keystore.epochs).toEqual([2]);
     expect(() => keystore.decryptAtRest(1, 'shards/7', sealed)).toThrow('no storage key of epoch 1');
-    expect(() => keystore.decryptAtRest(2, 'shards/7', sealed)).toThrow();
+    expect(() => keystore.decryptAtRest(2, 'shards/7', sealed)).toThrow(
+      expect.objectContaining({ code: 'AEAD_FAILED' }),
+    );
     expect(() => keystore.signingKey(1)).toThrow('no signing key of epoch 1');
     expect([keystore.newestEpoch, keystore.generationOf(2)]).toEqual([2, 1]);
     expect(keystore.decryptAtRest(2, 'x', keystore.encryptAtRest(2, 'x', utf8('new'))).reveal()).toEqual(utf8('new'));
