@@ -18,8 +18,9 @@ function shift() {
   readAt = now;
   try {
     offset = Number(readFileSync(file, 'utf8')) || 0;
-  } catch {
+  } catch (error) {
     // Not written yet: no shift.
+    if (error.code !== 'ENOENT') throw error;
   }
   return offset;
 }

@@ -46,8 +46,9 @@ function portsAfter(written) {
   let lines;
   try {
     lines = readFileSync(file, 'utf8').split('\n');
-  } catch {
-    return null;
+  } catch (error) {
+    if (error.code === 'ENOENT') return null;
+    throw error;
   }
   const [words, ports] = lines;
   return words.split(' ').every((word) => written.has(word)) ? ports : null;

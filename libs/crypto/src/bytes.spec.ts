@@ -31,7 +31,8 @@ describe('base64url', () => {
           let decoded;
           try {
             decoded = decodeBase64url(text);
-          } catch {
+          } catch (error) {
+            expect(error).toMatchObject({ name: 'CryptoError', code: 'BYTES_MALFORMED' });
             return;
           }
           expect(encodeBase64url(decoded)).toBe(text);

@@ -68,7 +68,9 @@ export async function servePostgres(bin: string, port: number): Promise<{ url: s
   for (const end = Date.now() + START_MS; ;) {
     const failure = await tryToConnect(url);
     if (failure === null) return { url, stop };
-    if (child.exitCode !== null || child.signalCode !== null || Date.now() > end) {
+    // 57P03 is "the database system is starting up".
+    const isStarting = ['ECONNREFUSED', '57P03'].includes((failure as { code?: string }).code ?? '');
+    if (!isStarting || child.exitCode !== null || child.signalCode !== null || Date.now() > end) {
       await stop();
       throw new Error(`PostgreSQL does not start:\n${output}`, { cause: failure });
     }

@@ -92,7 +92,8 @@ describe('when the transport is fetch', () => {
       return new Response(bytes, { headers: { 'content-type': type } });
     });
     const statements = { manifest: '{}', epochPart: '{}', policy: '{}', policyParcels: [], parcel: 'AAAA' };
-    await api.stage({ ...statements, payload }).catch(() => undefined);
+    // The scripted response is that of a release.
+    await expect(api.stage({ ...statements, payload })).rejects.toMatchObject({ code: 'ANSWER_INVALID' });
     expect(seen.headers).toMatchObject({ 'content-type': FRAME_TYPE });
     const sent = new Uint8Array(await new Response(seen.body).arrayBuffer());
     expect(decodeFrame(sent)).toEqual({ ...statements, payload });

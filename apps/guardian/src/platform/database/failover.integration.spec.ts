@@ -13,13 +13,13 @@ import { type PostgresLimits, PostgresSession } from './postgres-session.js';
 const LIMITS: PostgresLimits = { connectMs: 1500, silenceMs: 500, writeMs: 1000, lockMs: 200, recoveryMs: 200 };
 const UNAVAILABLE = { code: 'DATABASE_UNAVAILABLE' };
 
-/** Repeats an attempt until it succeeds, as a client does after a 503. */
+/** Repeats an attempt while the database is unavailable, as a client does after a 503. */
 async function eventually<T>(attempt: () => Promise<T>): Promise<T> {
   for (const end = Date.now() + 20_000; ; await sleep(20)) {
     try {
       return await attempt();
     } catch (error) {
-      if (Date.now() > end) throw error;
+      if ((error as { code?: string }).code !== UNAVAILABLE.code || Date.now() > end) throw error;
     }
   }
 }
@@ -115,10 +115,9 @@ describeOnPostgres('when connections go silent', () => {
       await admin.query('SELECT pg_reload_conf()');
     };
     const cancelWait = async (): Promise<void> => {
-      const found = await admin.query(
-        "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
-      );
-      if (found.rowCount === 0) throw new Error('no commit waits');
+      const cancel = "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+      for (const end = Date.now() + 20_000; (await admin.query(cancel)).rowCount === 0; await sleep(20))
+        if (Date.now() > end) throw new Error('no commit waits');
     };
     const options = encodeURIComponent('-c synchronous_commit=on -c client_min_messages=error');
     const replicated = new PostgresDatabase(`${url}?options=${options}`, { ...LIMITS, writeMs: 15_000 });
@@ -129,7 +128,7 @@ describeOnPostgres('when connections go silent', () => {
       const writeUntilRejected = async (): Promise<unknown> => {
         for (let at = 0; ; at++) await put((key = `key ${String(at)}`), replicated);
       };
-      await Promise.all([expect(writeUntilRejected()).rejects.toMatchObject(UNAVAILABLE), eventually(cancelWait)]);
+      await Promise.all([expect(writeUntilRejected()).rejects.toMatchObject(UNAVAILABLE), cancelWait()]);
       expect(committed).not.toContain(key);
       // The primary has the row, so a repeated request would find it and succeed.
       expect(await count(key)).toBe(1);

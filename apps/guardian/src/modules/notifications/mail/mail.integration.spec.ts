@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -149,7 +150,9 @@ describe('mail to operators', () => {
     await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
     await node.stop();
     for (const name of ['guardian.db', 'guardian.db-wal']) {
-      const bytes = await readFile(join(node.folder, name)).catch(() => Buffer.alloc(0));
+      // A clean stop removes the write-ahead log.
+      if (name.endsWith('-wal') && !existsSync(join(node.folder, name))) continue;
+      const bytes = await readFile(join(node.folder, name));
       expect(bytes.includes(PASSWORD)).toBe(false);
     }
     expect(node.lines.join('')).not.toContain(PASSWORD);
