@@ -7,6 +7,7 @@ import {
   caseOn,
   claimAs,
   enrolPerson,
+  findCase,
   newIdentity,
   RawClaimant,
   reject,
@@ -106,8 +107,8 @@ describe('when somebody waits for a claim', () => {
   let slip: string;
   const untilWithdrawn = (claimId: string) =>
     waitFor('the guardians to close it', async () => {
-      const cases = await Promise.all([1, 2, 3].map((index) => caseOn(federation, index, claimId)));
-      return cases.every(({ status }) => status === 'withdrawn');
+      const cases = await Promise.all([1, 2, 3].map((index) => findCase(federation, index, claimId)));
+      return cases.every((found) => found?.status === 'withdrawn');
     });
 
   it('shows whose approval it has', async () => {

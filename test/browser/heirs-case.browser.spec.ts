@@ -1,7 +1,7 @@
 /** A claim on what somebody has left, as guardians see it from the first call to the day on which it is given out. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { caseOn, type TestClaim } from '../e2e/claims/index.js';
+import { caseOn, findCase, type TestClaim } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { addOperator, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
 import { claimEstate, DEAD, enrolEstate, HEIR, joinEstate, MARRIED, sendPapers } from './harness/estate.js';
@@ -195,8 +195,7 @@ describe('when a quorum has approved', () => {
     await says(/^Guardian 1, until .*: The sister is away until Monday$/);
     await expect(page.getByRole('button', { name: 'Hold to pause for two weeks' })).toBeDetached();
     await waitFor('guardian 2 to know', async () => {
-      const { heirs } = await caseOn(federation, 2, claim.claimId);
-      return (heirs as { holds: unknown[] }).holds.length === 1;
+      return (await findCase(federation, 2, claim.claimId))?.heirs.holds.length === 1;
     });
   });
 });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { generateSecretPhrase, type ClientContext } from '@wardkeep/client';
 import { encodeClaimCode } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, joinedDevice, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, findCase, joinedDevice, untilKnown, untilReplicated } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   approveHeirs,
@@ -136,7 +136,10 @@ describe('when two beneficiaries without a letter claim items with different phr
     await says('Call one guardian by');
     claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, QUORUM);
-    await waitFor('the first to be withdrawn', async () => (await caseOn(federation, 1, first)).status === 'withdrawn');
+    await waitFor(
+      'the first to be withdrawn',
+      async () => (await findCase(federation, 1, first))?.status === 'withdrawn',
+    );
   });
 
   it('continues from the start page once a guardian has admitted the claim', async () => {

@@ -197,7 +197,7 @@ describe('when the federation winds down', () => {
     }
     await waitFor('all guardians to know it', async () => {
       const views = await Promise.all(federation.nodes.map((node) => node.get('/admin/v1/federation')));
-      return views.every(({ windingDown }) => windingDown.inForceSince !== null);
+      return views.every(({ windingDown }) => typeof windingDown?.inForceSince === 'number');
     });
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await heading('Your backup isn’t finished');

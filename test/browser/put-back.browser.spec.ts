@@ -65,7 +65,7 @@ async function putBack(): Promise<void> {
   for (const name of await databaseIn(earlier)) await cp(join(earlier, name), join(node.folder, name));
   await node.start();
   await waitFor('guardian 2 to have taken note of guardian 1', async () => {
-    return (await statusOf(1)).putBack.acknowledged.join() === '2';
+    return (await statusOf(1)).putBack?.acknowledged.join() === '2';
   });
 }
 

@@ -162,7 +162,7 @@ describe('when a node is sealed whose key lies in a file', () => {
     await reviewer.look(other, 'conditions-pending');
     await waitFor('the hold-down to begin', async () => {
       const { checkedAt, pending } = await node.get('/admin/v1/conditions');
-      return pending[0].since < checkedAt;
+      return pending.length > 0 && pending[0].since < checkedAt;
     });
     await new SharedTime(federation).pass(11 * 60_000);
     const fresh = await signIn(await personWith(), node);

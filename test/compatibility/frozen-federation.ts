@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { ROOT } from '#scripts/processes.mjs';
 import { approveHeirs, matchHeirs } from '../e2e/claims/heirs.js';
-import { approveOn, caseOn } from '../e2e/claims/people.js';
+import { approveOn, findCase } from '../e2e/claims/people.js';
 import { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { World } from '../e2e/harness/world.js';
@@ -137,7 +137,7 @@ export class FrozenFederation {
     const who = ['--identity-file', cli.file(identity), '--heir-file', cli.file(executor), '--state', state];
     const { claimId } = await cli.run('claim', 'open', invite, '--inheritance', ...who);
     await approveHeirs(this, indexes, { claimId, dead: identity, heir: executor });
-    const { backupId } = await waitFor('the will', async () => (await caseOn(this, 1, claimId)).backups[0]);
+    const { backupId } = await waitFor('the will', async () => (await findCase(this, 1, claimId))?.backups[0]);
     await matchHeirs(this, indexes, claimId, [backupId]);
     return cli.recover(state, memorable);
   }

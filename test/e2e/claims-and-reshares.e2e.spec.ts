@@ -27,7 +27,15 @@ import {
   type Person,
   type TestClaim,
 } from './claims/index.js';
-import { acceptAll, agreeAll, RunningFederation, untilStage, waitFor, type GuardianNode } from './harness/index.js';
+import {
+  acceptAll,
+  agreeAll,
+  ignoreCodes,
+  RunningFederation,
+  untilStage,
+  waitFor,
+  type GuardianNode,
+} from './harness/index.js';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -106,7 +114,8 @@ describe('when three of five guardians who had approved leave, and one comes', (
       const shown = async ({ claimId }: TestClaim, node: GuardianNode) =>
         (await node.get(`/admin/v1/cases/${claimId}`)) as { status: string; approvals: number };
       for (const node of present()) {
-        await waitFor('the vote of who stays', async () => (await shown(collecting, node)).approvals === 1);
+        const find = () => shown(collecting, node).catch(ignoreCodes('CLAIM_NOT_FOUND'));
+        await waitFor('the vote of who stays', async () => (await find())?.approvals === 1);
         expect(await shown(waiting, node)).toMatchObject({ status: 'approved', approvals: 3 });
         expect(await shown(rejected, node)).toMatchObject({ status: 'rejected' });
       }

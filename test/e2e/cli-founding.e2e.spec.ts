@@ -3,8 +3,8 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { waitFor } from './harness/index.js';
-import { background, WARDKEEP, wardkeep, wardkeepForPeople, type Background } from './wardkeep.js';
+import { waitFor, type Answer } from './harness/index.js';
+import { background, mustDo, WARDKEEP, wardkeep, wardkeepForPeople, type Background } from './wardkeep.js';
 
 const NAMES = ['Ada', 'Bruno', 'Chen'];
 let folder = '';
@@ -110,10 +110,8 @@ describe('when three guardians found a federation with nothing but the command l
       expect(await wardkeep(args)).toMatchObject({ code: 0, json: { ok: true } });
     }
     for (const index of [1, 2, 3]) {
-      await eventually(async () => {
-        const { json } = await wardkeep(['guardian', 'status', '--dir', dir(index)]);
-        expect(json).toMatchObject({ sealed: true, acting: true, self: index });
-      });
+      const status = await eventually(['guardian', 'status', '--dir', dir(index)], ({ acting }) => acting);
+      expect(status).toMatchObject({ sealed: true, acting: true, self: index });
     }
     const shown = await wardkeepForPeople(['federation', 'show', '--dir', dir(2)]);
     expect(shown.stdout).toContain('Three friends: 3 guardians');
@@ -121,10 +119,11 @@ describe('when three guardians found a federation with nothing but the command l
   });
 
   async function seesProposal(index: number): Promise<void> {
-    await eventually(async () => {
-      const { json } = await wardkeep(['federation', 'show', '--dir', dir(index)]);
-      expect(json.proposals).toHaveLength(1);
-    });
+    const shown = await eventually(
+      ['federation', 'show', '--dir', dir(index)],
+      ({ proposals }) => proposals.length > 0,
+    );
+    expect(shown.proposals).toHaveLength(1);
   }
 });
 
@@ -134,10 +133,8 @@ describe('when a federation is founded', () => {
     expect(made).toMatchObject({ code: 0, json: { ok: true, uses: 2, used: 0, status: 'open', label: 'for Anna' } });
     expect(made.json.invite).toMatch(/^wk1/);
     const { inviteId } = made.json;
-    await eventually(async () => {
-      const { json } = await wardkeep(['invite', 'list', '--dir', dir(3)]);
-      expect(json.invites).toMatchObject([{ inviteId, status: 'open', issuerIndex: 1 }]);
-    });
+    const listed = await eventually(['invite', 'list', '--dir', dir(3)], ({ invites }) => invites.length > 0);
+    expect(listed.invites).toMatchObject([{ inviteId, status: 'open', issuerIndex: 1 }]);
     const revoked = await wardkeep(['invite', 'revoke', inviteId, '--dir', dir(3)]);
     expect(revoked).toMatchObject({ code: 0, json: { status: 'revoked' } });
     const again = await wardkeep(['invite', 'revoke', inviteId, '--dir', dir(3)]);
@@ -169,15 +166,15 @@ describe('when a federation is founded', () => {
     const change = ['federation', 'change', '--dir', dir(1), '--name', 'Four friends', '--delay', '3600'];
     const proposals = [{ number: 1, name: 'Four friends', signedBy: [1] }];
     expect(await wardkeep(change)).toMatchObject({ code: 0, json: { name: 'Three friends', proposals } });
-    const terms = (index: number) => wardkeep(['federation', 'terms', '--dir', dir(index)]);
-    await eventually(async () => expect((await terms(2)).json.proposals).toMatchObject(proposals));
+    const terms = (index: number) => ['federation', 'terms', '--dir', dir(index)];
+    const proposed = await eventually(terms(2), (shown) => shown.proposals.length > 0);
+    expect(proposed.proposals).toMatchObject(proposals);
     const agree = (...args: string[]) => wardkeep(['federation', 'agree', ...args, '--dir', dir(2)]);
     expect(await agree('1')).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await agree('2', '--yes')).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await agree('1', '--yes')).toMatchObject({ code: 0, json: { name: 'Four friends', proposals: [] } });
-    await eventually(async () =>
-      expect((await terms(3)).json.policies).toMatchObject({ recoveryDelaySeconds: 3600, trial: true }),
-    );
+    const changed = await eventually(terms(3), ({ name }) => name === 'Four friends');
+    expect(changed.policies).toMatchObject({ recoveryDelaySeconds: 3600, trial: true });
   });
 
   it('announces how people reach a guardian, and leaves its address', async () => {
@@ -197,6 +194,10 @@ describe('when a federation is founded', () => {
   });
 });
 
-async function eventually(check: () => Promise<void>): Promise<void> {
-  await waitFor('the expectation to hold', () => check().then(() => true));
+/** Repeats a read-only command, which must succeed each time, until its output meets a condition. */
+function eventually(args: readonly string[], holds: (output: Answer) => boolean): Promise<Answer> {
+  return waitFor(`wardkeep ${args.join(' ')} to show ${String(holds)}`, async () => {
+    const output = await mustDo(...args);
+    return holds(output) && output;
+  });
 }

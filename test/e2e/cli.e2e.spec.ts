@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { caseOn, replicatedInvite, untilApproved, untilKnown } from './claims/index.js';
+import { findCase, replicatedInvite, untilApproved, untilKnown } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 import { wardkeep, wardkeepForPeople, type CommandResult } from './wardkeep.js';
 
@@ -268,7 +268,7 @@ describe('when the device is lost', () => {
     for (const index of ALL) {
       await waitFor(
         'the new limit',
-        async () => (await caseOn(federation, index, claimId)).backups[0].guesses.limit === 12,
+        async () => (await findCase(federation, index, claimId))?.backups[0]?.guesses.limit === 12,
       );
     }
     writeFileSync(file('guess'), 'one more boat');

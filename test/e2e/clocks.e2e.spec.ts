@@ -7,6 +7,7 @@ import {
   claimAs,
   enrolPerson,
   failureOf,
+  findCase,
   joinedDevice,
   RawClaimant,
   SharedTime,
@@ -19,6 +20,7 @@ import {
 import {
   collectCards,
   compareAndSign,
+  untilPreflightPasses,
   type ConsoleRefusal,
   propose,
   RunningFederation,
@@ -67,7 +69,7 @@ describe('when the clock of a node is 10 minutes off', () => {
       const { secrets, culprits } = await recover(device, { ...person, afterwards: 'nothing' });
       expect([textOf(secrets), culprits]).toEqual([person.seed, []]);
       federation.at(5).shiftClock(0);
-      await waitFor('it to catch up', async () => (await caseOn(federation, 5, claimId)).approvals === 3);
+      await waitFor('it to catch up', async () => (await findCase(federation, 5, claimId))?.approvals === 3);
     },
   );
 
@@ -93,7 +95,9 @@ describe('when a clock is 10 minutes off in the ceremony', () => {
     expect(refusal).toMatchObject({ name: 'ConsoleRefusal', code: 'PREFLIGHT_FAILED' });
     expect(JSON.stringify((refusal as ConsoleRefusal).problem)).toContain('CLOCK_DIFFERS');
     third.shiftClock(0);
-    await waitFor('the clock to be right again', async () => compareAndSign(second, proposal).then(() => true));
+    // The nodes keep failed probes for a moment.
+    await untilPreflightPasses(second, proposal.configId, ({ code }) => code === 'CLOCK_DIFFERS');
+    await compareAndSign(second, proposal);
     await compareAndSign(third, proposal);
     await untilSealed(nodes, proposal.configId);
   });
@@ -122,7 +126,7 @@ describe('when a claim gets old', () => {
     expect((await claimStatus(claim.device)).status).toBe('open');
     await time.pass(120_000);
     expect((await claimStatus(claim.device)).status).toBe('expired');
-    await approve(federation, 3, claim.claimId, person.identity).catch(() => undefined);
+    await approve(federation, 3, claim.claimId, person.identity);
     await expect(recover(claim.device, person)).rejects.toMatchObject({ code: 'CLAIM_CLOSED', status: 'expired' });
     expect(await caseOn(federation, 3, claim.claimId)).toMatchObject({ status: 'expired', approvedAt: null });
     const raw = await RawClaimant.of(claim.device);

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
+  claimStatus,
   enrol,
   joinAndEnrol,
   readState,
@@ -12,7 +13,7 @@ import {
 } from '@wardkeep/client';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import '@wardkeep/testing';
-import { claimAs, newIdentity, textOf, type TestClaim } from './claims/index.js';
+import { claimAs, newIdentity, textOf, untilApproved, type TestClaim } from './claims/index.js';
 import { DyingDevice, isDeath, type Death } from './enrolling/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
@@ -30,6 +31,7 @@ describe('when a device dies at each single step of an enrolment', () => {
   beforeAll(async () => {
     federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilApproved(federation, claim, [1, 2, 3], 2);
   }, 300_000);
   afterAll(() => federation?.close());
 
@@ -117,12 +119,16 @@ describe('when a device dies at each single step of an enrolment', () => {
         joinAndEnrol(context, federation.plainInvite(), secretOf(old), identity, memorable),
       );
       if (older === null) throw new Error('nothing is enrolled');
+      await waitFor('the claim to find the backup', async () =>
+        (await claimStatus(claim.device)).backups.some(
+          ({ backupId, status }) => backupId === older.backupId && status !== 'waiting',
+        ),
+      );
       const request = { backupId: older.backupId, identity, memorable, secrets: [secretOf(fresh)] };
       const device = await DyingDevice.start(folder, death);
       const newer = await livesThrough(device, (context) => rotate(context, request));
       if (newer !== null) return null;
-      const either = await waitFor('one version or the other', () => recovered(older.backupId));
-      expect([old, fresh]).toContain(either);
+      expect([old, fresh]).toContain(await recovered(older.backupId));
       const again = await DyingDevice.start(folder);
       const context = contextOf(again);
       const { enrolments, backups } = await readState(context);

@@ -7,7 +7,16 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { caseOn, claimAs, failureOf, joinedDevice, newIdentity, RawClaimant, untilKnown } from './claims/index.js';
+import {
+  caseOn,
+  claimAs,
+  failureOf,
+  findCase,
+  joinedDevice,
+  newIdentity,
+  RawClaimant,
+  untilKnown,
+} from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
 const MIB = 1024 * 1024;
@@ -32,7 +41,7 @@ describe('when strangers open claims', () => {
     await untilKnown(federation, claimId, [index]);
     await federation.at(index).post(`/admin/v1/cases/${claimId}/admission`);
     for (const other of [1, 2, 3])
-      await waitFor('the admission', async () => (await caseOn(federation, other, claimId)).isAdmitted === true);
+      await waitFor('the admission', async () => (await findCase(federation, other, claimId))?.isAdmitted === true);
   };
 
   it('takes no byte of a file before a guardian has talked to them', async () => {
@@ -40,8 +49,8 @@ describe('when strangers open claims', () => {
     await addEvidence(device, { evidence: [PNG] });
     for (const index of [1, 2, 3]) {
       const named = await waitFor('both names', async () => {
-        const { evidence } = await caseOn(federation, index, claimId);
-        return (evidence as unknown[]).length === 2 && (evidence as { isHere: boolean }[]);
+        const evidence = (await findCase(federation, index, claimId))?.evidence;
+        return evidence?.length === 2 && (evidence as { isHere: boolean }[]);
       });
       expect(named.map(({ isHere }) => isHere)).toEqual([false, false]);
     }
@@ -139,7 +148,7 @@ describe('when strangers open claims', () => {
     expect(results).toEqual(['CLAIMS_FULL', 'ok', 'CLAIMS_FULL']);
     // Nobody else is stopped: the claim reaches guardians that were not flooded, and this one through them.
     const { claimId } = await openClaim(await joinedDevice(federation), { identity: newIdentity() });
-    await waitFor('guardian 2 to hear of it', () => caseOn(federation, 2, claimId));
+    await waitFor('guardian 2 to hear of it', () => findCase(federation, 2, claimId));
   });
 
   it('throws RATE_LIMITED to one address that opens claim after claim, and says how long to wait', async () => {

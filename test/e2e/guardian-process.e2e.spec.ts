@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { waitFor } from './harness/index.js';
+import { CONNECTION_LOST, ignoreCodes, waitFor } from './harness/index.js';
 import { makeNodeFolder } from './interrupted/node-folder.js';
 
 const MAIN = fileURLToPath(new URL('../../apps/guardian/dist/bundle/wardkeep-guardian.js', import.meta.url));
@@ -111,14 +111,15 @@ describe('a guardian process', () => {
       await waitFor('the listener to close', () =>
         get(ports.public, '/health/live').then(
           () => false,
-          () => true,
+          (error: Error) =>
+            (error.cause as NodeJS.ErrnoException).code === 'ECONNREFUSED' || ignoreCodes(...CONNECTION_LOST)(error),
         ),
       );
-      await expect(get(ports.public, '/health/live')).rejects.toThrow();
+      await expect(get(ports.public, '/health/live')).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } });
       socket.write(body.slice(5));
       expect(await answer).toContain('"code":"LOGIN_REFUSED"');
       expect(await exitOf(child)).toBe(0);
-      await expect(stat(join(dir(), 'node.sock'))).rejects.toThrow();
+      await expect(stat(join(dir(), 'node.sock'))).rejects.toMatchObject({ code: 'ENOENT' });
     },
   );
 

@@ -5,7 +5,7 @@ import '@wardkeep/testing';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { existsSync } from 'node:fs';
 import { queryNode } from '../faults/corrupt-guardian.js';
-import { RunningFederation } from './harness/index.js';
+import { collectCards, propose, RunningFederation, untilPreflightPasses, World } from './harness/index.js';
 
 const CURRENCY = '/v1/federation/currency';
 const TEN_MINUTES = 600_000;
@@ -100,6 +100,41 @@ describe('when faults are made from outside', () => {
     await federation.close();
     expect(existsSync(folder)).toBe(false);
     for (const pid of pids) expect(() => process.kill(pid, 0)).toThrow('ESRCH');
+  });
+});
+
+describe('when nodes run in the process of the test', () => {
+  let world: World;
+  beforeAll(() => {
+    world = new World({ inProcess: true });
+  });
+  afterAll(() => world?.close());
+
+  it('refuses to kill or restart one, and leaves it running until it is stopped', async () => {
+    const node = await world.makeNode({ name: 'Ada' });
+    await node.start();
+    await expect(node.kill9()).rejects.toThrow('Ada needs a process of its own to crash');
+    await expect(node.restart()).rejects.toThrow('Ada needs a process of its own to crash');
+    expect(await node.get('/health/live')).toEqual({ status: 'live' });
+    await node.stop();
+    expect(node.readLog()).toContain('"msg":"stopped"');
+  });
+
+  it('kills one that has a process without letting it shut down', async () => {
+    const node = await world.makeNode({ inProcess: false });
+    await node.start();
+    await node.kill9();
+    expect(node.isUp).toBe(false);
+    expect(node.readLog()).not.toContain('"msg":"stopped"');
+  });
+
+  it('does not wait for a preflight that fails for another reason than a timeout', async () => {
+    const nodes = await Promise.all([world.makeNode(), world.makeNode(), world.makeNode()]);
+    await Promise.all(nodes.map((node) => node.start()));
+    const cards = await collectCards(nodes);
+    await nodes[2].stop();
+    const { configId } = await propose(nodes[0], cards);
+    await expect(untilPreflightPasses(nodes[0], configId)).rejects.toThrow('1 cannot reach 3: CONNECTION_FAILED');
   });
 });
 

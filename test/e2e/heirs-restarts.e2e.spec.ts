@@ -13,7 +13,7 @@ import {
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
 import '@wardkeep/testing';
-import { approveHeirs, caseOn, matchHeirs, newIdentity, SharedTime, textOf } from './claims/index.js';
+import { approveHeirs, caseOn, findCase, matchHeirs, newIdentity, SharedTime, textOf } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';
 import { KillingTransport, MOMENTS } from './survival/index.js';
 
@@ -76,8 +76,8 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
   };
   const untilOnAll = (what: string, isSo: (found: Answer) => boolean): Promise<unknown> =>
     waitFor(what, async () => {
-      const cases = await Promise.all(ALL.map((index) => caseOn(federation, index, claimId)));
-      return cases.every(isSo);
+      const cases = await Promise.all(ALL.map((index) => findCase(federation, index, claimId)));
+      return cases.every((found) => found !== undefined && isSo(found));
     });
 
   it('opens, joins, and brings a document', async () => {
@@ -94,8 +94,8 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     await transport.settled();
     const { documents } = await sendEvidence(laptop);
     expect(documents.map(({ heldBy }) => heldBy)).toEqual([ALL]);
-    await untilOnAll('who has joined', ({ heirs }) => heirs.joins.length === 1);
     await transport.settled();
+    await untilOnAll('who has joined', ({ heirs }) => heirs.joins.length === 1);
   });
 
   it('counts what guardians said just before they were killed, once', async () => {

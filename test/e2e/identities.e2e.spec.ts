@@ -13,6 +13,8 @@ import {
   joinedDevice,
   newIdentity,
   textOf,
+  unhurried,
+  untilApproved,
   untilKnown,
   untilReleasable,
   type Person,
@@ -30,6 +32,8 @@ const { pairs } = JSON.parse(readFileSync(new URL('../vectors/icao9303/mrz-pairs
 };
 const LANGUAGES = ['Danish', 'Polish', 'Vietnamese', 'Ukrainian', 'Arabic script'];
 const BORN = '1979-11-30';
+/** For this long after the delay, a client that finds no backup still reports NOT_APPROVED. */
+const SETTLING_MS = 2000;
 
 let federation: RunningFederation;
 beforeAll(async () => {
@@ -96,11 +100,13 @@ describe('when people write names in their own ways', () => {
       });
       // One's own papers lead to no backup of another.
       const stranger = await claimWithPapers(papers, papers);
+      await untilApproved(federation, stranger, [1, 2, 3], 2);
       await waitFor('the delay to be over', async () => {
-        const failure = await failureOf(recover(stranger.device, { memorable: 'the blue boat at Arosa' }));
-        expect(['NotApprovedError NOT_APPROVED', 'InputError BACKUP_NOT_FOUND']).toContain(failure);
-        return failure === 'InputError BACKUP_NOT_FOUND';
+        const { delayEndsAt } = await claimStatus(stranger.device);
+        return delayEndsAt !== null && delayEndsAt + SETTLING_MS <= Date.now();
       });
+      const failure = await failureOf(recover(unhurried(stranger.device), { memorable: 'the blue boat at Arosa' }));
+      expect(failure).toBe('InputError BACKUP_NOT_FOUND');
       const { approvals, backups } = await claimStatus(stranger.device);
       expect([approvals, backups]).toEqual([[1, 2], []]);
     }

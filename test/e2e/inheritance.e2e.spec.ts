@@ -19,6 +19,7 @@ import '@wardkeep/testing';
 import { hunt, type Place } from '../faults/secret-hunt.js';
 import {
   approveHeirs,
+  findCase,
   joinedDevice,
   matchHeirs,
   newIdentity,
@@ -109,8 +110,8 @@ describe('when heirs claim a will and a wallet', () => {
     expect(await untilMissing(laptop, will, 'JOINS_TOO_FEW')).toMatchObject({ joined: 1, together: 2 });
     await joinClaim(await time.device(), { claim: claimId, identity: clara });
     await waitFor('all guardians to know who has joined', async () => {
-      const cases = await Promise.all(ALL.map((index) => federation.at(index).get(`/admin/v1/cases/${claimId}`)));
-      return cases.every(({ heirs }) => heirs.joins.length === 1);
+      const cases = await Promise.all(ALL.map((index) => findCase(federation, index, claimId)));
+      return cases.every((found) => found?.heirs.joins.length === 1);
     });
     await matchHeirs(federation, [2, 3], claimId, [will, wallet]);
     await untilReplicated(federation);

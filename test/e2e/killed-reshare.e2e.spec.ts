@@ -3,7 +3,17 @@ import { checkUp } from '@wardkeep/client';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { giveBack } from './claims/give-back.js';
 import { enrolPerson, type Person } from './claims/index.js';
-import { RunningFederation, shownBy, STEPS_OF_ALL, waitFor, type Answer, type GuardianNode } from './harness/index.js';
+import {
+  CONNECTION_LOST,
+  ignoreCodes,
+  NODE_DOWN,
+  RunningFederation,
+  shownBy,
+  STEPS_OF_ALL,
+  waitFor,
+  type Answer,
+  type GuardianNode,
+} from './harness/index.js';
 
 const ALL = [1, 2, 3];
 /** Who proposes, and so conducts. */
@@ -65,29 +75,26 @@ describe('when guardians are killed in a reshare', () => {
 
   async function refresh(): Promise<string> {
     const conductor = federation.at(CONDUCTOR);
-    const { epoch } = (await waitFor('the federation', () => conductor.get('/admin/v1/federation'))).config;
-    const find = async (node: GuardianNode): Promise<Answer> =>
-      (await node.get('/admin/v1/reshares')).reshares.find(
-        (shown: Answer) => shown.successor.epoch > epoch && shown.stage !== 'aborted',
-      );
-    // Whoever was killed before it could answer has proposed it or has not: its operator looks.
-    const { reshareId } = await waitFor('a proposal', async () => {
-      const shown = await find(conductor);
-      return shown ?? (await conductor.post('/admin/v1/reshares', { reason: 'routine' }).catch(() => null));
-    });
-    for (const node of federation.nodes)
-      await waitFor(`${node.name} to agree`, async () => {
-        const { isAgreed, stage } = await shownBy(node, reshareId);
-        if (isAgreed || stage !== 'proposed') return true;
-        await node.post('/admin/v1/reshares/agree', { reshareId });
-        return false;
-      });
+    const { epoch } = (await conductor.get('/admin/v1/federation')).config;
+    // A node dies after it has written a step, so a request whose response is lost has still had its effect.
+    await conductor.post('/admin/v1/reshares', { reason: 'routine' }).catch(ignoreCodes(...CONNECTION_LOST));
+    const { reshareId } = await waitFor('a proposal', async () =>
+      (await conductor.get('/admin/v1/reshares').catch(ignoreCodes(...NODE_DOWN)))?.reshares.find(
+        (shown: Answer) => shown.successor.epoch > epoch,
+      ),
+    );
+    const find = (node: GuardianNode): Promise<Answer> => shownBy(node, reshareId).catch(ignoreCodes(...NODE_DOWN));
+    for (const node of federation.nodes) {
+      const { isAgreed, stage } = await waitFor(`${node.name} to hear of the proposal`, () => find(node));
+      if (!isAgreed && stage === 'proposed')
+        await node.post('/admin/v1/reshares/agree', { reshareId }).catch(ignoreCodes(...CONNECTION_LOST));
+    }
     for (const node of federation.nodes)
       await waitFor(
         `${node.name} to be done`,
         async () => {
-          const { stage, erased } = await shownBy(node, reshareId);
-          return stage === 'done' && erased.length === ALL.length;
+          const shown = await find(node);
+          return shown?.stage === 'done' && shown.erased.length === ALL.length;
         },
         90_000,
       );

@@ -5,10 +5,10 @@ import '@wardkeep/testing';
 import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import {
-  caseOn,
   claimAs,
   enrolPerson,
   failureOf,
+  findCase,
   joinedDevice,
   RawClaimant,
   untilApproved,
@@ -98,8 +98,8 @@ describe('when all guesses are used up', () => {
   it('is unlocked by q guardians to the limit that they agree on, and the seed comes back', async () => {
     expect(await unlock(2, 12)).toMatchObject({ limit: 12 });
     await waitFor('all to know the new limit', async () => {
-      const cases = await Promise.all(ALL.map((index) => caseOn(federation, index, claim.claimId)));
-      return cases.every(({ backups }) => backups[0].guesses.limit === 12);
+      const cases = await Promise.all(ALL.map((index) => findCase(federation, index, claim.claimId)));
+      return cases.every((found) => found?.backups[0]?.guesses.limit === 12);
     });
     await expect(recover(claim.device, { memorable: 'still wrong' })).rejects.toEqual(new WrongMemorableError(1));
     const done = await recoverByCommand(person.memorable, 'seed');

@@ -5,6 +5,8 @@ import { approveOn, claimAs, enrolPerson, textOf, untilReleasable, type Person }
 import {
   acceptAll,
   agreeAll,
+  ignoreCodes,
+  NODE_DOWN,
   type GuardianNode,
   RunningFederation,
   shownBy,
@@ -50,9 +52,11 @@ describe(`when guardians come, go, die and are restored one after another (${SEE
     await waitFor(
       `all to be done after ${victim.name} died of ${death}`,
       async () => {
-        for (const node of all) if (!node.isUp) await node.start();
-        const shown = await Promise.all(all.map((node) => shownBy(node, reshareId)));
-        return shown.every(({ stage, erased }) => stage === 'done' && erased.length >= all.length);
+        if (!victim.isUp) await victim.start();
+        const shown = await Promise.all(
+          all.map((node) => shownBy(node, reshareId).catch(ignoreCodes(...(node === victim ? NODE_DOWN : [])))),
+        );
+        return shown.every((each) => each?.stage === 'done' && each.erased.length >= all.length);
       },
       3 * MINUTE,
     );

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { makeCertificate } from '../faults/self-signed.js';
 import { describeWith } from '../support/prerequisites.js';
-import { callConsole, type GuardianNode, RunningFederation, waitFor, World } from './harness/index.js';
+import { callConsole, ignoreCodes, type GuardianNode, RunningFederation, waitFor, World } from './harness/index.js';
 import { type Json, WARDKEEP, wardkeep, wardkeepForPeople } from './wardkeep.js';
 
 const FOLDER = join(ROOT, 'deploy/monitoring');
@@ -68,6 +68,10 @@ describeWith(['prometheus', 'promtool'], 'when Prometheus scrapes a guardian', (
       `--web.listen-address=127.0.0.1:${webPort}`,
     ];
     prometheus = spawn('prometheus', options, { stdio: 'ignore' });
+    await waitFor(
+      'Prometheus to be ready',
+      async () => (await fetch(`http://127.0.0.1:${webPort}/-/ready`).catch(ignoreCodes('ECONNREFUSED')))?.ok,
+    );
     await until('up == 1');
   });
   afterAll(async () => {

@@ -31,7 +31,14 @@ import {
   type Person,
   type TestClaim,
 } from './claims/index.js';
-import { RunningFederation, waitFor, type ConsoleRefusal, type GuardianNode } from './harness/index.js';
+import {
+  ignoreCodes,
+  NODE_DOWN,
+  RunningFederation,
+  waitFor,
+  type ConsoleRefusal,
+  type GuardianNode,
+} from './harness/index.js';
 import { sendRaw } from './enrolling/index.js';
 import { balance } from './survival/index.js';
 
@@ -106,7 +113,8 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
   it('spends an invite of one use once, when two owners bring it to one process each', async () => {
     const { code, inviteId } = await replicatedInvite(federation, { uses: 1, by: 2 });
     const devices = await Promise.all([joinedBy(code), joinedBy(code)]);
-    await Promise.allSettled(devices.map((device) => enrolPerson(federation, { device })));
+    const asLoser = ignoreCodes('INVITE_USED_UP', 'TOO_FEW_GUARDIANS');
+    await Promise.all(devices.map((device) => enrolPerson(federation, { device }).catch(asLoser)));
     for (const node of [first, twin]) {
       const { invites } = await node.get('/admin/v1/invites');
       const found = invites.find((invite: { inviteId: string }) => invite.inviteId === inviteId);
@@ -179,7 +187,10 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     const { claimId } = await openClaim(device, { identity: person.identity });
     await first.kill9();
     const shown = () => twin.get(`/admin/v1/cases/${claimId}`);
-    await waitFor('the claim to be looked at', async () => (await shown()).identityStatus === 'matches');
+    await waitFor(
+      'the claim to be looked at',
+      async () => (await shown().catch(ignoreCodes('CLAIM_NOT_FOUND')))?.identityStatus === 'matches',
+    );
     expect(await shown()).toMatchObject({ identityStatus: 'matches', holdsBackup: true });
     await first.start();
     await first.untilReady();
@@ -195,11 +206,11 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       // Both answer to nobody at this moment: one dies in the middle of its work.
       const busy = Array.from({ length: 20 }, (_, at) => {
         const guess = raw.attempt(person.manifestId, 3, RawClaimant.guess(`busy ${String(at)}`).alpha);
-        const { directUrl } = at % 2 === 0 ? first : twin;
-        return post(`${directUrl}/v1/attempts/ticket`, { request: raw.request(guess) }).catch(() => null);
+        const node = at % 2 === 0 ? first : twin;
+        const sent = post(`${node.directUrl}/v1/attempts/ticket`, { request: raw.request(guess) });
+        return node === first ? sent.catch(ignoreCodes(...NODE_DOWN)) : sent;
       });
-      await first.kill9();
-      await Promise.all(busy);
+      await Promise.all([first.kill9(), ...busy]);
     });
 
     it('has counted one guess at most meanwhile', async () => {

@@ -12,7 +12,7 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { type CertificateFiles, makeCertificate } from '../faults/self-signed.js';
 import { describeWith } from '../support/prerequisites.js';
-import { GuardianNode, holdCeremony, waitFor, World } from './harness/index.js';
+import { CONNECTION_LOST, GuardianNode, holdCeremony, ignoreCodes, waitFor, World } from './harness/index.js';
 import { ShippedProxy } from './harness/shipped-proxies.js';
 import { type Json, wardkeep, WARDKEEP } from './wardkeep.js';
 
@@ -139,7 +139,11 @@ describeWith(['nginx', 'caddy'], 'when guardians run behind the nginx and Caddy 
       const made = await makeCertificate(world.path(occasion));
       await Promise.all([rename(made.cert, cert), rename(made.key, key)]);
       await proxy.nginx();
-      const live = await waitFor(`the ${occasion} certificate`, () => send(`${proxy.url}/health/live`, { cert }));
+      // Until they exit, the old workers present the old certificate, or close a connection that they have just accepted.
+      const ofOldWorker = ignoreCodes('DEPTH_ZERO_SELF_SIGNED_CERT', ...CONNECTION_LOST);
+      const live = await waitFor(`the ${occasion} certificate`, () =>
+        send(`${proxy.url}/health/live`, { cert }).catch(ofOldWorker),
+      );
       expect(live).toEqual({ status: 'live' });
     }
   });

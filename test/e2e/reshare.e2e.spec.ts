@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, recover } from '@wardkeep/client';
 import { queryNode } from '../faults/corrupt-guardian.js';
 import { approveOn, claimAs, enrolPerson, textOf, untilReleasable, type Person } from './claims/index.js';
-import { type GuardianNode, RunningFederation, waitFor, type Answer } from './harness/index.js';
+import { ignoreCodes, type GuardianNode, RunningFederation, waitFor, type Answer } from './harness/index.js';
 
 /** What a guardian shows of the newest reshare. */
 const shownBy = async (federation: RunningFederation, index: number): Promise<Answer> =>
@@ -72,7 +72,8 @@ describe('when two guardians come and one goes', () => {
     for (const node of [federation.at(1), federation.at(2), ...newcomers])
       await waitFor(
         `${node.name} to be done`,
-        async () => (await node.get('/admin/v1/reshares')).reshares[0]?.stage === 'done',
+        async () =>
+          (await node.get('/admin/v1/reshares').catch(ignoreCodes('NOT_SEALED')))?.reshares[0]?.stage === 'done',
         60_000,
       );
     for (const node of newcomers) await node.untilReady();

@@ -5,6 +5,7 @@ import {
   approve,
   caseOn,
   enrolPerson,
+  findCase,
   joinedDevice,
   newIdentity,
   textOf,
@@ -82,7 +83,7 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
     for (const index of ALL) {
       await waitFor(
         'both approvals',
-        async () => (await caseOn(federation, index, claimId)).approvals === QUORUM.length,
+        async () => (await findCase(federation, index, claimId))?.approvals === QUORUM.length,
       );
       const { equivocations } = await caseOn(federation, index, claimId);
       expect(equivocations).toEqual([]);

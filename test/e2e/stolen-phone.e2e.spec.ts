@@ -8,6 +8,7 @@ import {
   claimAs,
   enrolPerson,
   failureOf,
+  findCase,
   newIdentity,
   RawClaimant,
   SharedTime,
@@ -61,7 +62,7 @@ describe('when a thief has the phone', () => {
   const untilOverridden = async (claimId: string): Promise<void> => {
     for (const index of ALL) {
       await waitFor('the overrides to spread', async () => {
-        return (await caseOn(federation, index, claimId)).backups[0].overriddenAt !== null;
+        return typeof (await findCase(federation, index, claimId))?.backups[0]?.overriddenAt === 'number';
       });
     }
   };
@@ -94,7 +95,7 @@ describe('when a thief has the phone', () => {
     await override(2, claimId, backupId, identity);
     for (const index of [3, 5]) {
       await waitFor(`guardian ${String(index)} to hear of two`, async () => {
-        const { timeline } = await caseOn(federation, index, claimId);
+        const timeline = (await findCase(federation, index, claimId))?.timeline ?? [];
         return (timeline as { type: string }[]).filter(({ type }) => type === 'override').length === 2;
       });
     }

@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { claimAs, enrolPerson, failureOf, RawClaimant, untilApproved, untilReleasable } from './claims/index.js';
-import { RunningFederation } from './harness/index.js';
+import { ignoreCodes, RunningFederation } from './harness/index.js';
 import { restoreElsewhere } from './wardkeep.js';
 
 const SIZES = process.env.WARDKEEP_KILLS === 'all' ? [3, 4, 5] : [3];
+/** A node that has not caught up is busy. The others reject too few tickets, and an empty list as malformed. */
+const ifRefused = ignoreCodes('GUARDIAN_BUSY', 'TICKETS_TOO_FEW', 'BODY_INVALID');
 
 /**
  * The former machine and the restored one run at the same time, and never hear of each other. No word goes from one side to the other, so
@@ -46,13 +48,13 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     const isEnough = machine === kept(0) ? side.length >= needed : up.length >= needed;
     if (isEnough) await Promise.all(up.map((index) => federation.at(index).untilReady()));
     else await sleep(2000);
-    const asked = up.map((index) => claimant.ticketsOf([index], attempt).catch(() => []));
-    const tickets = (await Promise.all(asked)).flat();
-    const answers = await Promise.allSettled(
-      up.map((index) => claimant.evaluate(index, attempt, guess.alpha, tickets)),
+    const asked = up.map((index) => claimant.ticketsOf([index], attempt).catch(ifRefused));
+    const tickets = (await Promise.all(asked)).flatMap((each) => each ?? []);
+    const answers = await Promise.all(
+      up.map((index) => claimant.evaluate(index, attempt, guess.alpha, tickets).catch(ifRefused)),
     );
     await federation.stopAll(up);
-    return answers.some(({ status }) => status === 'fulfilled');
+    return answers.some((evaluation) => evaluation !== undefined);
   }
 
   it('goes on with the guess that was under way when it was restored, and counts no number twice', async () => {

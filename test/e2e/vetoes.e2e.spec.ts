@@ -7,6 +7,7 @@ import {
   claimAs,
   enrolPerson,
   failureOf,
+  findCase,
   newIdentity,
   RawClaimant,
   reject,
@@ -56,7 +57,10 @@ describe('when an owner vetoes', () => {
     const outcomes = await veto(person.device, { claimId, backupId: person.backupId });
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(3);
     for (const index of ALL) {
-      await waitFor('the veto to spread', async () => (await caseOn(federation, index, claimId)).status === 'vetoed');
+      await waitFor(
+        'the veto to spread',
+        async () => (await findCase(federation, index, claimId))?.status === 'vetoed',
+      );
     }
     expect(await claimStatus(device)).toMatchObject({ status: 'vetoed', approvals: [1, 2, 3] });
     await time.pass(HOUR + 1000);
@@ -80,7 +84,7 @@ describe('when an owner vetoes', () => {
     for (const index of [4, 5]) {
       await waitFor(
         'the veto to spread',
-        async () => (await caseOn(federation, index, claim.claimId)).status === 'vetoed',
+        async () => (await findCase(federation, index, claim.claimId))?.status === 'vetoed',
       );
       expect(await failureOf(raw.evaluate(index, fields, alpha, tickets))).toBe('RefusedError CLAIM_VETOED');
     }

@@ -10,6 +10,7 @@ import {
   claimAs,
   enrolPerson,
   failureOf,
+  findCase,
   newIdentity,
   RawClaimant,
   reject,
@@ -125,8 +126,8 @@ describe('when guardians vote on a claim', () => {
       'the others to hear of it',
       async () =>
         (await claimStatus(claim.device)).guardians.every(({ outcome }) => outcome === 'ok') &&
-        (await Promise.all([1, 2, 4, 5].map((index) => caseOn(federation, index, claim.claimId)))).every(
-          ({ rejections }) => rejections === 1,
+        (await Promise.all([1, 2, 4, 5].map((index) => findCase(federation, index, claim.claimId)))).every(
+          (found) => found?.rejections === 1,
         ),
     );
     expect(await failureOf(recover(claim.device, person))).toBe('NotApprovedError NOT_APPROVED');
@@ -152,7 +153,7 @@ describe('when guardians vote on a claim', () => {
     for (const index of [1, 2, 3, 4, 5]) {
       await waitFor(
         'the claim to close',
-        async () => (await caseOn(federation, index, claim.claimId)).status === 'rejected',
+        async () => (await findCase(federation, index, claim.claimId))?.status === 'rejected',
       );
     }
     await expect(recover(claim.device, person)).rejects.toMatchObject({ code: 'CLAIM_CLOSED', status: 'rejected' });

@@ -10,6 +10,7 @@ import {
   claimAs,
   enrolPerson,
   failureOf,
+  findCase,
   newIdentity,
   RawClaimant,
   reject,
@@ -73,8 +74,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
         const { timeline } = await caseOn(federation, index, claim.claimId);
         const own = timeline.filter((entry: { guardian: number; type: string }) => entry.guardian === 1);
         if (own.filter((entry: { type: string }) => entry.type === 'ticket').length < 2) return false;
-        const { rejections } = await caseOn(federation, index, refused.claimId);
-        if (rejections !== 1) return false;
+        if ((await findCase(federation, index, refused.claimId))?.rejections !== 1) return false;
       }
       return true;
     });
@@ -114,7 +114,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
 
   it('throws NOT_ACTING with q - 2 peers, though it has all that they know', async () => {
     await federation.at(2).start();
-    await waitFor('guardian 1 to hear of the claim', () => caseOn(federation, 1, claim.claimId));
+    await waitFor('guardian 1 to hear of the claim', () => findCase(federation, 1, claim.claimId));
     await waitFor('guardian 1 to hear of its own vote', async () => {
       return (await caseOn(federation, 1, claim.claimId)).ownDecision === 'approve';
     });

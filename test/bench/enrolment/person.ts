@@ -8,7 +8,7 @@ import {
   type IdentityInput,
   type SealedConfig,
 } from '@wardkeep/protocol';
-import { waitFor } from '../../e2e/harness/index.js';
+import { ignoreCodes, waitFor, type GuardianNode } from '../../e2e/harness/index.js';
 import type { BenchFederation } from '../federation/bench-federation.js';
 
 const MEMORABLE = 'the smell of rain on the old pier';
@@ -55,12 +55,13 @@ export class Person {
     const { device, config } = await this.joined();
     const { claimId } = await openClaim(device, { identity: this.identity });
     const { approvalThreshold } = config.size;
+    const findOn = (node: GuardianNode) => node.get(`/admin/v1/cases/${claimId}`).catch(ignoreCodes('CLAIM_NOT_FOUND'));
     for (const node of this.federation.nodes.slice(0, approvalThreshold)) {
-      await waitFor(`${node.name} to know the claim`, () => node.get(`/admin/v1/cases/${claimId}`), HEARD_MS);
+      await waitFor(`${node.name} to know the claim`, () => findOn(node), HEARD_MS);
       await node.post(`/admin/v1/cases/${claimId}/vote`, { decision: 'approve', identity: this.identity, ...PAPERS });
     }
     for (const node of this.federation.nodes) {
-      const isApproved = async () => (await node.get(`/admin/v1/cases/${claimId}`)).status === 'approved';
+      const isApproved = async () => (await findOn(node))?.status === 'approved';
       await waitFor(`${node.name} to know the approvals`, isApproved, HEARD_MS);
     }
     return device;

@@ -91,14 +91,8 @@ export class BenchFederation {
   }
 }
 
-/** One of fifty may need longer than a node is usually given: it goes on starting, and is waited for in the end. */
-async function startPatiently(node: GuardianNode): Promise<void> {
-  try {
-    await node.start();
-  } catch (error) {
-    if (!node.isUp) throw error;
-  }
-}
+/** One of fifty may need longer than a node is usually given. */
+const startPatiently = (node: GuardianNode): Promise<void> => node.start(READY_MS);
 
 async function inBatches<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto';
 import { buildClaim, PUBLIC_ROUTES, type ClaimQueryResponse, type IdentityInput } from '@wardkeep/protocol';
-import { waitFor, type World } from '../../e2e/harness/index.js';
+import { ignoreCodes, waitFor, type World } from '../../e2e/harness/index.js';
 import { signerOf } from '../solo/made-backup.js';
 import { prepareEnrolment } from '../solo/prepared-enrolment.js';
 import { foundSolo, NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
@@ -35,7 +35,11 @@ export class FilledNode {
     await solo.node.stop();
     bulkLoad(databaseOf(solo.node), backups - 1);
     await solo.node.start();
-    await waitFor('the filled node to answer', () => solo.node.get('/admin/v1/federation'), STARTS_MS);
+    await waitFor(
+      'the filled node to answer',
+      () => solo.node.get('/admin/v1/federation').catch(ignoreCodes('ETIMEDOUT')),
+      STARTS_MS,
+    );
     return node;
   }
 

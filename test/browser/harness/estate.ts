@@ -2,7 +2,7 @@
 import { addEvidence, enrol, joinClaim, nameExecutors, sendEvidence, type ClientContext } from '@wardkeep/client';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol';
-import { caseOn, claimAs, joinedDevice, untilKnown, type TestClaim } from '../../e2e/claims/index.js';
+import { claimAs, findCase, joinedDevice, untilKnown, type TestClaim } from '../../e2e/claims/index.js';
 import { waitFor, type RunningFederation } from '../../e2e/harness/index.js';
 
 export const DEAD = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1934-02-28' };
@@ -64,8 +64,8 @@ export async function joinEstate(federation: RunningFederation, { claimId }: Tes
   const device = await joinedDevice(federation);
   await joinClaim(device, { claim: claimId, identity: MARRIED, contact: '+41 44 222 22 22' });
   const isKnown = async () => {
-    const views = await Promise.all([1, 2, 3].map((index) => caseOn(federation, index, claimId)));
-    return views.every(({ heirs }) => (heirs as { joins: unknown[] }).joins.length === 1);
+    const views = await Promise.all([1, 2, 3].map((index) => findCase(federation, index, claimId)));
+    return views.every((found) => found?.heirs.joins.length === 1);
   };
   await waitFor('all guardians to know who joined', isKnown, 60_000);
   return device;

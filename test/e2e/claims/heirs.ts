@@ -1,6 +1,6 @@
 import type { IdentityInput } from '@wardkeep/protocol';
 import { waitFor, type Answer } from '../harness/index.js';
-import { caseOn, type Guardians } from './people.js';
+import { findCase, type Guardians } from './people.js';
 
 /** A claim of heirs, and who they say has died. */
 interface ClaimOnDead {
@@ -19,7 +19,7 @@ export async function approveHeirs(
   const death = { names: [dead], date: '2026-03-01', check: 'register', independent: true };
   const vote = { decision: 'approve', identity, method: 'in-person', documents: ['passport'], death };
   for (const index of indexes) {
-    await waitFor(`guardian ${String(index)} to hear of the claim`, () => caseOn(federation, index, claimId));
+    await waitFor(`guardian ${String(index)} to hear of the claim`, () => findCase(federation, index, claimId));
     await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, vote);
   }
 }
@@ -33,8 +33,8 @@ export async function matchHeirs(
 ): Promise<void> {
   for (const index of indexes) {
     const { backups } = await waitFor(`guardian ${String(index)} to find the backups`, async () => {
-      const found = await caseOn(federation, index, claimId);
-      const ids = (found.backups as Answer[]).map(({ backupId }) => backupId as string);
+      const found = await findCase(federation, index, claimId);
+      const ids = ((found?.backups ?? []) as Answer[]).map(({ backupId }) => backupId as string);
       return backupIds.every((backupId) => ids.includes(backupId)) && found;
     });
     const ticked = (backups as Answer[]).filter(({ backupId }) => backupIds.includes(backupId));

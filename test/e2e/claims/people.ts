@@ -9,7 +9,7 @@ import {
 } from '@wardkeep/client';
 import { fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto';
 import type { BackupId, BackupSecret, IdentityInput, StatementId } from '@wardkeep/protocol';
-import { waitFor, type Answer, type GuardianNode, type RunningFederation } from '../harness/index.js';
+import { ignoreCodes, waitFor, type Answer, type GuardianNode, type RunningFederation } from '../harness/index.js';
 
 /** Whatever runs a few nodes. */
 export type Guardians = Pick<RunningFederation, 'at'>;
@@ -97,13 +97,18 @@ export async function untilKnown(
   indexes: readonly number[],
 ): Promise<void> {
   for (const index of indexes) {
-    await waitFor(`guardian ${String(index)} to hear of the claim`, async () => caseOn(federation, index, claimId));
+    await waitFor(`guardian ${String(index)} to hear of the claim`, () => findCase(federation, index, claimId));
   }
 }
 
 /** A case as one guardian's operators see it. */
 export function caseOn(federation: Guardians, index: number, claimId: string): Promise<Answer> {
   return federation.at(index).get(`/admin/v1/cases/${claimId}`);
+}
+
+/** As {@link caseOn}, but undefined while the claim has not reached that guardian. */
+export function findCase(federation: Guardians, index: number, claimId: string): Promise<Answer> {
+  return caseOn(federation, index, claimId).catch(ignoreCodes('CLAIM_NOT_FOUND'));
 }
 
 /** A guardian meets the claimant, types the identity from the papers, and approves. */
@@ -131,7 +136,9 @@ export async function approveOn(
   identity: IdentityInput,
 ): Promise<void> {
   for (const node of nodes) {
-    await waitFor(`${node.name} to hear of the claim`, () => node.get(`/admin/v1/cases/${claimId}`));
+    await waitFor(`${node.name} to hear of the claim`, () =>
+      node.get(`/admin/v1/cases/${claimId}`).catch(ignoreCodes('CLAIM_NOT_FOUND')),
+    );
     await approveAt(node, claimId, identity);
   }
 }
@@ -159,8 +166,8 @@ export async function untilApproved(
 ): Promise<void> {
   for (const index of indexes) {
     await waitFor(`guardian ${String(index)} to know ${String(approvals)} approvals`, async () => {
-      const found = await caseOn(federation, index, claimId);
-      return found.approvals === approvals && found.identityStatus !== 'pending';
+      const found = await findCase(federation, index, claimId);
+      return found?.approvals === approvals && found.identityStatus !== 'pending';
     });
   }
 }

@@ -1,5 +1,4 @@
 import {
-  type ClientError,
   openFederation,
   readState,
   type StoredClaim,
@@ -28,9 +27,9 @@ import {
   type SigningKeyText,
   type StatementId,
 } from '@wardkeep/protocol';
-import { waitFor } from '../harness/index.js';
+import { ignoreCodes, waitFor } from '../harness/index.js';
 
-/** Refusals that end by themselves. */
+/** Refusals that end by themselves, and spend no guess. */
 const NOT_YET = ['NOT_APPROVED', 'DELAY_NOT_OVER'];
 
 /** A claimant with a program of their own: sends what the client library never would. */
@@ -107,12 +106,8 @@ export class RawClaimant {
   async ticketsOf(indexes: readonly number[], fields: AttemptFields): Promise<string[]> {
     const tickets: string[] = [];
     for (const index of indexes) {
-      const asked = await waitFor(`guardian ${String(index)} to be as far as the others`, async () => {
-        const [answer] = await Promise.allSettled([this.ticket(index, fields)]);
-        return answer.status === 'rejected' && NOT_YET.includes((answer.reason as ClientError).code) ? null : answer;
-      });
-      if (asked.status === 'rejected') throw asked.reason;
-      tickets.push(asked.value);
+      const ask = () => this.ticket(index, fields).catch(ignoreCodes(...NOT_YET));
+      tickets.push(await waitFor(`guardian ${String(index)} to be as far as the others`, ask));
     }
     return tickets;
   }

@@ -1,9 +1,6 @@
-import type { FederationPolicies } from '@wardkeep/protocol';
+import type { FederationPolicies, PreflightFailure } from '@wardkeep/protocol';
 import type { GuardianNode } from './guardian-node.js';
-import { ConsoleRefusal } from './node-console.js';
 import { waitFor } from './wait.js';
-
-const MOST_TRIES = 5;
 
 /** What a federation is founded with. */
 export interface FoundingPlan {
@@ -53,23 +50,36 @@ export async function untilProposed(node: GuardianNode, configId: string): Promi
   return waitFor(`${node.name} to hear of the proposal`, find);
 }
 
+/** A node gives a peer 5 seconds for a probe and 15 for its report. A node that waits for a processor can miss either. */
+const isTimeout = ({ code, detail }: PreflightFailure): boolean =>
+  code === 'NO_REPORT' || detail.endsWith('PEER_TIMEOUT');
+
+/**
+ * Waits until a node shows that the preflight passes. Every node keeps its successful probes for a minute, so signing
+ * repeats none.
+ *
+ * @param isExpected - failures besides timeouts that end by themselves; any other ends the wait
+ */
+export async function untilPreflightPasses(
+  node: GuardianNode,
+  configId: string,
+  isExpected: (failure: PreflightFailure) => boolean = () => false,
+): Promise<void> {
+  await waitFor(`the preflight of ${node.name} to pass`, async () => {
+    const { proposals } = await node.get('/admin/v1/federation/proposal');
+    const failures: PreflightFailure[] = proposals.find((each: ShownProposal) => each.configId === configId).preflight
+      .failures;
+    const lasting = failures.filter((failure) => !isTimeout(failure) && !isExpected(failure));
+    if (lasting.length > 0) throw new Error(`preflight failed: ${lasting.map(({ detail }) => detail).join('; ')}`);
+    return failures.length === 0;
+  });
+}
+
 /** Lets a guardian compare the words with those of the proposer, and sign. */
 export async function compareAndSign(node: GuardianNode, proposal: ShownProposal): Promise<void> {
   const shown = await untilProposed(node, proposal.configId);
   if (shown.fingerprint.join(' ') !== proposal.fingerprint.join(' ')) throw new Error(`${node.name} shows other words`);
   await node.post('/admin/v1/federation/sign', { configId: proposal.configId });
-}
-
-/** As {@link compareAndSign}; again where nodes on a machine with too much to do have missed each other, as operators do it. */
-async function signPatiently(node: GuardianNode, proposal: ShownProposal): Promise<void> {
-  for (let tries = 1; ; tries++) {
-    try {
-      await compareAndSign(node, proposal);
-      return;
-    } catch (error) {
-      if (!(error instanceof ConsoleRefusal) || error.code !== 'PREFLIGHT_FAILED' || tries === MOST_TRIES) throw error;
-    }
-  }
 }
 
 /** Waits until nodes know all signatures. */
@@ -86,7 +96,8 @@ export async function holdCeremony(nodes: readonly GuardianNode[], plan: Foundin
   const [first, ...others] = nodes;
   if (first === undefined) throw new Error('a ceremony needs nodes');
   const proposal = await propose(first, await collectCards(nodes), plan);
-  await Promise.all(others.map((node) => signPatiently(node, proposal)));
+  await untilPreflightPasses(first, proposal.configId);
+  await Promise.all(others.map((node) => compareAndSign(node, proposal)));
   await untilSealed(nodes, proposal.configId);
   await Promise.all(nodes.map((node) => node.untilReady()));
   return proposal;

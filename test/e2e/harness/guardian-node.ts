@@ -8,7 +8,7 @@ import { ROOT } from '#scripts/processes.mjs';
 import { isCut } from '../../faults/cut.mjs';
 import { startInProcess, type InProcessNode } from './in-process.js';
 import { callConsole, type Answer } from './node-console.js';
-import { waitFor } from './wait.js';
+import { ignoreCodes, NODE_DOWN, waitFor } from './wait.js';
 
 const MAIN = join(ROOT, 'apps/guardian/dist/bundle/wardkeep-guardian.js');
 const PRELOADS = ['die-with-parent', 'clock-shift', 'cut-off', 'die-after'].map(
@@ -120,7 +120,7 @@ export class GuardianNode {
   }
 
   /** Starts its process and waits until it answers. */
-  async start(): Promise<void> {
+  async start(timeoutMs = START_MS): Promise<void> {
     if (this.isUp) throw new Error(`${this.name} is running already`);
     if (this.plan.inProcess === true) {
       this.#inProcess = await startInProcess(this.plan, {
@@ -136,13 +136,12 @@ export class GuardianNode {
       ended = true;
       if (this.#process === child) this.#process = null;
     });
-    const look = async (): Promise<string> => {
+    const look = async (): Promise<Answer> => {
       if (ended) return 'ended';
       // The console is the last of its doors to open.
-      await this.get('/health/live');
-      return 'up';
+      return this.get('/health/live').catch(ignoreCodes(...NODE_DOWN));
     };
-    const state = await waitFor(`${this.name} to answer`, look, START_MS);
+    const state = await waitFor(`${this.name} to answer`, look, timeoutMs);
     if (state === 'ended') throw new Error(`${this.name} ended while starting: ${this.#tail()}`);
   }
 
@@ -187,8 +186,7 @@ export class GuardianNode {
 
   /** Waits until it acts: it has caught up with its peers, so it votes, counts guesses and releases. */
   async untilReady(timeoutMs?: number): Promise<void> {
-    // The console refuses with 503 until then.
-    await waitFor(`${this.name} to be ready`, () => this.get('/health/ready'), timeoutMs);
+    await waitFor(`${this.name} to be ready`, () => this.get('/health/ready').catch(ignoreCodes('unready')), timeoutMs);
   }
 
   /** Shifts its clock against the machine's, milliseconds; also while it runs. */

@@ -10,7 +10,7 @@ export class ConsoleRefusal extends Error {
 
   /**
    * @param status - HTTP status
-   * @param code - the node's code
+   * @param code - the node's code; `unready` from the readiness check, which has none
    * @param problem - the whole answer
    */
   constructor(
@@ -43,12 +43,14 @@ export async function callConsole(socketPath: string, method: string, path: stri
       response.on('end', () => resolve({ status: response.statusCode ?? 0, text: Buffer.concat(chunks).toString() }));
       response.on('error', reject);
     });
-    sent.on('timeout', () => sent.destroy(new Error(`console did not answer ${path} in time`)));
+    sent.on('timeout', () =>
+      sent.destroy(Object.assign(new Error(`console did not answer ${path} in time`), { code: 'ETIMEDOUT' })),
+    );
     sent.on('error', reject);
     sent.end(content);
   });
   const answer: unknown = text === '' ? null : JSON.parse(text);
   if (status < 400) return answer;
   const problem = (answer ?? {}) as Record<string, unknown>;
-  throw new ConsoleRefusal(status, String(problem.code), problem);
+  throw new ConsoleRefusal(status, String(problem.code ?? problem.status), problem);
 }

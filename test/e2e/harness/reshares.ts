@@ -2,7 +2,7 @@ import { parseEnvelope } from '@wardkeep/protocol';
 import { queryNode } from '../../faults/corrupt-guardian.js';
 import type { GuardianNode } from './guardian-node.js';
 import type { Answer } from './node-console.js';
-import { waitFor } from './wait.js';
+import { ignoreCodes, waitFor } from './wait.js';
 import type { NodeChoices, World } from './world.js';
 
 const MINUTE = 60_000;
@@ -22,9 +22,11 @@ export const STEPS_OF_ALL = [
   'reshare-erased self',
 ] as const;
 
-/** What a guardian shows of a reshare; undefined while it has not heard of it. */
+/** What a guardian shows of a reshare; undefined while it has not heard of it, or is a newcomer that has not joined yet. */
 export const shownBy = async (node: GuardianNode, reshareId: string): Promise<Answer> =>
-  (await node.get('/admin/v1/reshares')).reshares.find((shown: Answer) => shown.reshareId === reshareId);
+  (await node.get('/admin/v1/reshares').catch(ignoreCodes('NOT_SEALED')))?.reshares.find(
+    (shown: Answer) => shown.reshareId === reshareId,
+  );
 
 /** Statements of a type on a reshare that a node has. */
 export async function statementsOn(node: GuardianNode, reshareId: string, type: string): Promise<string[]> {
@@ -57,7 +59,7 @@ export async function untilStopped(nodes: readonly GuardianNode[], reshareId: st
   for (const node of nodes)
     await waitFor(
       `${node.name} to see the freeze`,
-      async () => (await shownBy(node, reshareId)).stopped.length >= count,
+      async () => (await shownBy(node, reshareId))?.stopped.length >= count,
     );
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { ROOT } from '#scripts/processes.mjs';
 import type { CertificateFiles } from '../../faults/self-signed.js';
-import { waitFor } from './wait.js';
+import { ignoreCodes, waitFor } from './wait.js';
 
 const shipped = (name: string): string => readFileSync(join(ROOT, 'deploy', name), 'utf8');
 
@@ -88,9 +88,9 @@ export class ShippedProxy {
     const state = await waitFor('the proxy to listen', async () => {
       if (this.#process?.exitCode !== null) return 'ended';
       const socket = connect(port, '127.0.0.1');
-      await once(socket, 'connect');
+      const connected = await once(socket, 'connect').catch(ignoreCodes('ECONNREFUSED'));
       socket.destroy();
-      return 'listening';
+      return connected && 'listening';
     });
     if (state === 'ended') throw new Error(`the proxy ended: ${this.#errors}`);
   }

@@ -14,7 +14,7 @@ import {
   untilApproved,
   untilKnown,
 } from '../claims/index.js';
-import { waitFor } from '../harness/index.js';
+import { ignoreCodes, waitFor } from '../harness/index.js';
 import { CORRUPT, EVERYBODY, HONEST, type Besieged } from './besieged.js';
 import { madeUpClaim } from './made-up.js';
 import { sealAs, stageOn } from './planted-backup.js';
@@ -126,7 +126,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
 async function untilReleasableEverywhere(raw: RawClaimant): Promise<void> {
   for (const index of EVERYBODY) {
     await waitFor(`the delay of guardian ${String(index)}`, async () =>
-      (await raw.backupsOn(index)).some(({ status }) => status === 'releasable'),
+      (await raw.backupsOn(index).catch(ignoreCodes('CLAIM_NOT_FOUND')))?.some(({ status }) => status === 'releasable'),
     );
   }
 }

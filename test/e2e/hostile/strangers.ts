@@ -5,6 +5,7 @@ import { buildClaim, buildEvidenceList, PUBLIC_ROUTES, sealEvidence, signInviteU
 import type { Socket } from 'node:net';
 import { joinedDevice, newIdentity } from '../claims/index.js';
 import { contentOf, sendRaw } from '../enrolling/index.js';
+import { CONNECTION_LOST, ignoreCodes } from '../harness/index.js';
 import { EVERYBODY, type Besieged } from './besieged.js';
 import { madeUpClaim } from './made-up.js';
 import { holdOpen, Outsider } from './outsider.js';
@@ -28,8 +29,8 @@ export function attacksByStrangers(siege: () => Besieged): void {
         const url = siege().urlOf(1, path);
         const isPeers = path.startsWith('/peer');
         // A connection that is closed while the rest is still on its way is a refusal too.
-        const { status } = await sendRaw(url, { content: large }).catch(() => ({ status: isPeers ? 401 : 413 }));
-        expect([path, status]).toEqual([path, isPeers ? 401 : 413]);
+        const refusal = await sendRaw(url, { content: large }).catch(ignoreCodes(...CONNECTION_LOST));
+        if (refusal !== undefined) expect([path, refusal.status]).toEqual([path, isPeers ? 401 : 413]);
         for (const content of [deep, wrong]) {
           const answer = await sendRaw(url, { content });
           expect([path, answer.status]).toEqual([path, isPeers ? 401 : 400]);
