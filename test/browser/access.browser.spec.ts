@@ -90,7 +90,7 @@ describe('when operators sign in and vote', () => {
     await expect(page.getByText('my phone', { exact: true })).toBeVisible();
   });
 
-  it('signs in, finds the case and approves it with keys alone', async () => {
+  it('signs in, finds the case and approves it using only the keyboard', async () => {
     // Day and month alike: which of them a date field asks for first depends on the browser.
     const identity = { ...newIdentity(), dateOfBirth: '1984-02-02' };
     const { claimId, words } = await claimAs(federation, identity);
@@ -130,7 +130,7 @@ describe('when operators sign in and vote', () => {
     await expect(page.getByText('You approved this claim.')).toBeVisible();
   });
 
-  it('keeps what was typed when the login ends while a case is open', async () => {
+  it('keeps the form input when the session ends while a case is open', async () => {
     const identity = newIdentity();
     const { claimId } = await claimAs(federation, identity);
     const person = await newPerson();
@@ -146,7 +146,7 @@ describe('when operators sign in and vote', () => {
     expect(await page.getByLabel('Surname').inputValue()).toBe(identity.surname);
   });
 
-  it('takes one of two votes that operators of one guardian give at once', async () => {
+  it('records one vote when two operators of one guardian vote at the same time', async () => {
     const identity = newIdentity();
     const { claimId } = await claimAs(federation, identity);
     const pages: Page[] = [];
@@ -170,10 +170,10 @@ describe('when operators sign in and vote', () => {
   });
 });
 
-describe('when a page is given what is wrong or hostile', () => {
+describe('when a page gets invalid or hostile input', () => {
   let page: Page;
 
-  it('refuses what is no invite, and a part of one', async () => {
+  it('rejects a URL or a truncated code as an invite', async () => {
     page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     const invite = page.getByLabel('Invite code');
     await invite.fill('https://example.org/');
@@ -184,7 +184,7 @@ describe('when a page is given what is wrong or hostile', () => {
     expect(await page.getByRole('alert').innerText()).toMatch(/invite/);
   });
 
-  it('refuses evidence that is not what it says', async () => {
+  it('rejects evidence whose content is not the declared file type', async () => {
     await page.goto(`${federation.at(1).url}/#/recover`);
     await page.getByRole('textbox').fill(federation.plainInvite());
     await goOn(page);
@@ -198,7 +198,7 @@ describe('when a page is given what is wrong or hostile', () => {
     }
   });
 
-  it('shows markup in a contact as the text that it is', async () => {
+  it("shows HTML in a claimant's contact details as plain text", async () => {
     const identity = newIdentity();
     const { claimId } = await claimAs(federation, identity, { contact: SCRIPT });
     const tab = await signIn(await newPerson(), federation.at(1), `/cases/${claimId}`);
@@ -206,7 +206,7 @@ describe('when a page is given what is wrong or hostile', () => {
     expect(await tab.title()).not.toBe('1');
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

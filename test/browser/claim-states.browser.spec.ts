@@ -96,7 +96,7 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when somebody waits for a claim', () => {
+describe('when a claimant follows a claim in the portal', () => {
   let person: Enrolled;
   let other: Enrolled;
   let approved: string;
@@ -111,7 +111,7 @@ describe('when somebody waits for a claim', () => {
       return cases.every((found) => found?.status === 'withdrawn');
     });
 
-  it('shows whose approval it has', async () => {
+  it('shows the approval count of an open claim, and the reason for a rejected one', async () => {
     [person, other] = await Promise.all([enrolled(), enrolled()]);
     open = await claim(person, { approvedBy: [1] });
     approved = await claim(person, { approvedBy: QUORUM });
@@ -144,7 +144,7 @@ describe('when somebody waits for a claim', () => {
     await heading('Your guardians declined this recovery');
   });
 
-  it('forgets a claim when told to', async () => {
+  it('removes a claim from the device on request', async () => {
     await page.getByText('Remove from this device').first().click();
     await says('or use its approvals.');
     await look('claim-forget');
@@ -153,7 +153,7 @@ describe('when somebody waits for a claim', () => {
     expect(await page.getByRole('link', { name: /Continue your recovery/ }).count()).toBe(6);
   });
 
-  it('shows what guardians were sent, and opens a corrected claim while nobody has voted', async () => {
+  it('shows the submitted details, and allows a correction only before the first vote', async () => {
     await show(open);
     await page.getByText('Details you sent').click();
     await says('A guardian has already decided.');
@@ -166,7 +166,7 @@ describe('when somebody waits for a claim', () => {
     await look('claim-correct');
   });
 
-  it('leaves the first claim alone until guardians have the corrected one, and keeps what was typed', async () => {
+  it('keeps the first claim open and the form input when sending the correction fails', async () => {
     const send = page.getByRole('button', { name: 'Send corrected claim' });
     await claimant.context.route('**/v1/claims', (route) => route.abort());
     await send.click();
@@ -177,7 +177,7 @@ describe('when somebody waits for a claim', () => {
     expect(await page.getByLabel('Given names').inputValue()).toBe('Beatrix');
   });
 
-  it('says that the first claim could not be withdrawn, and leads there', async () => {
+  it('reports that the first claim could not be withdrawn, and links to it', async () => {
     await claimant.context.route('**/v1/statements', (route) => route.abort());
     await page.getByRole('button', { name: 'Send corrected claim' }).click();
     await page.getByText('Details you sent').click();
@@ -196,7 +196,7 @@ describe('when somebody waits for a claim', () => {
     await untilWithdrawn(slip);
   });
 
-  it('withdraws a claim, so that guardians need not look at it any more', async () => {
+  it('withdraws a claim at every guardian', async () => {
     await show(wrong);
     await page.getByText('Withdraw claim').first().click();
     await says('remaining attempts are not affected');
@@ -206,7 +206,7 @@ describe('when somebody waits for a claim', () => {
     await untilWithdrawn(wrong);
   });
 
-  it('sends guardians a document that is added later, since one of them has talked to the claimant', async () => {
+  it('uploads a document that is added after a guardian has approved the claim', async () => {
     await show(open);
     await page.getByText('Documents: none added').click();
     await says('The guardians can now receive documents.');
@@ -229,7 +229,7 @@ describe('when somebody waits for a claim', () => {
     await look('claim-documents');
   });
 
-  it('shows that the owner has stopped it, whatever guardians say then', async () => {
+  it("shows the owner's veto, even when a quorum approves afterwards", async () => {
     const victim = await enrolled();
     const thief = await time.device();
     const { claimId } = await claimAs(federation, victim.identity, { device: thief });
@@ -250,7 +250,7 @@ describe('when somebody waits for a claim', () => {
     await page.close();
   });
 
-  it('counts the delay down', async () => {
+  it('shows a countdown of the waiting period', async () => {
     await show(approved);
     await heading('Waiting period');
     expect(await page.getByRole('timer').innerText()).toMatch(/^23:\d\d:\d\d$/);
@@ -267,7 +267,7 @@ describe('when somebody waits for a claim', () => {
     await look('claim-nothing-found');
   });
 
-  it('counts wrong guesses, and says what to do when none is left', async () => {
+  it('counts wrong guesses, and gives advice when no attempt is left', async () => {
     await show(guessed);
     await heading('Open your backup');
     await says('10 attempts left');
@@ -289,7 +289,7 @@ describe('when somebody waits for a claim', () => {
     await look('claim-locked');
   });
 
-  it('hides what was recovered until it is asked for', async () => {
+  it('hides the recovered secret until asked, and can copy or save it', async () => {
     await show(approved);
     await page.getByText('Options').click();
     await page.getByRole('checkbox', { name: /^Renew the backup/ }).uncheck();
@@ -312,7 +312,7 @@ describe('when somebody waits for a claim', () => {
     expect(await textOfDownload(page, 'Save as file')).toBe(person.seed);
   });
 
-  it('says that it has ended after 30 days', async () => {
+  it('shows the claim as expired after 30 days', async () => {
     await time.pass(31 * 24 * HOUR);
     await showAnew(open);
     await heading('This recovery has expired');
@@ -320,7 +320,7 @@ describe('when somebody waits for a claim', () => {
     await look('claim-expired');
   });
 
-  it('speaks Spanish throughout', async () => {
+  it('shows the claim pages in Spanish with no English left', async () => {
     await page.getByLabel('Language').selectOption('es');
     expect(await englishOn(page)).toEqual([]);
     for (const [claimId, title] of [
@@ -381,12 +381,12 @@ describe('when an owner recovers with a recovery kit', () => {
   });
 });
 
-describe('when all were shown', () => {
-  it('has found no fault with any state', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => {
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -71,7 +71,7 @@ describe('when the client is bundled for browsers', () => {
     expect(bundle.text).not.toMatch(/["']node:/);
   });
 
-  it('takes the browser halves of the crypto package, and nothing of the node folder', () => {
+  it("bundles the crypto package's browser implementations, and no Node.js-only code", () => {
     const inputs = Object.keys(bundle.metafile.inputs);
     for (const name of ['curve25519', 'ed25519', 'argon2id']) {
       expect(inputs.some((path) => path.endsWith(`${name}/browser.js`))).toBe(true);
@@ -81,7 +81,7 @@ describe('when the client is bundled for browsers', () => {
     expect(inputs.filter((path) => foreign.test(path))).toEqual([]);
   });
 
-  it('stays within its budget', () => {
+  it('stays within its gzipped size budget', () => {
     const { length } = gzipSync(bundle.text);
     expect(length).toBeGreaterThan(50 * 1024);
     expect(length).toBeLessThan(BUDGET);

@@ -52,7 +52,7 @@ const releasable = (page: Page) =>
     page.evaluate(async () => (await client.claimStatus()).backups.some(({ status }) => status === 'releasable')),
   );
 
-describe('when somebody uses real guardians from two browsers', () => {
+describe('when an owner uses a running federation from two browsers', () => {
   let phone: Page;
   let laptop: Page;
   let claimId: string;
@@ -73,7 +73,7 @@ describe('when somebody uses real guardians from two browsers', () => {
     expect(enrolled).toMatchObject({ holders: [1, 2, 3, 4, 5], isUnderHeld: false });
   });
 
-  it('finds the federation on the laptop without an invite, and claims', async () => {
+  it('finds the federation by URL on the laptop, and opens a claim', async () => {
     laptop = await newDevice();
     const claim = await laptop.evaluate(
       async ([url, identity]) => {
@@ -99,7 +99,7 @@ describe('when somebody uses real guardians from two browsers', () => {
     expect(await seen()).toEqual([claimId]);
   });
 
-  it('counts a wrong guess, then has the secret before the backup is rotated', async () => {
+  it('counts a wrong guess, then delivers the secret before rotating the backup', async () => {
     await untilKnown(federation, claimId, [1, 2, 3]);
     for (const index of [2, 3]) await approve(federation, index, claimId, IDENTITY);
     await releasable(laptop);
@@ -154,7 +154,7 @@ describe('when somebody uses real guardians from two browsers', () => {
     expect(vetoed.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(3);
   });
 
-  it('forgets a claim when asked to, and the device', async () => {
+  it('drops a claim and erases the device state on request', async () => {
     const left = await laptop.evaluate(async (id) => {
       await client.dropClaim(id);
       const { claims } = await client.overview();

@@ -82,8 +82,8 @@ async function openPage(url = `http://127.0.0.1:${site.port}/`): Promise<Page> {
 
 const joinIn = (target: Page, text: string) => target.evaluate((each) => client.join(each), text);
 
-describe('when a page has the client in a worker', () => {
-  it('enrols with five guardians, checks up, and still knows after a reload', async () => {
+describe('when a page runs the client in a worker', () => {
+  it('enrols with five guardians, keeps its state across a reload, and passes a check-up', async () => {
     const result = await page.evaluate(async (text) => {
       const steps: string[] = [];
       const secret = Secret.from(encode('legal winner thank year'));
@@ -111,7 +111,7 @@ describe('when a page has the client in a worker', () => {
     expect(await page.evaluate(() => violations)).toEqual([]);
   });
 
-  it('throws errors of the operation with class and code', async () => {
+  it('passes errors from the worker with their class name and code', async () => {
     const codes = await page.evaluate(() =>
       Promise.all([
         failureOf(client.join('nonsense')),
@@ -126,7 +126,7 @@ describe('when a page has the client in a worker', () => {
     ]);
   });
 
-  it('gives a call up with its signal', async () => {
+  it('aborts a call through its AbortSignal', async () => {
     const name = await page.evaluate((text) => {
       const controller = new AbortController();
       const joining = client.join(text, { signal: controller.signal });
@@ -141,7 +141,7 @@ describe('when a page has the client in a worker', () => {
 });
 
 describe('when a browser stores the state of a device', () => {
-  it('keeps it encrypted, under a key that the page cannot take out', async () => {
+  it('encrypts it under a non-extractable key', async () => {
     await joinIn(page, invite);
     const found = await page.evaluate(async () => {
       const open = indexedDB.open('wardkeep');
@@ -170,7 +170,7 @@ describe('when a browser stores the state of a device', () => {
     expect(found.text.length).toBeGreaterThan(1000);
   });
 
-  it('loses no change of two tabs, and tells each of the other', async () => {
+  it('loses no concurrent update from two tabs, and notifies the other tab', async () => {
     await joinIn(page, invite);
     const second = await openPage();
     const raise = (tab: Page) =>
@@ -193,7 +193,7 @@ describe('when a browser stores the state of a device', () => {
     expect(epochs).toEqual([21]);
   });
 
-  it('throws STATE_BUSY while another tab runs an operation that changes much', async () => {
+  it('throws STATE_BUSY while another tab holds the operation lock', async () => {
     const second = await openPage();
     await second.evaluate(
       () =>
@@ -209,7 +209,7 @@ describe('when a browser stores the state of a device', () => {
     expect(await page.evaluate(() => failureOf(client.forgetDevice()))).toBeNull();
   });
 
-  it('throws STORAGE_DAMAGED under another key, until the device is forgotten', async () => {
+  it('throws STORAGE_DAMAGED when the key was replaced, until the device state is erased', async () => {
     await joinIn(page, invite);
     await page.evaluate(async () => {
       const key = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt']);
@@ -226,7 +226,7 @@ describe('when a browser stores the state of a device', () => {
     expect(await overview()).toBeNull();
   });
 
-  it('moves to another browser by its export', async () => {
+  it('moves it to another browser by export and import, only with the right passphrase', async () => {
     await joinIn(page, invite);
     const text = await page.evaluate(() => client.exportState('a long passphrase'));
     const fresh = await browser.newContext();
@@ -241,7 +241,7 @@ describe('when a browser stores the state of a device', () => {
     expect(names).toEqual([{ name: 'InputError', code: 'PASSPHRASE_WRONG' }, federation.config.name]);
   });
 
-  it('has everything on loopback, and may ask for its storage to be kept', async () => {
+  it('reports full browser support on loopback, and can request persistent storage', async () => {
     const found = await page.evaluate(async () => [support().problem, await isModern(), typeof (await persist())]);
     expect(found).toEqual([null, true, 'boolean']);
   });
@@ -275,7 +275,7 @@ describe('when Argon2id runs', () => {
 
   beforeEach(() => joinIn(page, invite));
 
-  it('answers input meanwhile, because it runs in the worker', async () => {
+  it('runs in the worker, so the page still accepts input', async () => {
     const exportAndType = () =>
       Promise.all([
         page.evaluate(() => client.exportState('a long passphrase')),
@@ -285,7 +285,7 @@ describe('when Argon2id runs', () => {
     expect(await page.inputValue('#name')).toBe('typed');
   });
 
-  it('would keep the page from answering without the worker', async () => {
+  it("runs on the page's own thread when called without the worker (control)", async () => {
     const params = { memoryKib: 64 * 1024, passes: 3, parallelism: 4, outputBytes: 32 };
     const stretchOnPage = () =>
       page.evaluate(async (each) => {

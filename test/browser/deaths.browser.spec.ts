@@ -1,4 +1,4 @@
-/** What guardians do about a death beside voting on it: pass the news on, look up offices, and set a stolen owner key aside. */
+/** Admin app tasks about a death, other than voting: death notices, country checklists and owner key overrides. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkIn, veto, type ClientContext } from '@wardkeep/client';
 import type { BackupId } from '@wardkeep/protocol';
@@ -63,8 +63,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when somebody tells a guardian that a person has died', () => {
-  it('tells all guardians, and empties the form for the next one', async () => {
+describe('when an operator reports a death', () => {
+  it('sends the death notice to the other guardians, and clears the form', async () => {
     await page.getByRole('link', { name: 'Report a death' }).click();
     await says('No death notices.');
     const form = section('New death notice');
@@ -84,7 +84,7 @@ describe('when somebody tells a guardian that a person has died', () => {
     });
   });
 
-  it('looks the same for somebody who has left nothing, and says so once the owner answers', async () => {
+  it("shows the same notice for a person without a backup, and marks an owner's check-in", async () => {
     const identity = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
     await federation.at(2).post('/admin/v1/death-notices', { identity });
     await expect(section('Reported deaths').getByText('NOBODY, NILS')).toBeVisible();
@@ -96,7 +96,7 @@ describe('when somebody tells a guardian that a person has died', () => {
     await reviewer.look(page, 'deaths-answered');
   });
 
-  it('shows it to who may only look, in Spanish too', async () => {
+  it('shows the notices read-only to a viewer, in Spanish', async () => {
     const visitor = await pageOf('vera', '/deaths');
     await visitor.getByRole('banner').getByLabel('Language').selectOption('es');
     await expect(visitor.getByText('NOBODY, NILS')).toBeVisible();
@@ -105,7 +105,7 @@ describe('when somebody tells a guardian that a person has died', () => {
   });
 });
 
-describe('when a node has lists of offices of its own', () => {
+describe('when a node has its own country checklists', () => {
   const write = async (name: string, content: object): Promise<void> => {
     const folder = join(federation.at(1).folder, 'checklists');
     await mkdir(folder, { recursive: true });
@@ -113,7 +113,7 @@ describe('when a node has lists of offices of its own', () => {
   };
   const source = { name: 'Service public', url: 'https://www.service-public.fr/' };
 
-  it('shows them among those that come with the app, and says which file is wrong', async () => {
+  it('lists them with the built-in ones, and names an invalid file', async () => {
     await write('fr.json', { lines: [{ text: 'Appelez la mairie.', source }] });
     await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
     await page.getByLabel('Country').selectOption('FR');
@@ -128,8 +128,8 @@ describe('when a node has lists of offices of its own', () => {
   });
 });
 
-describe('when somebody says no with the key of the dead', () => {
-  it('takes since when the key is in wrong hands, the day of the death unless a guardian knows better', async () => {
+describe("when a claim is vetoed with the deceased's owner key", () => {
+  it('signs an override with a compromise date, which defaults to the date of death', async () => {
     for (const index of [1, 2]) await approveHeirs(federation, index, claim.claimId, { dead: DEAD, heir: HEIR });
     await waitFor('the backup to be found', async () => {
       return (await caseOn(federation, 1, claim.claimId)).backups.length === 1;
@@ -160,10 +160,10 @@ describe('when somebody says no with the key of the dead', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

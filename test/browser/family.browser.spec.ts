@@ -48,8 +48,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when an owner says who gets a backup one day', () => {
-  it('shows what holds, and that silence alone opens nothing', async () => {
+describe('when an owner edits an inheritance plan', () => {
+  it('shows the release conditions, and that nothing is released without proof of death', async () => {
     const home = await ownerWithHeirs(browser, federation, identity);
     people.push(home.owner);
     ({ page } = home);
@@ -64,7 +64,7 @@ describe('when an owner says who gets a backup one day', () => {
     await look('family');
   });
 
-  it('names somebody, by the keyboard alone', async () => {
+  it('adds a beneficiary using only the keyboard', async () => {
     await pressOn(page, 'Add a person');
     await heading('Who is your beneficiary?');
     await typeInto(page, 'Beneficiary’s given names', SISTER.givenNames);
@@ -77,7 +77,7 @@ describe('when an owner says who gets a backup one day', () => {
     await says('Eva Sample');
   });
 
-  it('says from when on a change holds', async () => {
+  it('requires a name for a person to notify, and announces no delay for stricter conditions', async () => {
     await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '60 days' });
     await page.getByLabel('Also require that I was inactive for').selectOption({ label: '90 days' });
     await page.getByLabel('Start from an example').selectOption({ label: 'Call someone first' });
@@ -90,7 +90,7 @@ describe('when an owner says who gets a backup one day', () => {
     expect(await page.getByText(/^These changes take effect/).count()).toBe(0);
   });
 
-  it('keeps it when the page is loaded again, then tells the guardians', async () => {
+  it('keeps the draft across a reload, then saves the plan', async () => {
     await page.reload();
     await says('Eva Sample');
     await press('Save changes');
@@ -100,7 +100,7 @@ describe('when an owner says who gets a backup one day', () => {
     expect(await page.getByText(EXECUTOR_PHRASE).count()).toBe(0);
   });
 
-  it('asks for the name of an owner whose backup came from another device before it adds a will', async () => {
+  it("asks for the owner's name when adding a will on a device with imported keys", async () => {
     await follow('Done');
     await follow('Add a will');
     await typeNote(page, 'all to Eva');
@@ -116,7 +116,7 @@ describe('when an owner says who gets a backup one day', () => {
     expect(await page.getByText('may have a different secret phrase').count()).toBe(0);
   });
 
-  it('shows it again, and lets what is looser wait', async () => {
+  it('shows the saved plan, and announces a delay for looser conditions', async () => {
     await goToPath(page, '/backups');
     await says(/ada@example\.org/);
     await look('mail-no-sender');
@@ -134,7 +134,7 @@ describe('when an owner says who gets a backup one day', () => {
     await page.getByLabel('Idioma', { exact: true }).selectOption('en');
   });
 
-  it('asks for a sign of life once a year, and gives a calendar something to say', async () => {
+  it('offers a yearly review with a check-in and a calendar reminder', async () => {
     await page.goto(page.url().replace(/family$/, 'review'));
     await heading('Yearly review');
     await look('yearly-review');
@@ -144,12 +144,12 @@ describe('when an owner says who gets a backup one day', () => {
   });
 });
 
-describe('when all were shown', () => {
-  it('has found no fault with any state', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => {
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -69,8 +69,8 @@ async function paste(text: string): Promise<void> {
   await page.getByRole('button', { name: 'Continue' }).click();
 }
 
-describe('when a new user shows the camera the invite of a Fedimint federation', () => {
-  it('finds the guardians that it names, though one of its own guardians lies, and enrols', async () => {
+describe('when a new user scans a Fedimint invite with the camera', () => {
+  it('finds the Wardkeep guardians in the meta despite one lying Fedimint guardian, and enrols', async () => {
     person = await Person.with(browser, { viewport: SIZES.phone, permissions: ['camera'] });
     page = await person.open(site.url);
     await expect(guardians()).toBeVisible();
@@ -93,7 +93,7 @@ describe('when a new user shows the camera the invite of a Fedimint federation',
   });
 });
 
-describe('when the user has no camera, or refuses it', () => {
+describe('when the camera is missing or denied', () => {
   beforeEach(async () => {
     await person.context.close();
     person = await Person.with(browser, { viewport: SIZES.phone });
@@ -101,7 +101,7 @@ describe('when the user has no camera, or refuses it', () => {
     await expect(result().getByText('No picture from a camera')).toBeVisible();
   });
 
-  it('reads a picture, and the meta of the founding where no other was agreed on', async () => {
+  it('reads an uploaded QR code, and falls back to the founding meta', async () => {
     const { invite } = await fedimint({
       founded: { ...founded, 'wardkeep:invite': code },
       since: [null, null, null, null],
@@ -111,22 +111,22 @@ describe('when the user has no camera, or refuses it', () => {
     await expect(guardians()).toBeVisible();
   });
 
-  it('takes the text of an invite from a guardian of secrets', async () => {
+  it('accepts a pasted Wardkeep invite', async () => {
     await paste(code);
     await expect(guardians()).toBeVisible();
   });
 
-  it('says so where the invite of a Fedimint federation is altered', async () => {
+  it('reports an altered Fedimint invite', async () => {
     await paste(filmed.invite.replace(/.$/, (last) => (last === 'q' ? 'p' : 'q')));
     await expect(result().getByText('Fedimint: ')).toBeVisible();
   });
 
-  it('says so where the federation names no guardians of secrets', async () => {
+  it('reports a Fedimint federation that names no Wardkeep guardians', async () => {
     await paste((await fedimint({ founded, since: [founded, founded, founded, founded] })).invite);
     await expect(result().getByText('names no Wardkeep guardians')).toBeVisible();
   });
 
-  it('believes no meta of which two of four guardians say something else', async () => {
+  it('rejects a meta on which only two of four Fedimint guardians agree', async () => {
     const [one, other] = [{ 'wardkeep:invite': code }, founded];
     await paste((await fedimint({ founded, since: [one, one, other, other] })).invite);
     await expect(result().getByText('Too few guardians')).toBeVisible();

@@ -49,7 +49,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when five operators found a federation in their browsers', () => {
-  it('refuses a wrong setup code, and makes the operator with the right one', async () => {
+  it('rejects a wrong setup code, and creates the first operator with the right one', async () => {
     tabs = await Promise.all(nodes.map((node) => person.open(node.adminUrl)));
     await all(async (tab, at) => {
       const { code } = await (nodes[at] as GuardianNode).post('/admin/v1/setup/code');
@@ -69,7 +69,7 @@ describe('when five operators found a federation in their browsers', () => {
     });
   });
 
-  it('exchanges cards, and takes neither its own nor rubbish', async () => {
+  it("adds the other guardians' cards, and rejects its own card and invalid text", async () => {
     const cards: string[] = [];
     for (const tab of tabs) {
       await tab.bringToFront();
@@ -91,7 +91,7 @@ describe('when five operators found a federation in their browsers', () => {
     }
   });
 
-  it('keeps the cards while the tab is closed, and proposes', async () => {
+  it('keeps the cards when the tab is reopened, and proposes the federation', async () => {
     tabs[0] = await person.reopen(tabAt(0));
     const first = tabAt(0);
     await expect(first.getByText('4 cards added')).toBeVisible();
@@ -112,14 +112,14 @@ describe('when five operators found a federation in their browsers', () => {
     await all((tab) => expect(tab.getByText('For testing only.')).toBeVisible());
   });
 
-  it('shows that all nodes reach each other, and the same twelve words to everybody', async () => {
+  it('shows that all nodes reach each other, and the same fingerprint on each', async () => {
     await all((tab) => expect(tab.getByText('All 5 nodes can reach each other')).toBeVisible());
     const words = await all((tab) => tab.getByRole('list', { name: 'Federation fingerprint' }).innerText());
     expect(new Set(words).size).toBe(1);
     expect(words[0]?.match(/[a-z]{3,}/g)).toHaveLength(12);
   });
 
-  it('asks before it gives the proposal up', async () => {
+  it('asks for confirmation before abandoning the proposal', async () => {
     const tab = tabAt(0);
     await tab.getByRole('button', { name: 'Abandon this proposal' }).click();
     await expect(tab.getByText('a signature that they already have stays valid')).toBeVisible();
@@ -127,7 +127,7 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(tab.getByRole('button', { name: 'Abandon this proposal' })).toBeVisible();
   });
 
-  it('does not sign before the words were compared, nor by a click', async () => {
+  it('signs only after the fingerprint is compared, and not on a short click', async () => {
     const sign = tabAt(1).getByRole('button', { name: 'Hold to sign' });
     expect(await sign.isDisabled()).toBe(true);
     await compare(tabAt(1));
@@ -135,7 +135,7 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(tabAt(1).getByText('1 of 5 have signed')).toBeVisible();
   });
 
-  it('signs everywhere, with one tab closed and opened in the middle', async () => {
+  it('founds the federation once all have signed, even if a tab is reopened midway', async () => {
     await Promise.all(
       [1, 2, 3].map(async (at) => {
         await compare(tabAt(at));
@@ -149,7 +149,7 @@ describe('when five operators found a federation in their browsers', () => {
     await all((tab) => expect(tab.getByText('Valley mint is founded')).toBeVisible());
   });
 
-  it('has complained about nothing and asked nobody else', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect([...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

@@ -36,7 +36,7 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when somebody says that a living owner has died', () => {
+describe('when heirs claim the inheritance of a living owner', () => {
   const HEIR = { surname: 'Example', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
 
   /** The tests go on with this owner's page. */
@@ -59,7 +59,7 @@ describe('when somebody says that a living owner has died', () => {
     return { device, claimId };
   }
 
-  it('warns in words of its own, and lets the owner stop it', async () => {
+  it('shows an inheritance-specific warning, and lets the owner veto the claim', async () => {
     const identity = newIdentity();
     await newOwner(identity);
     await claimOf(identity);
@@ -72,7 +72,7 @@ describe('when somebody says that a living owner has died', () => {
     await says('call Guardian 1');
   });
 
-  it('says for good that heirs have got it', async () => {
+  it('tells the owner that the backup was released to a beneficiary', async () => {
     const identity = newIdentity();
     await newOwner(identity);
     const claim = await claimOf(identity);
@@ -97,7 +97,7 @@ describe('when somebody says that a living owner has died', () => {
     await says('Se entregó una copia como herencia');
   });
 
-  it('asks for a sign of life where a guardian has only heard it', async () => {
+  it('asks the owner to check in after a death notice', async () => {
     const identity = newIdentity();
     await newOwner(identity);
     await federation.at(2).post('/admin/v1/death-notices', { identity });
@@ -114,7 +114,7 @@ describe('when somebody says that a living owner has died', () => {
     expect(await alert.count()).toBe(0);
   });
 
-  it('gives telephone numbers to whoever follows a notice without the device', async () => {
+  it("shows the guardians' contacts on a device that lacks the owner key", async () => {
     const stranger = await Person.with(browser);
     people.push(stranger);
     page = await stranger.open(`${federation.at(1).url}/#/backups`);
@@ -124,12 +124,12 @@ describe('when somebody says that a living owner has died', () => {
   });
 });
 
-describe('when all were shown', () => {
-  it('has found no fault with any state', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => {
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

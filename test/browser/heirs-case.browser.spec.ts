@@ -1,4 +1,4 @@
-/** A claim on what somebody has left, as guardians see it from the first call to the day on which it is given out. */
+/** An inheritance claim in the admin app, from admission to the waiting period. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { caseOn, findCase, type TestClaim } from '../e2e/claims/index.js';
@@ -63,7 +63,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when heirs open a claim', () => {
-  it('lists it apart, with admission as its task', async () => {
+  it('lists it as not yet admitted, and offers admission at the top of the case', async () => {
     await expect(section('Inheritance claims not yet admitted').getByRole('table')).toBeVisible();
     await says('Needs my action (1)');
     await says('Waiting for others (0)');
@@ -75,7 +75,7 @@ describe('when heirs open a claim', () => {
     await expect(section('Claimant').getByText('+41 44 111 11 11')).toBeVisible();
   });
 
-  it('asks for a vote once they were let in, and shows their documents by kind', async () => {
+  it('asks for a vote after admission, and shows the documents by kind', async () => {
     await page.getByRole('button', { name: 'Admit claim' }).click();
     await says('needs your vote');
     await expectAtTop(page.locator('label').filter({ hasText: /^Approve$/ }));
@@ -87,20 +87,20 @@ describe('when heirs open a claim', () => {
     expect(await kinds.allInnerTexts()).toEqual(['proof of death', 'other document']);
   });
 
-  it('shows who joined, with words of their own', async () => {
+  it('shows a joined heir with their own verification words', async () => {
     await joinEstate(federation, claim);
     await expect(page.getByRole('list', { name: `Verification words of ${MARRIED.givenNames}` })).toBeVisible();
   });
 });
 
 describe('when guardians vote on a death', () => {
-  it('has a list of offices for the country beside the form', async () => {
+  it("shows the country's checklist with a link to its source", async () => {
     await page.getByLabel('Country').selectOption('CH');
     const source = page.getByRole('link', { name: 'ZGB Art. 33' });
     expect(await source.getAttribute('href')).toMatch(/^https:\/\/www\.fedlex\.admin\.ch\//);
   });
 
-  it('takes who claims and who has died off the papers, and how that was made sure of', async () => {
+  it("requires the claimant's and the deceased's identity, and how the death was verified", async () => {
     await page
       .locator('label')
       .filter({ hasText: /^Approve$/ })
@@ -141,7 +141,7 @@ describe('when a quorum has approved', () => {
     await expectAtTop(page.getByLabel('This backup belonged to the deceased'));
   });
 
-  it('shows what the owner wrote, and chooses who has the same name', async () => {
+  it("shows the owner's plan, preselects the executor of the same name, and signs the match", async () => {
     await says('Anyone can enrol under any name');
     await says('Call my sister first');
     await says('Dora, her sister: +41 44 000 00 03');
@@ -158,13 +158,13 @@ describe('when a quorum has approved', () => {
     await says('Guardian 1 matched 1 backup');
   });
 
-  it('lets the page go once the match is signed', async () => {
+  it('leaves the page without a prompt once the match is signed', async () => {
     await page.getByRole('link', { name: 'All cases' }).click();
     await says('documents to check');
     await page.goBack();
   });
 
-  it('sends another match when something was forgotten, and says what is missing until nothing is', async () => {
+  it('says which condition is missing, and starts the waiting period after a corrected match', async () => {
     const { heirs } = await caseOn(federation, 1, claim.claimId);
     const [{ seen, backups }] = (heirs as { matches: [{ seen: { kind: string; digest: null }[]; backups: object[] }] })
       .matches;
@@ -188,7 +188,7 @@ describe('when a quorum has approved', () => {
     await says('This affects only your node');
   });
 
-  it('gives two more weeks, once, to whoever says why', async () => {
+  it('puts the claim on hold for two weeks, once, with a reason', async () => {
     await page.getByLabel('Reason for the hold').fill('The sister is away until Monday');
     await signed('hold', () => hold(page, 'Hold to pause for two weeks'));
     await says('A guardian has put the claim on hold.');
@@ -200,8 +200,8 @@ describe('when a quorum has approved', () => {
   });
 });
 
-describe('when others claim the same', () => {
-  it('shows them side by side, once they were let in as well', async () => {
+describe('when there is a rival claim on the same person', () => {
+  it('lists both claims once the rival is admitted', async () => {
     const rival = await claimEstate(federation, { surname: 'Rival', givenNames: 'Rolf', dateOfBirth: '1970-01-02' });
     await federation.at(2).post(`/admin/v1/cases/${rival.claimId}/admission`);
     const isSeen = async () => {
@@ -216,10 +216,10 @@ describe('when others claim the same', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect([...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

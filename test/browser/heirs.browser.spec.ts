@@ -149,7 +149,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await says('You need 2 approvals by');
   });
 
-  it('sends a photo without the place where it was taken', async () => {
+  it('strips the location metadata from an uploaded photo', async () => {
     await page.getByText('Documents: none added').click();
     await page.getByLabel('Type of document').selectOption('Death certificate');
     const file = { name: 'certificate.jpg', mimeType: 'image/jpeg', buffer: PHOTO };
@@ -233,7 +233,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await expect(page.getByRole('dialog')).toBeVisible();
   });
 
-  it('speaks Spanish, continues a claim from another device, and withdraws it', async () => {
+  it('shows Spanish, continues an earlier claim by its code, and withdraws the new claim', async () => {
     const spaniard = await newPerson({ locale: 'es-ES' });
     const claimed = await spaniard.open(`${url()}/#/heirs`);
     await expect(claimed.getByRole('heading', { name: 'Solicitar una herencia' })).toBeVisible();

@@ -59,8 +59,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when an operator looks through the cases', () => {
-  it('counts them by state, and finds one by name and by words', async () => {
+describe('when an operator opens the inbox', () => {
+  it('counts cases by state, and searches by name and by verification words', async () => {
     await says('Needs my action (2)');
     await says('Waiting for others (0)');
     await page.getByLabel('Search').fill('muñoz');
@@ -73,7 +73,7 @@ describe('when an operator looks through the cases', () => {
     await page.getByLabel('Search').fill('');
   });
 
-  it('sorts them by a column, and the other way round', async () => {
+  it('sorts cases by a column in both directions', async () => {
     const first = (name: RegExp): Promise<void> => expect(rows().first().getByRole('link', { name })).toBeVisible();
     await page.getByRole('button', { name: 'Name' }).click();
     await first(/^ABEL/);
@@ -83,7 +83,7 @@ describe('when an operator looks through the cases', () => {
     await reviewer.look(page, 'inbox-table');
   });
 
-  it('is told of a new case by the browser, once it may', async () => {
+  it('shows a browser notification for a new case once notifications are on', async () => {
     const shown = (): Promise<string[]> => page.evaluate(() => (globalThis as unknown as Notices).shown);
     await page.getByRole('button', { name: 'Turn on notifications' }).click();
     await waitFor('the first notice', async () => (await shown()).length === 1);
@@ -94,7 +94,7 @@ describe('when an operator looks through the cases', () => {
 });
 
 describe('when operators share a case', () => {
-  it('gives it to one of them and notes something, which the inbox shows', async () => {
+  it('assigns the case and adds a note, and shows both in the inbox', async () => {
     await page.getByRole('link', { name: /^YOUNG/ }).click();
     await page.getByLabel('Assigned to').selectOption('nora');
     await page.getByLabel('New note').fill('Calls again at noon');
@@ -109,7 +109,7 @@ describe('when operators share a case', () => {
     await row.getByRole('link').click();
   });
 
-  it('removes a note after asking', async () => {
+  it('deletes a note after confirmation', async () => {
     await section('Internal notes').getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('button', { name: 'Delete note' }).click();
     await expect(page.getByText('Calls again at noon')).toBeDetached();
@@ -117,7 +117,7 @@ describe('when operators share a case', () => {
 });
 
 describe('when an operator works on a case', () => {
-  it('has the words in view while the rest scrolls, and all below each other on a phone', async () => {
+  it('keeps the verification words in view while scrolling on a desktop, but not on a phone', async () => {
     const words = page.getByRole('list', { name: 'Verification words' });
     const isInView = (): Promise<boolean> =>
       words.evaluate((list) => {
@@ -134,7 +134,7 @@ describe('when an operator works on a case', () => {
     await page.setViewportSize(SIZES.desktop);
   });
 
-  it('saves an appointment that names neither person nor words', async () => {
+  it("saves an appointment as a calendar file without the claimant's name", async () => {
     await page.getByRole('button', { name: 'Save calendar file' }).click();
     await says('Enter a full date and time.');
     await page.getByLabel('Date and time (your time zone)').fill('2031-05-06T14:30');
@@ -149,7 +149,7 @@ describe('when an operator works on a case', () => {
     expect(file).not.toMatch(/young/i);
   });
 
-  it('prints who it is, the words, votes and timeline in black on white, and nothing else', async () => {
+  it('prints the claimant, words, votes and timeline in black on white, without the controls', async () => {
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
     for (const name of ['Claimant', 'Verification words', 'Votes', 'Timeline'])
       expect(await page.getByRole('heading', { name, exact: true }).isVisible()).toBe(true);
@@ -165,10 +165,10 @@ describe('when an operator works on a case', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect([...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

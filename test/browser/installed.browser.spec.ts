@@ -82,8 +82,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when somebody keeps the portal on their device', () => {
-  it('has what browsers need to install it', async () => {
+describe('when an owner keeps an offline copy of the portal', () => {
+  it('serves a web app manifest that Chromium accepts as installable', async () => {
     const answer = await fetch(`${start()}manifest.webmanifest`);
     expect(answer.headers.get('content-type')).toMatch(/^application\/manifest\+json(;|$)/);
     const devTools = await owner.context.newCDPSession(page);
@@ -94,7 +94,7 @@ describe('when somebody keeps the portal on their device', () => {
     expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
   });
 
-  it('keeps what the guardian says that it serves', async () => {
+  it('stores the copy with the digest that the guardian lists', async () => {
     await page.getByText('About this page').click();
     await page.getByRole('button', { name: 'Keep an offline copy' }).click();
     await says('Your offline copy has this digest');
@@ -106,7 +106,7 @@ describe('when somebody keeps the portal on their device', () => {
     expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
   });
 
-  it('shows nothing else of that address, whatever the guardian puts there', async () => {
+  it("blocks navigation to any other URL of the guardian's origin", async () => {
     const path = '/v1/portal?as=page';
     // A tab of its own: the browser shows its page about the failure whenever it gets to it.
     const tab = await page.context().newPage();
@@ -116,8 +116,8 @@ describe('when somebody keeps the portal on their device', () => {
   });
 });
 
-describe('when the guardian serves other bytes', () => {
-  it('goes on with the copy, and says which version there is and who else has it', async () => {
+describe('when the guardian serves a different portal', () => {
+  it('keeps running the copy, and shows the new digest and that no other guardian offers it', async () => {
     const digest = await serveChanged('other');
     await page.reload();
     await expect(newVersion().getByText(digest)).toBeVisible();
@@ -134,7 +134,7 @@ describe('when the guardian serves other bytes', () => {
     await page.goto(start());
   });
 
-  it('refuses with PORTAL_INVALID what is not what the guardian lists', async () => {
+  it('rejects an update whose files do not match the listed digests', async () => {
     await serveChanged('other', 'worse');
     await page.getByRole('button', { name: 'Update the portal' }).click();
     await expect(page.getByRole('alert', { name: 'This version of the portal could not be verified' })).toBeVisible();
@@ -142,7 +142,7 @@ describe('when the guardian serves other bytes', () => {
     expect([await marksOf(page, 'other'), await marksOf(page, 'worse')]).toEqual([0, 0]);
   });
 
-  it('takes the new version when it is told to', async () => {
+  it('installs the new version on request', async () => {
     await serveChanged('other');
     await page.getByRole('button', { name: 'Update the portal' }).click();
     await expect(page.locator('meta[name=other]')).toBeAttached();
@@ -150,7 +150,7 @@ describe('when the guardian serves other bytes', () => {
     expect(await newVersion().count()).toBe(0);
   });
 
-  it('says which other guardians have a version', async () => {
+  it('names the other guardians that offer the new version', async () => {
     federation.proxyAt(1).reset();
     await page.reload();
     await expect(newVersion().getByText('Also offered by Guardian 2 and Guardian 3.')).toBeVisible();
@@ -164,7 +164,7 @@ describe('when the owner has allowed notifications', () => {
       .seen.filter(({ path }) => path === '/v1/owner/check-up')
       .flatMap(({ body }) => parseEnvelopeOf(JSON.parse(body.toString()).request, 'check-up-request').body.push ?? []);
 
-  it('renews the subscription at a check-up, and replaces the first worker without an alarm', async () => {
+  it('renews the push subscription at a check-up, and upgrades the worker without a warning', async () => {
     // A real subscription needs the browser vendor's push service.
     await owner.context.addInitScript((endpoint) => {
       PushManager.prototype.getSubscription = async () => null;
@@ -185,7 +185,7 @@ describe('when the owner has allowed notifications', () => {
     expect(await page.getByRole('alert', { name: /is changing how your offline copy works/ }).count()).toBe(0);
   });
 
-  it('renews it at once after a reshare, although the last renewal is recent', async () => {
+  it('renews the push subscription right after a reshare, even if recently renewed', async () => {
     const before = subscriptions().length;
     await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
     await page.getByRole('button', { name: 'Check again' }).click();
@@ -204,7 +204,7 @@ describe('when the owner has allowed notifications', () => {
 });
 
 describe('when the portal is installed as an app', () => {
-  it('keeps a copy by itself, and says so when the guardian replaces the worker that serves it', async () => {
+  it('stores an offline copy automatically, and warns when the service worker is replaced', async () => {
     const person = await Person.with(browser);
     await person.context.addInitScript(() => {
       const real = window.matchMedia.bind(window);
@@ -231,7 +231,7 @@ describe('when the portal is installed as an app', () => {
 });
 
 describe('when no guardian can be reached', () => {
-  it('starts all the same, shows the backups, and says what is so', async () => {
+  it('starts from the offline copy, reports the outage, and shows the backups', async () => {
     await Promise.all(federation.nodes.map((node) => node.stop()));
     await page.close();
     page = await owner.open(start());
@@ -241,7 +241,7 @@ describe('when no guardian can be reached', () => {
     await reviewer.look(page, 'kept-offline');
   });
 
-  it('reminds of a check-up after three months', async () => {
+  it('reminds the owner to review the backups after three months', async () => {
     await page.addInitScript((later) => {
       const real = Date.now.bind(Date);
       Date.now = () => real() + later;
@@ -251,7 +251,7 @@ describe('when no guardian can be reached', () => {
     await expect(page.getByRole('link', { name: /^Review your backups/ })).toBeVisible();
   });
 
-  it('says so when the copy is gone, before it shows what the guardian serves', async () => {
+  it('reports a deleted offline copy, and unregisters the service worker', async () => {
     await page.evaluate(() => caches.delete('taken'));
     await page.reload();
     await says('The copy of Wardkeep on this device is gone');
@@ -259,8 +259,8 @@ describe('when no guardian can be reached', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, complained about nothing, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
   });
 });

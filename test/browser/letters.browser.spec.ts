@@ -1,4 +1,4 @@
-/** Letters and kits as they come out of a printer. */
+/** Print layout of letters and recovery kits. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';
 import { encodeBase64url } from '@wardkeep/crypto';
@@ -173,8 +173,8 @@ describe('when a federation has 50 guardians with long names', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('has found no fault with any state, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     expect([...reviewer.faults, ...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** Codes that a telephone's camera opens: each is scanned from the screen, and its link opened in another browser. */
+/** QR codes that hold links: each is scanned from the screen, and its link is opened in another browser. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { encodeClaimCode, encodeInvite, encodePaperCode, parseInvite, verificationWords } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
@@ -73,7 +73,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when an invite is scanned', () => {
-  it('opens the portal of the guardian who made it', async () => {
+  it('links to the portal of the guardian that created it', async () => {
     const page = await signIn(await somebody(), federation.at(1), '/invites');
     await page.getByRole('button', { name: 'Create invite' }).click();
     invite = await scan(page, 'QR code of the invite');
@@ -81,13 +81,13 @@ describe('when an invite is scanned', () => {
     await reviewer.look(page, 'invite-link');
   });
 
-  it('uses it at once, and leaves no trace of it in the address bar or the history', async () => {
+  it('applies the invite at once, and removes it from the address bar and the history', async () => {
     protecting = await (await somebody()).open(invite);
     await heading(protecting, 'Check your guardians');
     expect(await historyOf(protecting)).not.toContain('wk1');
   });
 
-  it('opens in a tab that shows the portal already', async () => {
+  it('applies the invite in a tab that already shows the portal', async () => {
     const page = await (await somebody()).open(`${federation.at(1).url}/#/backups`);
     await heading(page, 'My backups');
     await page.evaluate((link) => void (window.location.href = link), invite);
@@ -95,7 +95,7 @@ describe('when an invite is scanned', () => {
     expect(await historyOf(page)).not.toContain('wk1');
   });
 
-  it('is taken from any link, whose host is never asked', async () => {
+  it('reads the invite from the fragment of a link to any host', async () => {
     const page = await (await somebody()).open(`${federation.at(1).url}/#/protect`);
     await field(page).fill(`https://wk1qqqqqqqqqqqqqqqqqqqqqqqqqqqq.example/?a=wk1qqqqqqqq#${codeOf(invite)}`);
     await goOn(page);
@@ -104,7 +104,7 @@ describe('when an invite is scanned', () => {
 });
 
 describe("when an owner's kit is scanned", () => {
-  it('is a link to the portal that made it', async () => {
+  it('links to the portal that created the kit', async () => {
     await protecting.getByRole('checkbox').check();
     await goOn(protecting);
     await typeNote(protecting, 'the key of the boat is under the third stone');
@@ -116,7 +116,7 @@ describe("when an owner's kit is scanned", () => {
     expect(kit).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
   });
 
-  it('leads to a recovery under the enrolled name, whose claim has a code too', async () => {
+  it("starts a recovery with the enrolled name filled in, and shows the claim's QR code", async () => {
     const page = await (await somebody()).open(kit);
     await heading(page, 'Recover your own backup');
     expect(await page.getByLabel('Given names').inputValue()).toBe(IDENTITY.givenNames);
@@ -131,7 +131,7 @@ describe("when an owner's kit is scanned", () => {
   });
 });
 
-describe('when a letter or an old paper is scanned', () => {
+describe('when a letter or an older code is scanned', () => {
   let page: Page;
   const bare = () => {
     const { federationId, epoch, configHash, guardianUrls } = parseInvite(kit);
@@ -173,8 +173,8 @@ describe('when a letter or an old paper is scanned', () => {
   });
 });
 
-describe('when a claim is scanned', () => {
-  it('shows a guardian its words, and where to go', async () => {
+describe("when a claim's QR code is scanned", () => {
+  it("shows the claim's verification words, and removes the code from the history", async () => {
     const page = await (await somebody()).open(claim);
     await heading(page, "Someone else's claim");
     expect(await wordsOn(page, 'Verification words')).toEqual(words);
@@ -199,7 +199,7 @@ describe('when a claim is scanned', () => {
   });
 });
 
-describe('when the link of a mail is opened', () => {
+describe('when an operator opens the link in a notification email', () => {
   it('leads to the case that needs a vote', async () => {
     const page = await signIn(await somebody(), federation.at(1), '/waiting');
     await expect(page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ })).toBeVisible();
@@ -208,8 +208,8 @@ describe('when the link of a mail is opened', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('has found no fault with any state, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     const said = people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers]);
     expect([...reviewer.faults, ...said]).toEqual([]);
   });

@@ -47,7 +47,7 @@ afterAll(async () => {
 describe('when a check-up finds that guardians have changed', () => {
   const notice = () => page.getByRole('status', { name: 'Your guardians have changed' });
 
-  it('says who has joined, how many have left, and what to do', async () => {
+  it('names the guardians that joined, counts those that left, and gives advice', async () => {
     await backupsWhere({ fields: { moved: { from: 1, to: 2, left: [7], joined: [2, 3] } } });
     await says(HOLD);
     const text = await notice().innerText();
@@ -56,14 +56,14 @@ describe('when a check-up finds that guardians have changed', () => {
     await lookTwice('backups-moved');
   });
 
-  it('goes on saying so after the next check-up, which finds no change any more', async () => {
+  it('keeps the notice after a later check-up that finds no change', async () => {
     await page.getByRole('button', { name: 'Check again' }).click();
     await expect(page.locator('button[data-loading]')).toBeDetached();
     await says(HOLD);
     expect(await notice().count()).toBe(1);
   });
 
-  it('leads to a new kit by the keyboard', async () => {
+  it('links to a new recovery kit, reachable by keyboard', async () => {
     await pressOn(page, 'Print a new recovery kit');
     await page.waitForURL('**/kit/**');
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
@@ -78,7 +78,7 @@ describe('when a check-up finds that guardians have changed', () => {
     expect(await notice().innerText()).toContain('1 guardian has left.');
   });
 
-  it('names nobody where all have stayed and only their keys are new', async () => {
+  it('names no guardian after a refresh, and advises printing a new kit', async () => {
     await backupsWhere({ fields: { moved: { from: 1, to: 2, left: [], joined: [] } } });
     await says(HOLD);
     const text = await notice().innerText();
@@ -87,10 +87,10 @@ describe('when a check-up finds that guardians have changed', () => {
   });
 });
 
-describe('when a guardian was restored on its operator’s word', () => {
+describe('when a guardian was restored without a quorum (attended restore)', () => {
   const notice = () => page.getByRole('status', { name: 'Guardian 2 was restored without the usual confirmation' });
 
-  it('says how many more guesses somebody may have had, where that can be', async () => {
+  it('warns of the extra attempts that the restore may have allowed', async () => {
     await backupsWhere({ fields: { attended: { guardians: [2], moreGuesses: 10 } } });
     await says(HOLD);
     expect(await notice().innerText()).toContain('up to 10 extra attempts');
@@ -101,10 +101,10 @@ describe('when a guardian was restored on its operator’s word', () => {
   });
 });
 
-describe('when a check-up fails because of a change', () => {
+describe('when a check-up fails because the config has changed', () => {
   const alert = (name: string) => page.getByRole('alert', { name });
 
-  it('says that it was not done, and does it when it is asked again', async () => {
+  it('reports FEDERATION_MOVED as an incomplete step, and succeeds on retry', async () => {
     const message = 'guardian 2 is in another epoch than this device';
     const fields = { code: 'FEDERATION_MOVED', index: 2, reason: 'EPOCH_OVER' };
     await backupsWhere({ error: { name: 'MovedError', message, fields } });
@@ -115,7 +115,7 @@ describe('when a check-up fails because of a change', () => {
     expect(await alert('Your guardians have changed').count()).toBe(0);
   });
 
-  it('says what it does no more when guardians contradict each other, and whom to call', async () => {
+  it('reports FEDERATION_SPLIT, what no longer works, and whom to call', async () => {
     const message = 'federation has two current configs that contradict each other, both signed by guardian 2 (Bo)';
     const equivocators = [{ index: 2, name: 'Bo' }];
     const fields = { code: 'FEDERATION_SPLIT', federationId: 'f', one: {}, other: {}, equivocators };
@@ -130,10 +130,10 @@ describe('when a check-up fails because of a change', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect([...owner.complaints, ...owner.strangers]).toEqual([]);
   });
 });

@@ -64,7 +64,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when two guardians practise', () => {
-  it('opens a claim of an invented person, which all say is practice', async () => {
+  it('opens a practice claim, which is marked as a drill', async () => {
     await page.getByRole('link', { name: 'Practise' }).click();
     await page.getByRole('button', { name: 'Open practice claim' }).click();
     await expect(page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ })).toBeVisible();
@@ -72,7 +72,7 @@ describe('when two guardians practise', () => {
     await says('A practice claim has no backup.');
   });
 
-  it('votes on it as if it were real, and shows the delay', async () => {
+  it('approves the practice claim like a real one, and shows the waiting period', async () => {
     const identity = { surname: 'Practice', givenNames: 'Penelope', dateOfBirth: '1970-01-01' };
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, [2]);
@@ -89,7 +89,7 @@ describe('when two guardians practise', () => {
 });
 
 describe('when owners are invited', () => {
-  it('shows the code once, to scan, to copy and to print', async () => {
+  it('shows a new invite code once, and counts its uses', async () => {
     await goTo('Invites');
     await page.getByLabel('Number of people').fill('2');
     await page.getByRole('button', { name: 'Create invite' }).click();
@@ -107,7 +107,7 @@ describe('when owners are invited', () => {
     await says('1 of 2 used');
   });
 
-  it('asks before it revokes', async () => {
+  it('revokes an invite after confirmation', async () => {
     await page.getByRole('button', { name: 'Revoke' }).click();
     await says('Nobody will be able to enrol with this invite.');
     await reviewer.look(page, 'invite-revoke');
@@ -118,7 +118,7 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'invites');
   });
 
-  it('tells how many there are, and nobody’s name', async () => {
+  it('shows the number of backups on the Members page', async () => {
     await goTo('Members');
     await says('This node has found no problems with its backups.');
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });
@@ -126,7 +126,7 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'members');
   });
 
-  it('finds damaged shares by a scrub, and takes the agreement to repair them', async () => {
+  it('finds damaged shares in a scrub, and lets the operator agree to a repair', async () => {
     await goTo('Backup health');
     await page.getByRole('button', { name: 'Scrub now' }).click();
     await says('Every guardian holds every backup intact.');
@@ -174,7 +174,7 @@ describe('when an operator reads the log', () => {
     await reviewer.look(page, 'log-nothing');
   });
 
-  it('exports what it verified', async () => {
+  it('exports the log as NDJSON, with as many entries as its header states', async () => {
     const saving = page.waitForEvent('download');
     await page.getByRole('link', { name: 'Export' }).click();
     const saved = await saving;
@@ -184,8 +184,8 @@ describe('when an operator reads the log', () => {
   });
 });
 
-describe('when an admin looks after operators', () => {
-  it('changes a role, which holds at once', async () => {
+describe('when an admin manages operators', () => {
+  it('changes a role with immediate effect', async () => {
     const theirs = await pageOf(1, 'paul', '/account');
     await goTo('Operators');
     await page.getByLabel('Role of paul').selectOption('admin');
@@ -194,7 +194,7 @@ describe('when an admin looks after operators', () => {
     await theirs.close();
   });
 
-  it('ends a login, whose page asks to sign in again', async () => {
+  it('ends a session, whose page then asks to sign in again', async () => {
     const theirs = await pageOf(1, 'paul', '/cases');
     const ends = section('Active sessions').getByRole('button', { name: 'End session of paul' });
     await waitFor('both logins to be listed', async () => (await ends.count()) === 2);
@@ -208,21 +208,21 @@ describe('when an admin looks after operators', () => {
     await theirs.close();
   });
 
-  it('knows an operator however the name is typed', async () => {
+  it('matches usernames case-insensitively', async () => {
     await addOperator(federation.at(2), 'Ada');
     const theirs = await pageOf(2, 'ADA', '/account');
     await expect(theirs.getByRole('button', { name: 'Account: ada' })).toBeVisible();
     await theirs.close();
   });
 
-  it('disables an account after asking', async () => {
+  it('disables an account after confirmation', async () => {
     await page.getByRole('button', { name: 'Disable' }).click();
     await page.getByRole('button', { name: 'Disable account' }).click();
     await expect(section('Accounts').getByText('disabled', { exact: true })).toBeVisible();
     await says('wardkeep operator reset NAME');
   });
 
-  it('has a menu that stands where a screen reader finds it', async () => {
+  it('has an account menu that passes the accessibility check', async () => {
     await page.getByRole('button', { name: 'Account: maria' }).click();
     await expect(page.getByRole('menuitem', { name: 'Your account' })).toBeVisible();
     await reviewer.look(page, 'account-menu');
@@ -247,7 +247,7 @@ describe('when mail is set up', () => {
   beforeAll(() => new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve)));
   afterAll(() => new Promise<void>((resolve) => server.close(resolve)));
 
-  it('refuses a server elsewhere without encryption', async () => {
+  it('rejects a remote mail server without encryption', async () => {
     await goTo('Email');
     await page.getByLabel('Host').fill('mail.example.org');
     await page.getByLabel('Encryption').selectOption('none');
@@ -256,7 +256,7 @@ describe('when mail is set up', () => {
     await says('A remote mail server requires encryption');
   });
 
-  it('takes a sender with a name, and says what a sender looks like', async () => {
+  it('rejects a malformed sender, and shows the expected format', async () => {
     const sender = page.getByLabel('Sender');
     await sender.fill('Ada <ada@example>');
     await page.getByRole('button', { name: 'Save', exact: true }).click();
@@ -264,7 +264,7 @@ describe('when mail is set up', () => {
     await sender.fill('Ada <ada@example.org>');
   });
 
-  it('sends a test, and says what the server answered when it could not', async () => {
+  it('sends a test email, and reports a failed delivery', async () => {
     const { port } = server.server.address() as AddressInfo;
     await page.getByLabel('Host').fill('127.0.0.1');
     await page.getByLabel('Port').fill(String(port));
@@ -286,8 +286,8 @@ describe('when mail is set up', () => {
   });
 });
 
-describe('when a program is to hear of claims', () => {
-  it('is named by its address, and the secret for it is shown', async () => {
+describe('when a webhook is configured', () => {
+  it('requires an HTTPS URL, shows the signing secret, and resumes a disabled webhook', async () => {
     await goTo('Email');
     const address = page.getByLabel('Webhook URL');
     await address.fill('http://hooks.example.org');
@@ -313,7 +313,7 @@ describe('when a program is to hear of claims', () => {
 });
 
 describe('when the federation winds down', () => {
-  it('is declared by typing its name and holding', async () => {
+  it("requires the federation's exact name and a held button to declare it", async () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
     await page.getByRole('button', { name: 'Wind down this federation' }).click();
     await page.getByLabel(`To confirm, type the federation’s name: ${NAME}`).fill('valley mint');
@@ -324,7 +324,7 @@ describe('when the federation winds down', () => {
     await says('Declared by Guardian 1 (1 of 2 needed).');
   });
 
-  it('is in force when enough guardians have declared it, and ends invites', async () => {
+  it('takes effect once a quorum has declared it, and disables invites', async () => {
     await federation.at(2).post('/admin/v1/federation/wind-down', { name: NAME });
     await says('The federation is winding down');
     await reviewer.look(page, 'winding-down');
@@ -335,7 +335,7 @@ describe('when the federation winds down', () => {
   });
 });
 
-describe('when an operator speaks Spanish', () => {
+describe('when an operator selects Spanish', () => {
   type Tree = { readonly [key: string]: string | Tree };
   const textsOf = (tree: Tree): string[] =>
     Object.values(tree).flatMap((value) => (typeof value === 'string' ? [value] : textsOf(value)));
@@ -345,7 +345,7 @@ describe('when an operator speaks Spanish', () => {
     return texts.flatMap((text) => textsOf(JSON.parse(text) as Tree));
   };
 
-  it('has every screen in it, and it fits', async () => {
+  it('shows every screen with no English left', async () => {
     const spanish = new Set(await messages('es'));
     const english = new Set((await messages('en')).filter((text) => text.length > 3 && !spanish.has(text)));
     await page.getByLabel('Language').first().selectOption('es');
@@ -369,10 +369,10 @@ describe('when an operator speaks Spanish', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -106,13 +106,13 @@ describe('when claims are approved', () => {
     await reviewer.look(page, 'case-delay');
   });
 
-  it('lets an approval be taken back until the end of the delay', async () => {
+  it('offers to revoke an approval during the waiting period', async () => {
     await page.locator('label').filter({ hasText: 'Revoke' }).click();
     await expect(page.getByRole('radio', { name: 'My approval was a mistake' })).toBeVisible();
     await page.locator('label').filter({ hasText: 'Keep approval' }).click();
   });
 
-  it('says by itself when the delay is over, and when the claimant has collected', async () => {
+  it("updates live when the delay ends and on release, and verifies the timeline's signatures", async () => {
     await time.pass(DELAY_SECONDS * 1000);
     await page.clock.fastForward(DELAY_SECONDS * 1000);
     await says('The claimant can collect a backup.');
@@ -136,7 +136,7 @@ describe('when claims are approved', () => {
     await reviewer.look(page, 'case-released');
   });
 
-  it('says that no guess is left, and lets the guardian allow more', async () => {
+  it('shows a locked path, and raises the guess limit once a quorum unlocks it', async () => {
     const raw = await RawClaimant.of(lockedClaim.device, lockedClaim.claimId);
     const { alpha } = RawClaimant.guess();
     for (let attempt = 1; attempt <= 10; attempt++) {
@@ -164,7 +164,7 @@ describe('when claims are approved', () => {
 describe('when a claim comes with evidence', () => {
   let evidence: Locator;
 
-  it('shows a picture, gives a PDF to save, and shows nothing that lies about itself', async () => {
+  it('shows an image, offers a PDF as a download, and rejects files of a false type', async () => {
     const picture = await page.screenshot({ clip: { x: 0, y: 0, width: 600, height: 400 } });
     const documents = [
       { mediaType: 'image/png', bytes: picture },
@@ -192,13 +192,13 @@ describe('when a claim comes with evidence', () => {
     await reviewer.look(page, 'case-evidence');
   });
 
-  it('saves files under the type that they were sent as', async () => {
+  it('saves a file with the extension of its declared type', async () => {
     const saving = page.waitForEvent('download');
     await evidence.getByRole('listitem').nth(1).getByRole('link', { name: 'Save file' }).click();
     expect((await saving).suggestedFilename()).toMatch(/^evidence-.{8}\.pdf$/);
   });
 
-  it('has run nothing of it', async () => {
+  it('runs no script from the evidence', async () => {
     expect(await evidence.locator('iframe, object, embed, svg script').count()).toBe(0);
     for (const frame of page.frames()) expect(await frame.evaluate(() => 'evidenceHasRun' in globalThis)).toBe(false);
     expect(page.context().pages()).toHaveLength(1);
@@ -206,7 +206,7 @@ describe('when a claim comes with evidence', () => {
 });
 
 describe('when guardians disagree with a claim', () => {
-  it('refuses an approval whose papers say another name, and says so', async () => {
+  it('rejects an approval whose document shows another name, and asks before leaving', async () => {
     const identity = newIdentity();
     const { claimId } = await claimOf(identity);
     await show(claimId);
@@ -241,7 +241,7 @@ describe('when guardians disagree with a claim', () => {
     await reviewer.look(page, 'case-rejected');
   });
 
-  it('shows a veto, and signs that the owner key is in wrong hands', async () => {
+  it('shows a veto, and lets an approving guardian sign an override of the owner key', async () => {
     const person = await enrolled();
     const { claimId } = await claimOf(person.identity);
     await show(claimId);
@@ -265,7 +265,7 @@ describe('when guardians disagree with a claim', () => {
     await reviewer.look(page, 'case-overridden');
   });
 
-  it('shows a guardian who votes both ways, and does not count the approval', async () => {
+  it("shows a guardian's equivocation, and does not count its approvals", async () => {
     const identity = newIdentity();
     const claim = await claimOf(identity, { approvedBy: [2] });
     await show(claim.claimId);
@@ -283,8 +283,8 @@ describe('when guardians disagree with a claim', () => {
   });
 });
 
-describe('when cases are many', () => {
-  it('filters them', async () => {
+describe('when the inbox has many cases', () => {
+  it('filters them by state', async () => {
     await page.getByRole('link', { name: 'All cases' }).click();
     const expected = {
       Released: 1,
@@ -306,7 +306,7 @@ describe('when cases are many', () => {
     await reviewer.look(page, 'inbox-closed');
   });
 
-  it('lets a viewer look, and not vote', async () => {
+  it('lets a viewer read a case but not vote', async () => {
     const tab = await pageOf('vera', '/cases?show=vote');
     await tab.locator('.admin-cases a').first().click();
     await expect(tab.getByText('You have view-only access.')).toBeVisible();
@@ -317,10 +317,10 @@ describe('when cases are many', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -235,7 +235,7 @@ describe('when the owner has further backups', () => {
     await expect(planOf('Eva Example').getByText('Needs no secret phrase.')).toBeVisible();
   });
 
-  it('makes it the owner’s alone again, and can block every claim after their death', async () => {
+  it('removes the beneficiary from a backup, and can block every claim after the death', async () => {
     await renewNote();
     await page.getByLabel('Release only after my death').uncheck();
     await look('about-you');
@@ -253,8 +253,8 @@ describe('when the owner has further backups', () => {
   });
 });
 
-describe('when all were shown', () => {
-  it('has found no fault with any state, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
   });
 });

@@ -86,14 +86,14 @@ async function savedBy(owner: Page): Promise<string> {
   return text;
 }
 
-describe('when the owner looks after it', () => {
-  it('shows how every guardian stands', async () => {
+describe('when an owner manages a backup', () => {
+  it('shows the status of every guardian', async () => {
     await openBackups(resident);
     for (const { name } of federation.nodes) await says(name);
     await look('backups');
   });
 
-  it('tells a claim of this device from one of somebody else, which the space bar stops', async () => {
+  it("tells the device's own claim from a stranger's, and vetoes that one by keyboard", async () => {
     page = await newOwner(IDENTITY);
     const { claimId } = await claimAs(federation, IDENTITY);
     await goToPath(page, '/recover');
@@ -121,7 +121,7 @@ describe('when the owner looks after it', () => {
     await look('alarm-stopped');
   });
 
-  it('renews it under another name', async () => {
+  it('renews the backup under another surname', async () => {
     const identity = newIdentity();
     await openBackups(await newOwner(identity));
     await page.getByRole('link', { name: 'Change or renew' }).click();
@@ -141,7 +141,7 @@ describe('when the owner looks after it', () => {
 });
 
 describe('when the owner moves to a new phone', () => {
-  it('saves what the old one remembers, and takes it over with the right passphrase only', async () => {
+  it('exports a key file, which the new phone imports only with the right passphrase', async () => {
     const text = await savedBy(resident);
     await look('move-saved');
     page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
@@ -163,7 +163,7 @@ describe('when the owner moves to a new phone', () => {
     await says('3 of 3 guardians confirmed that they hold their part');
   });
 
-  it('asks before it gives up what the new one remembers', async () => {
+  it('asks for confirmation before an import replaces the keys on the new phone', async () => {
     const text = await savedBy(resident);
     await page.getByLabel('Or paste its contents').fill(text);
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
@@ -199,7 +199,7 @@ describe('when the browser may erase its storage', () => {
     expect(await warning().count()).toBe(0);
   });
 
-  it('does not warn once the browser has agreed to keep it', async () => {
+  it('does not warn once the browser grants persistent storage', async () => {
     page = await newOwner();
     await expect(warning()).toBeVisible();
     await page.addInitScript(() => {
@@ -210,7 +210,7 @@ describe('when the browser may erase its storage', () => {
     await expect(warning()).toBeHidden();
   });
 
-  it('has an iPhone install first, hands over the scanned code, and continues on request', async () => {
+  it('asks an iPhone user to install first, and lets them copy the code or continue anyway', async () => {
     const person = await newPerson({ userAgent, permissions: ['clipboard-read', 'clipboard-write'] });
     const kit = encodePaperCode({ invite: parseInvite(federation.plainInvite()), kind: 'kit', owner: IDENTITY });
     page = await person.open(`${federation.at(1).url}/#${kit}`);
@@ -238,8 +238,8 @@ describe('when the browser may erase its storage', () => {
   });
 });
 
-describe('when the owner gives it up', () => {
-  it('tells the guardians, and says so from then on', async () => {
+describe('when an owner deletes a backup', () => {
+  it('schedules the deletion, and shows the backup as deleted afterwards', async () => {
     await openBackups(await newOwner());
     await page.getByRole('link', { name: 'Delete backup' }).click();
     await says('After that, nobody can recover it');
@@ -255,7 +255,7 @@ describe('when the owner gives it up', () => {
     expect(await englishOn(page)).toEqual([]);
   });
 
-  it('counts how long the button was held, not when a busy page hears of it', async () => {
+  it('measures how long the button was held, even while the page is busy', async () => {
     await openBackups(await newOwner());
     await page.getByRole('link', { name: 'Delete backup' }).click();
     await page.getByRole('button', { name: 'Delete this backup' }).hover();
@@ -270,7 +270,7 @@ describe('when the owner gives it up', () => {
     await heading('Deletion scheduled');
   });
 
-  it('does nothing when the button is let go too early', async () => {
+  it('does nothing when the button is released too early', async () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Delete backup' }).click();
     await pressBriefly(page, 'Delete this backup', 700);
@@ -280,8 +280,8 @@ describe('when the owner gives it up', () => {
   });
 });
 
-describe('when somebody shows a code', () => {
-  it('finds the guardians by the picture of the code on the owner\u2019s kit', async () => {
+describe('when a code is entered or photographed', () => {
+  it("finds the guardians from a photo of the recovery kit's QR code", async () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
@@ -293,14 +293,14 @@ describe('when somebody shows a code', () => {
     await says('Valley mint');
   });
 
-  it('says that there is no code in another picture', async () => {
+  it('reports a photo that contains no QR code', async () => {
     page = await (await newPerson()).open(`${federation.at(3).url}/#/protect`);
     await takePicture(await page.screenshot());
     await says('No QR code was found in this photo.');
     await look('picture-without-code');
   });
 
-  it('warns of a code that names other guardians than it leads to', async () => {
+  it("warns when an invite's URLs lead to a different federation", async () => {
     const foreign = encodeInvite({
       federationId: systemRng.bytes(32),
       epoch: 1,
@@ -320,12 +320,12 @@ describe('when somebody shows a code', () => {
     page.locator('input[type=file]').setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer });
 });
 
-describe('when all were shown', () => {
-  it('has found no fault with any state', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => {
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

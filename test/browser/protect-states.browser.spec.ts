@@ -49,10 +49,10 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when somebody protects something, step by step', () => {
+describe('when an owner protects a secret step by step', () => {
   let owner: Person;
 
-  it('asks for an invite that still has a place', async () => {
+  it('asks for a new invite when the code does not allow enrolment', async () => {
     owner = await newPerson();
     page = await owner.open(`${federation.at(1).url}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
@@ -62,7 +62,7 @@ describe('when somebody protects something, step by step', () => {
     await look('needs-invite');
   });
 
-  it('shows whose guardians they are, and remembers them when the tab is closed', async () => {
+  it("shows the federation's fingerprint, and remembers it when the tab is reopened", async () => {
     const { code } = await federation.createInvite();
     await page.getByRole('button', { name: 'Use another invite' }).click();
     await page.getByLabel(/^Invite code/).fill(code);
@@ -79,7 +79,7 @@ describe('when somebody protects something, step by step', () => {
     await goOn(page);
   });
 
-  it('refuses letters that no passport office converts, and shows how a name is written', async () => {
+  it('rejects a name in an unsupported script, and previews the normalised name', async () => {
     await typeNote(page, 'under the third stone');
     await heading('About you');
     await typeIdentity(page, { ...IDENTITY, surname: '\u738b' });
@@ -92,7 +92,7 @@ describe('when somebody protects something, step by step', () => {
     await says('SAMPLE, ADA MARIA, 1984-02-29');
   });
 
-  it('has the memorable information typed again, with the first entry hidden', async () => {
+  it('asks for the memorable information twice, and hides the first entry', async () => {
     await goOn(page);
     await says('Enter your memorable information');
     const first = page.getByLabel('Memorable information', { exact: true });
@@ -112,7 +112,7 @@ describe('when somebody protects something, step by step', () => {
     await look('review');
   });
 
-  it('goes on with what was cut off when the tab was closed', async () => {
+  it('resumes an enrolment that was interrupted by closing the tab', async () => {
     federation.at(2).pause();
     federation.at(3).pause();
     await page.getByRole('button', { name: 'Protect it now' }).click();
@@ -134,15 +134,15 @@ describe('when somebody protects something, step by step', () => {
     await look('kit');
   });
 
-  it('prints the kit legibly from a dark screen', async () => {
+  it('prints the kit legibly in dark mode', async () => {
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
     expect(await seriousFaults(page)).toEqual([]);
     await page.emulateMedia({ media: null, colorScheme: null });
   });
 });
 
-describe('when somebody has no mouse', () => {
-  it('protects a note by keys alone', async () => {
+describe('when only the keyboard is used', () => {
+  it('protects a note', async () => {
     const { code } = await federation.createInvite({ uses: 2 });
     page = await (await newPerson()).open(federation.at(1).url);
     await pressOn(page, 'Protect a secret');
@@ -165,7 +165,7 @@ describe('when somebody has no mouse', () => {
     await heading('Your backup is protected');
   });
 
-  it('opens a claim by keys alone', async () => {
+  it('opens a claim', async () => {
     await pressOn(page, 'Wardkeep');
     await pressOn(page, 'Recover a backup');
     await pressOn(page, 'Valley mint');
@@ -186,7 +186,7 @@ describe('when somebody has no mouse', () => {
 describe('when the federation winds down', () => {
   let owner: Person;
 
-  it('says why guardians refuse what was typed already, and lets it be dropped', async () => {
+  it('explains why an enrolment in progress is rejected, and lets the owner discard it', async () => {
     owner = people.at(-1) as Person;
     await page.goto(`${federation.at(1).url}/#/protect`);
     await page.getByRole('button', { name: 'Valley mint' }).click();
@@ -209,7 +209,7 @@ describe('when the federation winds down', () => {
     expect(await page.getByText('Finish your backup').count()).toBe(0);
   });
 
-  it('tells owners, whose backup stays recoverable', async () => {
+  it('advises existing owners to move their secrets to other guardians', async () => {
     await page.goto(`${federation.at(1).url}/#/backups`);
     page = await owner.reopen(page);
     await says('These guardians are closing down');
@@ -217,7 +217,7 @@ describe('when the federation winds down', () => {
     await look('backups-winding-down');
   });
 
-  it('takes nobody new, and says so before anything is typed', async () => {
+  it('turns away a new owner right after the invite is entered', async () => {
     page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await goOn(page);
@@ -232,19 +232,19 @@ describe('when the federation winds down', () => {
     expect(await englishOn(page)).toEqual([]);
   });
 
-  it('still recovers', async () => {
+  it('still accepts a recovery claim', async () => {
     page = await (await newPerson()).open(federation.at(1).url);
     await openClaim(page, federation.at(1).url, { ...IDENTITY, surname: 'Example' });
     await says('0 of 2 approvals');
   });
 });
 
-describe('when all were shown', () => {
-  it('has found no fault with any state', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => {
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

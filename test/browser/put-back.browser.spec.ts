@@ -85,8 +85,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when the database of a node was put back and a guardian is down', () => {
-  it('says so on every screen, and leads to what to do', async () => {
+describe("when a node's database was rolled back and another guardian is down", () => {
+  it('shows an alert on other screens, with a link to the remedy', async () => {
     page = await pageOf('maria', '/cases');
     await expect(alert().getByText('This node cannot vote, count guesses or release shares.')).toBeVisible();
     await lookTwice('put-back-elsewhere');
@@ -96,7 +96,7 @@ describe('when the database of a node was put back and a guardian is down', () =
     expect(await alert().count()).toBe(1);
   });
 
-  it('tells its administrator what happened, whom it waits for, and what to do if that is in vain', async () => {
+  it('tells an admin what happened and which guardian is awaited, and offers troubleshooting', async () => {
     const text = await alert().innerText();
     expect(text).toContain('It may have lost recent signatures and guess counts.');
     expect(text).toContain('Waiting for Guardian 3.');
@@ -118,7 +118,7 @@ describe('when the database of a node was put back and a guardian is down', () =
     page = own;
   });
 
-  it('goes on by itself when the guardian is up again', async () => {
+  it('resumes automatically when the missing guardian is back', async () => {
     await federation.startAll([3]);
     await expect(alert()).toBeDetached();
     await waitFor('guardian 1 to act', async () => (await statusOf(1)).acting);
@@ -126,8 +126,8 @@ describe('when the database of a node was put back and a guardian is down', () =
   });
 });
 
-describe('when another guardian was restored on its operator’s word', () => {
-  it('says so above all guardians, and beside that one', async () => {
+describe('when another guardian was restored without a quorum (attended restore)', () => {
+  it('shows a notice on the federation page, and a badge beside that guardian', async () => {
     const address = '**/admin/v1/federation';
     await page.route(address, async (route) => {
       const response = await route.fetch();
@@ -144,14 +144,14 @@ describe('when another guardian was restored on its operator’s word', () => {
 });
 
 describe('when an administrator makes a share file', () => {
-  it('says on every screen that there is none, and leads there', async () => {
+  it('warns that there is no share file yet, and links to the backup page', async () => {
     await page.getByRole('link', { name: 'No share file yet' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
     await expect(page.getByText('If its disk fails now, this guardian is lost.')).toBeVisible();
     await lookTwice('share-files');
   });
 
-  it('saves the steps by which an empty machine becomes this guardian, as this node needs them', async () => {
+  it("downloads restore instructions with this node's URL and the emergency page's digest", async () => {
     const text = await textOfDownload(page, 'Download these steps');
     expect(text).toContain('from its share file');
     expect(text).toMatch(/^1\. Prepare a clean Linux server/m);
@@ -161,7 +161,7 @@ describe('when an administrator makes a share file', () => {
     expect(text).toContain(createHash('sha256').update(emergencyPage).digest('hex'));
   });
 
-  it('suggests a passphrase, and saves a file that it opens', async () => {
+  it('generates a passphrase, and downloads a share file that opens with it', async () => {
     const form = page.locator('form').first();
     await form.getByRole('button', { name: 'Download share file' }).click();
     await expect(form.getByText('At least 12 characters')).toBeVisible();
@@ -183,8 +183,8 @@ describe('when an administrator makes a share file', () => {
   });
 });
 
-describe('when no server is left', () => {
-  it('opens a backup from the disk, with the network off, and says what is wrong with which file', async () => {
+describe('when the offline emergency page is used', () => {
+  it('opens a backup from share files with the network off, and names an invalid file', async () => {
     const owner = await enrolPerson(federation, { seed: `${'abandon '.repeat(11)}about` });
     await enrolPerson(federation, { identity: owner.identity, memorable: 'of another backup' });
     const shares: string[] = [];
@@ -226,7 +226,7 @@ describe('when no server is left', () => {
     await expect(page.getByRole('heading', { name: 'Backup opened' })).toBeVisible();
   });
 
-  it("puts a split kit together there, and keeps what was typed for the backup's sake", async () => {
+  it('reassembles a split kit, and keeps the input of the share file form', async () => {
     const kit = { federation: 'Test', invite: federation.plainInvite(), guardians: [], note: 'The blue boat at Arosa' };
     const sheets = await splitKit(encodePaperKit(kit), 2, 3, systemRng);
     await page.reload();
@@ -245,10 +245,10 @@ describe('when no server is left', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -56,7 +56,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await phone.close();
   });
 
-  it('offers the guardians at whose address the page is', async () => {
+  it('offers the federation of the guardian that serves the page', async () => {
     claimant = await newPerson();
     page = await claimant.open(`${federation.at(1).url}/#/recover`);
     await page.getByRole('button', { name: `Guardians of ${new URL(federation.at(1).url).host}` }).click();
@@ -69,7 +69,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await page.getByRole('link', { name: 'Wardkeep' }).click();
   });
 
-  it('opens a claim from the address of a guardian alone, and shows one that is off as offline', async () => {
+  it("opens a claim from one guardian's address, and shows a stopped guardian as offline", async () => {
     await federation.at(3).stop();
     claimId = await openClaim(page, federation.at(2).url, IDENTITY);
     await expect(page.getByText('0 of 2 approvals')).toBeVisible();
@@ -77,14 +77,14 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
-  it('goes on from the start page after the tab was closed', async () => {
+  it('resumes the claim from the start page after the tab was closed', async () => {
     const words = await page.getByRole('list', { name: 'Verification words' }).innerText();
     page = await claimant.replace(page, federation.at(1).url);
     await page.getByRole('link', { name: /Continue your recovery/ }).click();
     expect(await page.getByRole('list', { name: 'Verification words' }).innerText()).toBe(words);
   });
 
-  it('is approved by two guardians in their own pages', async () => {
+  it('lets two guardians approve the claim in the admin app', async () => {
     const words = await page.getByRole('list', { name: 'Verification words' }).innerText();
     const guardians = await newPerson();
     await untilKnown(federation, claimId, [1, 2]);
@@ -109,7 +109,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await expect(page.getByText('9 attempts left', { exact: true })).toBeVisible();
   });
 
-  it('has the secret back, hidden until asked for, and renews it with all guardians back', async () => {
+  it('recovers the secret, hides it until asked, and renews the backup', async () => {
     await federation.startAll([3]);
     page = await claimant.replace(page, federation.at(1).url);
     await page.getByRole('link', { name: /Continue your recovery/ }).click();
@@ -122,7 +122,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     expect(await filled.allInnerTexts()).toEqual(['Show', 'Save as file']);
   });
 
-  it('asks before the secret is left behind, whichever way', async () => {
+  it('asks for confirmation on every way of leaving the unsaved secret', async () => {
     const question = page.getByRole('dialog', { name: 'Leave without saving your backup?' });
     for (const leave of [
       () => page.getByRole('link', { name: 'Recovery kit' }).click(),
@@ -138,7 +138,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     }
   });
 
-  it('still asks once it is copied, for the clipboard is emptied again', async () => {
+  it('still asks after the secret is copied, because the clipboard will be cleared', async () => {
     await claimant.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: 'Copy' }).click();
     await expect(page.getByText('tries to clear the clipboard in a minute')).toBeVisible();
@@ -152,7 +152,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await dialog.accept();
   });
 
-  it('brings it back after a reload for the memorable information alone, and renews nothing twice', async () => {
+  it('recovers again after a reload with the memorable information, without a second renewal', async () => {
     await page.getByLabel('Memorable information').fill(MEMORABLE);
     expect(await page.getByRole('radio').count()).toBe(0);
     expect(await page.getByRole('checkbox').count()).toBe(0);
@@ -161,7 +161,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await expect(page.getByText('This device already manages the backup')).toBeVisible();
   });
 
-  it('lets go who has seen or saved it', async () => {
+  it('leaves without a prompt once the secret has been shown', async () => {
     await page.getByRole('button', { name: 'Show' }).click();
     expect(await page.locator('pre').innerText()).toBe(NOTE);
     await page.getByRole('link', { name: 'Finish' }).click();
@@ -169,7 +169,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     expect(await page.getByText(NOTE).count()).toBe(0);
   });
 
-  it('tells the phone that was replaced, and whom to call if that was somebody else', async () => {
+  it('tells the old phone that its key was replaced, and to call the guardians if unexpected', async () => {
     const phone = await owner.open(`${federation.at(1).url}/#/backups`);
     await expect(phone.getByText(/with the approval of 2 guardians/)).toBeVisible();
     await expect(phone.getByText('If that was not you, call your guardians now')).toBeVisible();
@@ -178,14 +178,14 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await phone.close();
   });
 
-  it("says at another guardian's address where the backup may be", async () => {
+  it("explains at another guardian's address why the device shows no backups", async () => {
     const phone = await owner.open(`${federation.at(2).url}/#/backups`);
     await expect(phone.getByText('No backups on this device')).toBeVisible();
     await expect(phone.getByText(`and this is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
     await phone.close();
   });
 
-  it('warns of a second claim on the start page, and stops it', async () => {
+  it('warns of a second claim on the start page, and vetoes it', async () => {
     const thief = await newPerson();
     const theirs = await thief.open(federation.at(2).url);
     const second = await openClaim(theirs, federation.at(2).url, IDENTITY);
@@ -202,7 +202,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -85,15 +85,15 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when an administrator prepares a renewal', () => {
-  it('finds it on the page of the federation', async () => {
+describe('when an administrator prepares a reshare', () => {
+  it('opens the form from the federation page', async () => {
     page = await pageOf(federation.at(1), '/federation');
     await page.getByRole('link', { name: 'Prepare a reshare' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Reshare or change guardians' })).toBeVisible();
     await lookTwice('reshare-prepare');
   });
 
-  it('shows who joins, leaves and stays, and what the federation then bears', async () => {
+  it('shows who joins, leaves and stays, and the resulting fault tolerance', async () => {
     const { card } = await newcomer.get('/admin/v1/card');
     const own = await federation.at(2).get('/admin/v1/card');
     const field = page.getByLabel('Another guardian’s card');
@@ -116,7 +116,7 @@ describe('when an administrator prepares a renewal', () => {
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).uncheck();
   });
 
-  it('proposes it, with the words that all compare', async () => {
+  it('proposes the reshare, and shows the new fingerprint', async () => {
     await page.getByRole('button', { name: 'Propose reshare' }).click();
     await stepUp(page);
     await says('Reshare proposed by Guardian 1');
@@ -129,8 +129,8 @@ describe('when an administrator prepares a renewal', () => {
   });
 });
 
-describe('when enough guardians call a renewal off', () => {
-  it('ends it, also where they had not agreed, and another can be proposed', async () => {
+describe('when a quorum votes to abort a reshare', () => {
+  it('aborts it, even with votes of guardians that had not agreed, and allows a new proposal', async () => {
     await page.getByRole('button', { name: 'Abort reshare' }).click();
     await page.getByRole('button', { name: 'Vote to abort' }).click();
     await says('You have voted to abort.');
@@ -151,8 +151,8 @@ describe('when enough guardians call a renewal off', () => {
   }, 120_000);
 });
 
-describe('when a renewal goes on', () => {
-  it('shows how fast backups get new parts, and who cannot be trusted', async () => {
+describe('when a reshare is in progress', () => {
+  it('shows the dealing rate, and names an equivocating guardian with a downloadable proof', async () => {
     await pretend({
       stage: 'dealing',
       dealt: 12_000,
@@ -178,7 +178,7 @@ describe('when a renewal goes on', () => {
     await lookTwice('reshare-dealing');
   });
 
-  it('asks in plain words whether to go on without somebody', async () => {
+  it('asks whether to continue without a missing guardian and the backups left behind', async () => {
     await pretend({
       stage: 'preparing',
       stopped: [1, 2, 3],
@@ -206,7 +206,7 @@ describe('when a renewal goes on', () => {
     await page.unroute(RESHARES);
   });
 
-  it('has people settle what the guardians cannot decide', async () => {
+  it('lets operators settle a disputed reshare manually', async () => {
     const outcomes = [WORDS, WORDS.toReversed()].map((words, at) => {
       return { courseId: 'C'.repeat(43), root: String(at).repeat(43), words, prepared: [at + 1, 3] };
     });
@@ -250,7 +250,7 @@ describe('when a renewal goes on', () => {
     await page.unroute(RESHARES);
   });
 
-  it('tells a viewer what is going on, and offers no button', async () => {
+  it('shows a viewer the progress, without buttons', async () => {
     const viewer = await pageOf(federation.at(1), '/renewal', 'vera');
     await says('Reshare proposed by Guardian 1', viewer);
     const names = ['Abort reshare', 'Hold to agree'];
@@ -259,8 +259,8 @@ describe('when a renewal goes on', () => {
   });
 });
 
-describe('when the others agree', () => {
-  it('asks them on every screen, and has them compare the words first', async () => {
+describe('when the other guardians agree to the reshare', () => {
+  it('prompts them on other screens, and requires comparing the fingerprint first', async () => {
     const other = await pageOf(federation.at(2), '/cases');
     const asked = other.getByRole('alert', { name: 'Guardian 1 asks you to agree to a reshare' });
     await expect(asked).toBeVisible();
@@ -277,7 +277,7 @@ describe('when the others agree', () => {
     await other.close();
   });
 
-  it('shows a node without a federation who invites it and the words, and joins', async () => {
+  it('shows the joining node its invitation and the fingerprint, and lets it accept', async () => {
     const { successor } = await newest(1);
     invited = await pageOf(newcomer, '/');
     const invitation = section(`You are invited to join ${successor.name}`, invited);
@@ -293,7 +293,7 @@ describe('when the others agree', () => {
     await waitFor('the newcomer to be known', async () => (await newest(1)).joined.includes(5));
   });
 
-  it('tells the newcomer how far it is while somebody is away', async () => {
+  it('shows the joining node the progress while another guardian is down', async () => {
     // Guardian 2 stops before the last one agrees. Stopped any later, it might already have done its part.
     await waitFor('the agreement of guardian 2 to be known', async () => (await newest(1)).agreeing.includes(2));
     await federation.at(2).stop();
@@ -312,7 +312,7 @@ describe('when the others agree', () => {
     await federation.at(2).start();
   }, 120_000);
 
-  it('leads all of them into the next epoch, and says when it is complete', async () => {
+  it('completes the reshare, including the erasure of the old keys', async () => {
     // The newcomer is listed too, so their number says nothing.
     const areDestroyed = async (): Promise<boolean> => {
       const { erased } = await newest(1);
@@ -324,14 +324,14 @@ describe('when the others agree', () => {
     await lookTwice('reshare-complete');
   }, 240_000);
 
-  it('makes a guardian of the newcomer', async () => {
+  it('shows the joining node as ready and the reshare as complete', async () => {
     await newcomer.untilReady();
     await says('The reshare is complete', invited);
     await lookTwice('invitation-complete', invited);
     await invited.close();
   });
 
-  it('tells who has left what to do with that node', async () => {
+  it("tells the departed guardian's operator to destroy its share files", async () => {
     const former = await pageOf(federation.at(4), '/renewal');
     await says('This guardian has left the federation', former);
     await says('The node has erased its old keys.', former);
@@ -345,8 +345,8 @@ describe('when the others agree', () => {
   });
 });
 
-describe('when the share file is one of before', () => {
-  it('says so on every screen until there is a new one', async () => {
+describe('when the share file predates the reshare', () => {
+  it('warns that it is outdated until a new one is created', async () => {
     const alert = page.getByRole('alert', { name: 'The guardians have new keys' });
     await expect(alert.getByText('still open the backups of their time')).toBeVisible();
     await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
@@ -361,10 +361,10 @@ describe('when the share file is one of before', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('fitted, and axe found nothing serious', () => expect(reviewer.faults).toEqual([]));
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
-  it('has complained about nothing and asked nobody but guardians', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

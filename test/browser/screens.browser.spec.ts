@@ -26,8 +26,8 @@ describe.each([
   ['phone', 'dark'],
   ['desktop', 'light'],
   ['desktop', 'dark'],
-] as const)('when every screen is shown on a %s in %s colours', (size, colorScheme) => {
-  it('fits, and axe finds nothing serious', async () => {
+] as const)('when every screen is shown on a %s in %s mode', (size, colorScheme) => {
+  it('finds no horizontal overflow and no serious axe violation', async () => {
     const faults: string[] = [];
     for (const screen of screens) {
       await setDisplay(screen.page, size, colorScheme);
@@ -40,8 +40,8 @@ describe.each([
   });
 });
 
-describe('when all were shown', () => {
-  it('has complained about nothing and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });
 });

@@ -55,8 +55,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when the key of a node is split among its operators', () => {
-  it('says how it is kept, and what else there is', async () => {
+describe("when a node's root key is split into unseal keys", () => {
+  it('shows the current key source, and warns when every unseal key would be needed', async () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Node key' }).click();
     await expect(page.getByText('Current: key file on the node’s machine')).toBeVisible();
     await page.getByRole('button', { name: 'Change key protection' }).click();
@@ -65,7 +65,7 @@ describe('when the key of a node is split among its operators', () => {
     await lookTwice(page, 'node-key-choose');
   });
 
-  it('shows the new keys once, a sheet for each', async () => {
+  it('shows the new unseal keys, one sheet for each', async () => {
     await page.getByRole('button', { name: 'Generate keys' }).click();
     await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'New unseal keys' }));
     keys = await page.locator('.admin-key-sheet .ward-mono').allInnerTexts();
@@ -74,7 +74,7 @@ describe('when the key of a node is split among its operators', () => {
     await page.getByRole('button', { name: 'I have handed out all keys' }).click();
   });
 
-  it('uses them once each was typed back', async () => {
+  it('switches to the unseal keys once each is typed back', async () => {
     await expect(page.getByText('0 of 3 new keys confirmed')).toBeVisible();
     const check = async (key: string): Promise<void> => {
       await page.getByLabel('New unseal key').fill(key);
@@ -92,8 +92,8 @@ describe('when the key of a node is split among its operators', () => {
   });
 });
 
-describe('when the node is sealed from its page', () => {
-  it('shows at once how it is opened, and other guardians that it is sealed', async () => {
+describe('when the node is sealed from the admin app', () => {
+  it('shows the unseal form at once, and appears as sealed to another guardian', async () => {
     await hold(page, 'Hold to seal the node');
     await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
     await expect(page.getByText('0 of 3 keys entered')).toBeVisible();
@@ -103,7 +103,7 @@ describe('when the node is sealed from its page', () => {
     ).toBeVisible();
   });
 
-  it('counts the keys of operators in two places, and neither the same twice nor a strange one', async () => {
+  it('counts unseal keys entered in two browsers, but not the same key twice', async () => {
     const elsewhere = await (await personWith()).open(federation.at(1).adminUrl);
     await give(page, keys[0]!);
     await expect(page.getByText('1 of 3 keys entered')).toBeVisible();
@@ -119,8 +119,8 @@ describe('when the node is sealed from its page', () => {
   });
 });
 
-describe('when the keys are to be replaced by a passphrase', () => {
-  it('asks for those in use, and changes nothing if it is given up', async () => {
+describe('when the unseal keys are being replaced by a passphrase', () => {
+  it('asks for the current keys, and changes nothing when cancelled', async () => {
     await page.getByRole('button', { name: 'Change key protection' }).click();
     await page.getByRole('radio', { name: 'Passphrase at startup' }).check();
     await page.getByLabel('New passphrase').fill('nine herons over the old mill');
@@ -135,8 +135,8 @@ describe('when the keys are to be replaced by a passphrase', () => {
   });
 });
 
-describe('when a node is sealed whose key lies in a file', () => {
-  it('says that only somebody at its machine can open it', async () => {
+describe('when a node with a key file is sealed', () => {
+  it('says that it can be unsealed only on its machine', async () => {
     await federation.at(3).post('/admin/v1/seal', {});
     const third = await (await personWith()).open(federation.at(3).adminUrl);
     await expect(third.getByText('it can only be unsealed there')).toBeVisible();
@@ -150,7 +150,7 @@ describe('when a node is sealed whose key lies in a file', () => {
     await expect(third.getByRole('heading', { level: 1, name: 'Welcome' })).toBeVisible();
   });
 
-  it("opens another guardian's app on the conditions once it has lasted, and links to the remedy", async () => {
+  it("opens another guardian's app on Node health after ten minutes, and links to the remedy", async () => {
     const node = federation.at(2);
     const other = await signIn(await personWith(), node, '/conditions');
     for (const each of federation.nodes) await each.get('/admin/v1/federation');
@@ -175,7 +175,7 @@ describe('when a node is sealed whose key lies in a file', () => {
     expect(fresh.url()).toMatch(/#\/federation$/);
   });
 
-  it('has shown nothing too wide or hard to read, and complained about nothing', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     expect(reviewer.faults).toEqual([]);
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });

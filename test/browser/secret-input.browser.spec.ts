@@ -102,7 +102,7 @@ afterAll(async () => {
 describe('when a seed is typed', () => {
   const words = () => page.getByRole('list', { name: 'Your seed words' }).getByRole('listitem');
 
-  it('names a mistake by its place, and does not go on', async () => {
+  it('names a misspelt word by its position, and does not continue', async () => {
     await start('Seed');
     await field('Wallet seed').fill(SEED.replace('sausage', 'sausge'));
     await says('word 6 “sausge”');
@@ -110,13 +110,13 @@ describe('when a seed is typed', () => {
     await says('Correct the seed');
   });
 
-  it('loads the lists of other languages, and shows the words as they will be saved', async () => {
+  it('accepts a Spanish BIP 39 seed, and shows the words as they will be saved', async () => {
     await field('Wallet seed').fill('1. lige vista talar yogur venta queso yacer trozo ligero vista talar zafiro');
     await says('Valid seed.');
     expect(await words().first().innerText()).toContain('ligero');
   });
 
-  it('asks about text after the seed, and takes it as the passphrase', async () => {
+  it('asks about extra text after the seed, and can save it as the seed passphrase', async () => {
     await field('Wallet seed').fill(`${SEED}\n73059184#!`);
     await says('“73059184#!” isn’t part of it');
     await reviewer.look(page, 'seed-extra');
@@ -127,7 +127,7 @@ describe('when a seed is typed', () => {
     await reviewer.look(page, 'seed-passphrase');
   });
 
-  it('loads the strength meter’s lists only with its field', async () => {
+  it("loads the strength meter's word lists only when its field is shown", async () => {
     const lists = () => requested.filter((url) => /passwords|commonWords/.test(url));
     expect(lists()).toEqual([]);
     await goOn(page);
@@ -143,7 +143,7 @@ describe('when a seed is typed', () => {
     await reviewer.look(page, 'strength');
   });
 
-  it('gives back the seed and the exact passphrase', async () => {
+  it('recovers the seed and the exact passphrase', async () => {
     expect(await roundTrip()).toEqual([
       ['bip39', 'Wallet seed', SEED],
       ['bip39-passphrase', 'Seed passphrase', '73059184#! Ñu '],
@@ -165,7 +165,7 @@ describe('when a seed is typed', () => {
 });
 
 describe('when a file is chosen', () => {
-  it('refuses one that is too large, and a damaged vault share', async () => {
+  it('rejects an oversized file and a damaged vault share', async () => {
     await start('File');
     await choose('film.mp4', new Uint8Array(20 * 1024 * 1024));
     await says('This file is too large');
@@ -173,7 +173,7 @@ describe('when a file is chosen', () => {
     await expect(page.getByRole('alert').filter({ hasText: /vault share/ })).toBeVisible();
   });
 
-  it('keeps its extension under another name', async () => {
+  it('keeps the file extension when the backup is renamed', async () => {
     const archive = gzipSync(shareOf('Phone-1A2'));
     await choose('phone.vult.gz', archive);
     await says('This archive contains a Vultisig vault share');
@@ -183,7 +183,7 @@ describe('when a file is chosen', () => {
     expect(await roundTrip()).toEqual([['file', 'My vault.vult.gz', archive.toString()]]);
   });
 
-  it('warns of a second share of that vault, and goes on only if the owner insists', async () => {
+  it('warns of a second share of the same vault, and continues only after confirmation', async () => {
     await start('File');
     await choose('Savings-sdk-1234-share2of2.vult', shareOf('Laptop-3B4', 'otter'));
     await says('Another share may belong to the same vault');

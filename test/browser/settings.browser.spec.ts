@@ -58,8 +58,8 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when an invite is made for somebody', () => {
-  it('says in the list for whom, and nowhere on the sheet that is handed over', async () => {
+describe('when an invite has a label', () => {
+  it('shows the label in the list, but not on the invite sheet', async () => {
     await page.getByLabel('Label (optional)').fill('for Anna');
     await page.getByRole('button', { name: 'Create invite' }).click();
     await expect(page.getByRole('img', { name: 'QR code of the invite' })).toBeVisible();
@@ -80,7 +80,7 @@ describe('when operators change their own password', () => {
     await own.getByRole('button', { name: 'Change password' }).click();
   };
 
-  it('finds slips before and after it asks the node', async () => {
+  it('rejects a mismatched repetition and a wrong current password', async () => {
     await page.goto(`${federation.at(1).adminUrl}/#/account`);
     await change(PASSWORD, chosen, `${chosen}!`);
     await expect(page.getByText('The new passwords do not match.')).toBeVisible();
@@ -89,7 +89,7 @@ describe('when operators change their own password', () => {
     await lookTwice(page, 'own-password');
   });
 
-  it('ends the other logins, and takes the new one from then on', async () => {
+  it('ends the other sessions, and accepts only the new password afterwards', async () => {
     const elsewhere = await pageOf(1, '/cases');
     await change(PASSWORD);
     await expect(page.getByText('Password changed.')).toBeVisible();
@@ -104,15 +104,15 @@ describe('when operators change their own password', () => {
   });
 });
 
-describe('when guardians look at what holds', () => {
-  it('says how many may be lost, be away or lie', async () => {
+describe("when guardians view and change the federation's settings", () => {
+  it('shows the fault tolerance', async () => {
     const bears = other.getByRole('region', { name: 'Fault tolerance' });
     const numbers = await bears.locator('dd:nth-of-type(1)').allInnerTexts();
     // Two of three open a backup; its enrolment needs one more, and no liar is borne.
     expect(numbers).toEqual(['1 of 3', '1 of 3', '0 of 3', '0 of 3']);
   });
 
-  it('changes the name once enough have compared and signed', async () => {
+  it("changes the federation's name once a quorum has signed", async () => {
     const changes = section(other, 'Change the name or policies');
     await changes.getByRole('button', { name: 'Propose a change' }).click();
     await changes.getByLabel('Federation name').fill('Harbour mint');
@@ -137,7 +137,7 @@ describe('when guardians look at what holds', () => {
     await expect(proposed).toBeDetached();
   });
 
-  it('gives owners the new name, and how to reach a guardian now', async () => {
+  it("shows owners the new name and a guardian's new contact details", async () => {
     await other.getByLabel('Contact details').fill('+41 44 000 00 00, ask for Nora');
     await other.getByRole('button', { name: 'Publish changes' }).click();
     await expect(section(page, 'Other guardians').getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
@@ -151,7 +151,7 @@ describe('when guardians look at what holds', () => {
     await expect(portal.getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
   });
 
-  it('has shown nothing too wide or hard to read, and complained about nothing', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     expect(reviewer.faults).toEqual([]);
     expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
   });

@@ -42,7 +42,7 @@ describe('when an owner splits the kit', () => {
   const sheets: { readonly codes: readonly Buffer[]; readonly lines: readonly string[] }[] = [];
   const take = (buffer: Buffer | undefined): Promise<void> => choose('photo.png', buffer ?? Buffer.alloc(0));
 
-  it('makes sheets to print, with codes and lines', async () => {
+  it('creates three printable sheets with QR codes and text lines', async () => {
     const { url } = federation.at(1);
     page = await takeOver(people[0]!, url, (await enrolPerson(federation)).device);
     await goToPath(page, '/backups');
@@ -63,7 +63,7 @@ describe('when an owner splits the kit', () => {
     await lookTwice('kit-sheets');
   });
 
-  it('puts two of them together on another device, one filmed and one typed', async () => {
+  it('restores the kit on another device from one photographed and one typed sheet', async () => {
     page = await people[1]!.open(`${federation.at(1).url}/#/recover`);
     await page.getByRole('link', { name: 'I have a kit split into sheets' }).click();
     await heading('Restore a split kit');
@@ -82,14 +82,14 @@ describe('when an owner splits the kit', () => {
     await lookTwice('kit-again');
   });
 
-  it('leads from there to the guardians', async () => {
+  it('starts a recovery from the restored kit', async () => {
     await page.getByRole('link', { name: 'Start recovery' }).click();
     await heading('Recover your own backup');
   });
 });
 
-describe('when all was shown', () => {
-  it('has found no fault with any state, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     const said = people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers]);
     expect([...reviewer.faults, ...said]).toEqual([]);
   });

@@ -46,7 +46,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when somebody goes back while protecting something', () => {
-  it('goes back one step at a time, and finds what was typed', async () => {
+  it('goes back one step at a time, and keeps the input', async () => {
     const { code } = await federation.createInvite();
     await page.getByRole('link', { name: /^Protect a secret/ }).click();
     await page.getByLabel(/^Invite code/).fill(code);
@@ -73,7 +73,7 @@ describe('when somebody goes back while protecting something', () => {
     expect(await page.getByRole('textbox', { name: 'Note' }).inputValue()).toBe(NOTE);
   });
 
-  it('asks before it is left, and stays when told to', async () => {
+  it('asks for confirmation before leaving, and stays on request', async () => {
     for (const leave of [
       () => page.goBack(),
       () => page.getByRole('link', { name: 'Wardkeep' }).click(),
@@ -86,7 +86,7 @@ describe('when somebody goes back while protecting something', () => {
     }
   });
 
-  it('asks before a reload, and then keeps the guardians and the name, and nothing secret', async () => {
+  it('asks before a reload, then keeps the guardians and the name but stores no secret', async () => {
     await goOn(page);
     await heading('About you');
     await reloadAnyway();
@@ -99,7 +99,7 @@ describe('when somebody goes back while protecting something', () => {
     expect(await valueOf('Your date of birth')).toBe(IDENTITY.dateOfBirth);
   });
 
-  it('leaves when told to', async () => {
+  it('leaves the page once confirmed', async () => {
     await page.getByRole('link', { name: 'Wardkeep' }).click();
     await question().getByRole('button', { name: 'Leave page' }).click();
     await heading('What do you want to do?');
@@ -107,7 +107,7 @@ describe('when somebody goes back while protecting something', () => {
 });
 
 describe('when somebody goes back while recovering', () => {
-  it('goes from the name to the guardians, and has the name still there', async () => {
+  it('keeps the typed name when going back and forward', async () => {
     await page.getByRole('link', { name: /^Recover/ }).click();
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await heading('Recover your own backup');
@@ -119,7 +119,7 @@ describe('when somebody goes back while recovering', () => {
     expect(await valueOf('Your surname')).toBe('Example');
   });
 
-  it('forgets the name once the guardians have it', async () => {
+  it('removes the name from session storage once the claim is sent', async () => {
     await page.getByRole('checkbox', { name: /matches/ }).check();
     await page.getByRole('button', { name: 'Start recovery' }).click();
     await heading('Call your guardians');
@@ -134,7 +134,7 @@ describe('when a file is protected', () => {
       .setInputFiles({ name: LONG, mimeType: 'application/octet-stream', buffer: Buffer.alloc(bytes, 7) });
   let promised: number;
 
-  it('refuses an empty one as soon as it is chosen, and says why', async () => {
+  it('rejects an empty file as soon as it is chosen', async () => {
     const { code } = await federation.createInvite();
     await page.goto(`${federation.at(1).url}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(code);
@@ -148,7 +148,7 @@ describe('when a file is protected', () => {
     await expect(page.getByRole('alert').getByText('This file is empty')).toBeVisible();
   });
 
-  it('refuses one that is larger than promised as soon as it is chosen', async () => {
+  it('rejects a file above the stated size limit as soon as it is chosen', async () => {
     await choose(promised + KIB);
     await expect(page.getByRole('alert').getByText('This file is too large')).toBeVisible();
   });
@@ -183,7 +183,7 @@ describe('when a file is protected', () => {
     }
   });
 
-  it('takes one of the size that it promises, through to the end', async () => {
+  it('enrols a file of exactly the stated size limit', async () => {
     await choose(promised);
     await expect(page.getByRole('alert')).toBeDetached();
     await goOn(page);
@@ -193,7 +193,7 @@ describe('when a file is protected', () => {
     await heading('Your backup is protected');
   });
 
-  it('shows its long name whole on a phone', async () => {
+  it('shows a long file name without overflow on a phone', async () => {
     await page.getByRole('link', { name: 'Go to my backups' }).click();
     await heading(LONG);
     await reviewer.look(page, 'long-name');
@@ -201,8 +201,8 @@ describe('when a file is protected', () => {
   });
 });
 
-describe('when colours are dark', () => {
-  it('has fields and quiet buttons of the same palette', async () => {
+describe('when the portal is in dark mode', () => {
+  it('gives fields and secondary buttons the same background colour', async () => {
     await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
     await page.goto(`${federation.at(1).url}/#/protect`);
     const grounds = [page.getByLabel(/^Invite code/), page.getByRole('button', { name: 'Upload photo' })];
@@ -212,8 +212,8 @@ describe('when colours are dark', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('has complained about nothing and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect([...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

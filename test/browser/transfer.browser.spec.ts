@@ -1,4 +1,4 @@
-/** Moving to a new device by camera: what one browser shows is photographed, and read by another. */
+/** Transferring the device state by QR codes: one browser's codes are photographed and read by another. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
@@ -53,14 +53,14 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-describe('when the old device shows what it remembers', () => {
+describe('when the old device shows its state as QR codes', () => {
   const show = async (): Promise<void> => {
     await old.getByRole('link', { name: 'Send to a new device' }).click();
     await old.getByRole('button', { name: 'Show the codes' }).click();
     await expect(code()).toBeVisible();
   };
 
-  it('has one code after the other, and stands still when asked', async () => {
+  it('cycles through the codes, and pauses on request', async () => {
     await show();
     // Checked at every frame: a locator polls in step with the codes, and can miss the second one in every round.
     await old.waitForFunction(() => document.querySelector('[role=img][aria-label^="Code 2 of"]') !== null);
@@ -70,7 +70,7 @@ describe('when the old device shows what it remembers', () => {
     expect(await labelOfCode()).toBe(label);
   });
 
-  it('makes other words the next time, and moves nothing for whom motion disturbs', async () => {
+  it('generates a new password each time, and honours reduced motion', async () => {
     const words = await wordsShown();
     expect(words).toHaveLength(6);
     await old.getByRole('link', { name: 'Back' }).click();
@@ -88,7 +88,7 @@ describe('when the old device shows what it remembers', () => {
 });
 
 describe('when the new device reads the codes', () => {
-  it('counts them, in any order', async () => {
+  it('counts the scanned codes in any order', async () => {
     await fresh.getByRole('link', { name: 'Scan the old device' }).click();
     await says('No codes scanned yet.');
     for (const [at, photo] of photos.toReversed().entries()) {
@@ -100,14 +100,14 @@ describe('when the new device reads the codes', () => {
     await says('All codes are scanned. Now type the one-time password from the old device.');
   });
 
-  it('takes nothing over with other words', async () => {
+  it('rejects a wrong one-time password', async () => {
     await fresh.getByLabel('Words shown on the old device').fill('legal winner thank year wave sausage');
     await fresh.getByRole('button', { name: 'Import keys' }).click();
     await says('The passphrase is wrong');
     await lookTwice(fresh, 'transfer-words');
   });
 
-  it('has the backup once the words are typed, as people type', async () => {
+  it('imports the keys with the one-time password, ignoring numbering and case', async () => {
     const words = (await wordsShown()).map(
       (word, at) => `${String(at + 1)}. ${word.replace(/\W|\d/g, '').toUpperCase()}`,
     );
@@ -121,8 +121,8 @@ describe('when the new device reads the codes', () => {
   });
 });
 
-describe('when all was shown', () => {
-  it('has found no fault with any state, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     const said = people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers]);
     expect([...reviewer.faults, ...said]).toEqual([]);
   });

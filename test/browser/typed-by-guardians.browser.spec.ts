@@ -1,4 +1,4 @@
-/** What guardians type into their app stays until they say otherwise. */
+/** The admin app keeps form input until the operator discards it. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, newIdentity, untilKnown } from '../e2e/claims/index.js';
@@ -42,14 +42,14 @@ describe('when a guardian decides on a case', () => {
     await page.locator('.admin-cases a').first().click();
   });
 
-  it('lets the page go while nothing is typed, whatever the switch says', async () => {
+  it('leaves without a prompt when a decision is selected but nothing is typed', async () => {
     await choose('Reject');
     await page.getByRole('link', { name: 'Invites' }).click();
     await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
     await page.goBack();
   });
 
-  it('keeps both forms while the switch moves', async () => {
+  it('keeps the approval and rejection forms when switching between them', async () => {
     await fillApproval(page, identity);
     await choose('Reject');
     await expect(surname()).toBeHidden();
@@ -63,7 +63,7 @@ describe('when a guardian decides on a case', () => {
     expect(await page.getByLabel('Comment (optional)').inputValue()).toBe('no answer');
   });
 
-  it('asks before the page is left, and stays when told to', async () => {
+  it('asks for confirmation before leaving, and stays on request', async () => {
     await choose('Undecided');
     for (const leave of [() => page.goBack(), () => page.getByRole('link', { name: 'Invites' }).click()]) {
       await leave();
@@ -74,7 +74,7 @@ describe('when a guardian decides on a case', () => {
     expect(await surname().inputValue()).toBe(identity.surname);
   });
 
-  it('asks no more once the decision is sent', async () => {
+  it('leaves without a prompt once the vote is sent', async () => {
     await hold(page, 'Hold to approve');
     await stepUp(page);
     await expect(page.getByText('You approved this claim.')).toBeVisible();
@@ -103,7 +103,7 @@ describe('when a guardian proposes a federation', () => {
     page = await signIn(person, first, '/founding');
   });
 
-  it('keeps what is typed when another card comes, and adapts only thresholds that nobody changed', async () => {
+  it('keeps the input when a card is added, and adjusts only unedited thresholds', async () => {
     await addCard();
     await addCard();
     await name().fill('Valley mint');
@@ -116,7 +116,7 @@ describe('when a guardian proposes a federation', () => {
     expect([await recover().inputValue(), await approvals().inputValue()]).toEqual(['3', '5']);
   });
 
-  it('asks before the proposal is left, and leaves when told to', async () => {
+  it('asks before leaving the proposal form, and leaves once confirmed', async () => {
     await page.getByRole('link', { name: 'Operators' }).click();
     await answer('Stay on this page');
     expect(await name().inputValue()).toBe('Valley mint');
@@ -126,8 +126,8 @@ describe('when a guardian proposes a federation', () => {
   });
 });
 
-describe('when all was typed', () => {
-  it('has complained about nothing and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('logged no browser error and contacted no external host', () => {
     expect([...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** What people type and paste on the portal, as it comes. */
+/** How the portal handles typed and pasted input. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
@@ -58,7 +58,7 @@ describe('when somebody looks for their guardians', () => {
     expect(await field().inputValue()).toBe(text);
   });
 
-  it('leaves an address in the field where nobody answers', async () => {
+  it('reports an unreachable address, and leaves it in the field', async () => {
     await field().fill('localhost:9');
     await goOn(page);
     await says('This guardian cannot be reached');
@@ -66,13 +66,13 @@ describe('when somebody looks for their guardians', () => {
     await look('address-unreachable');
   });
 
-  it('takes an address without scheme, in quotes and with a full stop', async () => {
+  it('accepts an address without a scheme, in quotes and with a full stop', async () => {
     await field().fill(` “${new URL(federation.at(2).url).host}”. `);
     await goOn(page);
     await heading('Recover your own backup');
   });
 
-  it("takes a whole owner's kit", async () => {
+  it('accepts the pasted text of a whole recovery kit', async () => {
     await start('/recover');
     const code = federation.plainInvite();
     await field().fill(
@@ -82,7 +82,7 @@ describe('when somebody looks for their guardians', () => {
     await heading('Recover your own backup');
   });
 
-  it('says that an address is no invite where an invite belongs', async () => {
+  it('rejects an address in the invite field', async () => {
     await start('/protect');
     await field().fill('G3.example:8443');
     await goOn(page);
@@ -90,20 +90,20 @@ describe('when somebody looks for their guardians', () => {
   });
 });
 
-describe('when somebody does not know the day of their birth', () => {
+describe('when a date of birth is entered', () => {
   beforeAll(async () => {
     await start('/protect');
     await takeInvite(page, federation.plainInvite());
     await typeNote(page, 'under the third stone');
   });
 
-  it('says that a date is in the future', async () => {
+  it('rejects a date in the future', async () => {
     await page.getByLabel('Surname').fill('Sample');
     await page.getByLabel('Date of birth').fill('2999-01-01');
     await says('This date of birth is in the future');
   });
 
-  it('takes it as the passport prints it', async () => {
+  it('accepts an unknown day and month, as a passport prints them', async () => {
     await page.getByLabel('Day or month is unknown').check();
     await page.getByRole('textbox', { name: 'Date of birth' }).fill('1974-xx-xx');
     await says('SAMPLE, 1974-XX-XX');
@@ -113,8 +113,8 @@ describe('when somebody does not know the day of their birth', () => {
   });
 });
 
-describe('when all was typed', () => {
-  it('has found no fault with any state, and asked nobody but guardians', () => {
+describe('after all screens were shown', () => {
+  it('found no overflow, axe violation, browser error or external request', () => {
     expect([...reviewer.faults, ...person.complaints, ...person.strangers]).toEqual([]);
   });
 });

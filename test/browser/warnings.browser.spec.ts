@@ -1,4 +1,4 @@
-/** An address that is typed in the portal gets the warning, and operators see what holds it up. */
+/** Warning emails: the owner sets an address in the portal, and operators see why delivery fails. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, newIdentity } from '../e2e/claims/index.js';
@@ -43,7 +43,7 @@ afterAll(async () => {
 }, 30_000);
 
 describe('when an owner types an e-mail address while protecting a secret', () => {
-  it('rejects a malformed one, and says that no guardian can send to it yet', async () => {
+  it('rejects a malformed address, and says that no guardian can send email yet', async () => {
     await follow(/Protect a secret/);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
     await goOn(page);
@@ -64,7 +64,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await says('Your guardians cannot email you');
   });
 
-  it('shows operators the warning that waits and the reply of the server, and then delivers it', async () => {
+  it('shows operators the queued warning and the SMTP error, then delivers the warning', async () => {
     const node = federation.at(2);
     await addOperator(node);
     await claimAs(federation, identity, { approvedBy: [2] });
@@ -85,7 +85,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await admin.close();
   });
 
-  it('lets the owner remove it, add another and confirm that', async () => {
+  it('lets the owner remove the address, add another and confirm it', async () => {
     const save = async (link: string, address: string): Promise<void> => {
       await follow(link);
       await page.getByLabel('Email (optional)').fill(address);

@@ -31,7 +31,7 @@ function digestOf(folder: string): string {
 describe.each(APPS)('when apps/%s is built', (app) => {
   const folder = join(ROOT, 'apps', app, 'dist');
 
-  it('is loaded within its budget', () => {
+  it('keeps its first load within the gzipped size budget', () => {
     const sizes = firstLoad(folder);
     const sum = [...sizes.values()].reduce((a, b) => a + b, 0);
     expect([...sizes.keys()].filter((path) => path.endsWith('.js')).length).toBeGreaterThan(0);
@@ -58,20 +58,20 @@ describe.each(APPS)('when apps/%s is built', (app) => {
     expect(missing).toEqual([]);
   });
 
-  it('has a page without scripts, styles or handlers of its own, which the policy forbids', () => {
+  it('has no inline script, style or event handler, which the CSP forbids', () => {
     const page = readFileSync(join(folder, 'index.html'), 'utf8');
     expect(page).toContain('content="__NONCE__"');
     expect(page.match(/<script(?![^>]*\ssrc=)|<style|\sstyle=|\son[a-z]+=/g)).toBeNull();
   });
 
-  it('has pages that can be told from what was built once a node has served them', () => {
+  it('has pages that can be restored to their built form after a node inserts its nonce', () => {
     for (const path of listFiles(folder, ['.'], /\.html$/)) {
       const page = readFileSync(join(folder, path), 'utf8');
       expect(pageAsBuilt(page.replaceAll(NONCE_MARK, 'abc'))).toBe(page);
     }
   });
 
-  it('loads nothing from elsewhere', () => {
+  it('references no external resource in its HTML or CSS', () => {
     const page = readFileSync(join(folder, 'index.html'), 'utf8');
     expect(page.match(/(src|href)="(?!\.\/)[^"]*"/g)).toBeNull();
     const styles = listFiles(folder, ['.'], /\.css$/).map((path) => readFileSync(join(folder, path), 'utf8'));
@@ -80,7 +80,7 @@ describe.each(APPS)('when apps/%s is built', (app) => {
 });
 
 describe.each([...APPS, 'portal/emergency'])('when apps/%s is built again', (app) => {
-  it('comes out the same', async () => {
+  it('produces the same digest (reproducible build)', async () => {
     const source = join(ROOT, 'apps', app);
     const again = await mkdtemp(join(tmpdir(), 'wardkeep-build-'));
     try {

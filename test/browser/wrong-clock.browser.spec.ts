@@ -22,7 +22,7 @@ describe('when the clock of a phone is a day behind', () => {
     await federation?.close();
   }, 30_000);
 
-  it('says so, and that nobody can tell whether anybody claims', async () => {
+  it('warns the owner of the wrong clock, and that the check for claims failed', async () => {
     const reviewer = new Reviewer();
     const owner = await Person.with(browser);
     const page = await takeOver(owner, federation.at(1).url, (await enrolPerson(federation)).device);
@@ -37,7 +37,7 @@ describe('when the clock of a phone is a day behind', () => {
     expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
   });
 
-  it('says so to a claimant, before the claim and while it is open', async () => {
+  it('warns a claimant, both on an open claim and when opening one', async () => {
     const claimant = await Person.with(browser);
     await time.follow(claimant);
     const page = await claimant.open(federation.at(1).url);

@@ -154,7 +154,7 @@ describe('when a program passes other early arguments', () => {
       } as never).text;
     });
 
-  it('holds a guardian to an index that is given as a number, with a membership too', async () => {
+  it('verifies the signer against a numeric index, given a config or a membership', async () => {
     for (const among of [config, membership as never]) {
       expect(await outcomeOf(() => protocol.verifyGuardianStatement(samples.vote.text, 'vote', among, 2))).toBe(
         'WRONG_SIGNER',
@@ -175,7 +175,7 @@ describe('when a program passes other early arguments', () => {
     [[1], false],
     [[1, 1], false],
     [[1, 2], true],
-  ])('takes the statements of guardians %j for a quorum: %s', async (indexes, isQuorum) => {
+  ])('treats the statements of guardians %j as a quorum: %s', async (indexes, isQuorum) => {
     const declarations = signed('winding-down', indexes);
     expect(protocol.collectWindingDown(declarations, config).size).toBe(new Set(indexes).size);
     expect(protocol.isWindingDown(declarations, config)).toBe(isQuorum);
@@ -204,7 +204,7 @@ describe('when a program passes other early arguments', () => {
     );
   });
 
-  it('never counts statements of two configs by one size', async () => {
+  it('rejects counting statements of two configs against one federation size', async () => {
     const unlockBy = (by: typeof federation) =>
       protocol.verifyUnlock(signed('unlock', [by.config.guardians[1]!.index], by)[0]!, by.membership);
     const count = (other: typeof federation) =>
@@ -227,7 +227,7 @@ describe('when a program passes other early arguments', () => {
     expect(() => protocol.verifyPolicy(samples.policy.text, config, expected)).toThrow('must have its unlock');
   });
 
-  it('waits seven days for an override of no named kind', () => {
+  it('defaults to a seven-day wait for an override without a kind', () => {
     expect(protocol.overrideEffectiveAt(1000)).toBe(1000 + 7 * 86_400_000);
   });
 

@@ -108,14 +108,14 @@ describe('when a program uses the early client', () => {
     expect(await outcomeOf(() => client.federationOf(context, later.config, known))).toBe('EPOCH_UNSUPPORTED');
   });
 
-  it('carries a statement to a fixed number of guardians', async () => {
+  it('delivers a statement to a required number of guardians', async () => {
     const joined = await client.join(context, invite);
     const carry = (need: number) => client.carry(context, joined, samples.invite, { need });
     expect((await carry(3)).ok).toHaveLength(3);
     await expect(carry(4)).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS', needed: 4 });
   });
 
-  it('finds an agreement of distinct guardians', () => {
+  it('counts only distinct guardians in findAgreement', () => {
     const said = [1, 1, 2].map((index) => ({ index, value: 'a' }));
     expect(client.findAgreement(said, String, 2)?.indexes).toEqual([1, 2]);
     expect(client.findAgreement(said, String, 3)).toBeNull();
@@ -130,7 +130,7 @@ describe('when a program uses the early client', () => {
   it.each([
     [{ policy: { minimumEvidence: 2 } }, 'STATEMENT_MALFORMED'],
     [{ inheritance: { phrase: 'under the old oak tree', policy: { delaySeconds: 9_000_000 } } }, 'INPUT_INVALID'],
-  ])('enrols nothing with %j, which no guardian would enforce', async (early, code) => {
+  ])('rejects an enrolment with %j, which no guardian would enforce', async (early, code) => {
     await client.join(
       context,
       protocol.encodeInvite({ ...protocol.parseInvite(invite), enrolmentToken: new Uint8Array(16) }),

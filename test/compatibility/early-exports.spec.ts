@@ -69,21 +69,21 @@ describe('exports of early-format nodes', () => {
     expect([firstSecrets(straight), straight.unopened]).toEqual([['third backup'], 2]);
   });
 
-  it('say that titles count when the name finds nothing', async () => {
+  it('give a hint about titles with BACKUP_NOT_FOUND', async () => {
     await expect(recover({ ...OWNERS.titled, surname: 'Schäfer' }, 'words')).rejects.toMatchObject({
       code: 'BACKUP_NOT_FOUND',
       message: expect.stringContaining('including titles'),
     });
   });
 
-  it('say that punctuation counts when the words open nothing', async () => {
+  it('give a hint about punctuation with WRONG_MEMORABLE', async () => {
     await expect(recover(OWNERS.plain, `${PLAIN_WORDS}.`)).rejects.toMatchObject({
       code: 'WRONG_MEMORABLE',
       message: expect.stringContaining('full stops count'),
     });
   });
 
-  it('open every version with its own words, and name a newer one that has other words', async () => {
+  it('open each version with its own memorable information, and report a newer version', async () => {
     const older = await recover(OWNERS.rotating, 'old words');
     expect(firstSecrets(older)).toEqual(['version 2', 'version 1']);
     expect(older.backups.map(({ newer }) => newer?.backupVersion)).toEqual([3, 3]);
@@ -104,14 +104,14 @@ describe('exports of early-format nodes', () => {
     expect(firstSecrets(heirs)).toEqual(['the will']);
   });
 
-  it.each([true, false])('open a quorum path without words (as heirs: %s)', async (isOfHeirs) => {
+  it.each([true, false])('open a quorum path without memorable information (as heirs: %s)', async (isOfHeirs) => {
     expect(firstSecrets(await recover(OWNERS.quorum, null, { isOfHeirs }))).toEqual(['opens without words']);
   });
 
   it.each([
     [null, 'MEMORABLE_MISSING'],
     [' ', 'MEMORABLE_EMPTY'],
-  ])('reject %j as words with %s', async (memorable, code) => {
+  ])('reject %j as memorable information with %s', async (memorable, code) => {
     await expect(recover(OWNERS.plain, memorable)).rejects.toMatchObject({ code });
   });
 
@@ -120,7 +120,7 @@ describe('exports of early-format nodes', () => {
   });
 });
 
-describe('unfit exports', () => {
+describe('invalid early-format exports', () => {
   const vector = readFileSync(new URL('../vectors/wardkeep/share-files-of-format-1.json', import.meta.url), 'utf8');
   const current = (JSON.parse(vector) as { shares: string[] }).shares.map((file) =>
     gunzipSync(Buffer.from(file, 'base64')),
@@ -162,7 +162,7 @@ describe('unfit exports', () => {
   it.each([
     ['parts', damage(ada, 'backup_parts', 2, flipFirst)],
     ['epoch parts', damage(ada, 'backups', 3, redate)],
-  ])('with damaged %s are named, and passed over when there is a spare', async (_, damaged) => {
+  ])('with damaged %s are named, and skipped when there is a spare', async (_, damaged) => {
     await expect(recover(OWNERS.plain, PLAIN_WORDS, { files: [damaged, bruno] })).rejects.toMatchObject({
       code: 'SHARE_UNFIT',
       message: expect.stringContaining('in file-1:'),
@@ -174,7 +174,7 @@ describe('unfit exports', () => {
   it.each([
     ['payloads', (file: Buffer) => damage(file, 'payloads', 1, flipFirst)],
     ['manifests', (file: Buffer) => damage(file, 'backups', 2, redate)],
-  ])('with damaged %s need one sound copy', async (_, spoil) => {
+  ])('with damaged %s need one intact copy', async (_, spoil) => {
     const found = await recover(OWNERS.plain, PLAIN_WORDS, { files: [spoil(ada), chen] });
     expect(firstSecrets(found)).toEqual(['first secret of Maja\n']);
     const files = [spoil(ada), spoil(chen)];

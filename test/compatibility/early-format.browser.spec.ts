@@ -58,7 +58,7 @@ describe('the early format in a browser', () => {
     expect(readFileSync(await download.path(), 'utf8')).toBe('the will');
   }, 120_000);
 
-  it('is named by the portal when it finds such a state', async () => {
+  it('is reported by the portal when it is found in browser storage', async () => {
     const page = await browser.newPage();
     await page.goto(portal.url);
     await page.evaluate(storeState, readFixture('device-state.json.gz').toString());

@@ -72,7 +72,7 @@ describe('nodes of the early format', () => {
     expect(read('will').toString()).toBe('the will');
   }, 120_000);
 
-  it('do not start, and stay as they are', async () => {
+  it('fail to start with DATABASE_EARLY_FORMAT, and stay unchanged', async () => {
     const folder = unpackNode(1, join(work, 'start'));
     const before = contentOf(folder);
     expect((await wardkeep('guardian', 'start', '--dir', folder)).json).toMatchObject({
@@ -130,7 +130,7 @@ describe('nodes of the early format', () => {
 });
 
 describe('a state folder of the early format', () => {
-  it('is recognised and stays as it is', async () => {
+  it('is rejected with STATE_EARLY_FORMAT and stays unchanged', async () => {
     mkdirSync(join(work, 'device'), { mode: 0o700 });
     write('device/state.json', readFixture('device-state.json.gz'));
     const before = contentOf(join(work, 'device'));

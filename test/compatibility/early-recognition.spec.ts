@@ -33,7 +33,7 @@ describe('running early-format nodes', () => {
     await expect(findFederation(deviceReaching([url]), url)).rejects.toMatchObject({ code: 'NODE_EARLY_FORMAT' });
   });
 
-  it('cannot make another federation look early', async () => {
+  it("cannot cause NODE_EARLY_FORMAT for another federation's invite", async () => {
     const other = encodeInvite({ ...invite, federationId: new Uint8Array(32), configHash: new Uint8Array(32) });
     const device = deviceReaching(invite.guardianUrls.slice(0, 1));
     await expect(join(device, other)).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });

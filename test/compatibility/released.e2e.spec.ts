@@ -90,7 +90,7 @@ describe.each(listReleases())('the data of release $name', (release) => {
       expect(await caseOn(frozen, index, frozen.set.portal.claimId)).toMatchObject({ approvals: 1 });
   });
 
-  it('joins two sheets of the split kit', async () => {
+  it('reassembles the split kit from two sheets', async () => {
     const [first = '', , third = ''] = sheetsIn(readFileSync(frozen.path('kit-sheets.html'), 'utf8'));
     const { read } = readKitLines(readKitLines(null, first).read, third);
     const kit = parsePaperKit((await openKit(read!)).kit);

@@ -30,7 +30,7 @@ const removedFrom = (release: string, list: keyof Lists): string[] => {
   return readRecordedList(release, list).filter((line) => !present.has(line));
 };
 
-describe('when releases are recorded', () => {
+describe('when the surface of a release is recorded', () => {
   it('keeps the first release', () => {
     expect(listReleases()).toContain('ef02b19f');
   });
@@ -43,7 +43,7 @@ describe('when releases are recorded', () => {
     expect(findNewlyRequired('ef02b19f', [...breaking, ...harmless])).toEqual(breaking);
   });
 
-  it('never writes over a record, or outside the folder of records', async () => {
+  it('rejects overwriting a record, or writing outside the records folder', async () => {
     await expect(recordSurface(ROOT, 'ef02b19f')).rejects.toThrow('already recorded');
     await expect(recordSurface(ROOT, '../ef02b19f')).rejects.toThrow('not a release name');
   });
@@ -70,7 +70,7 @@ describe.each(listReleases().filter((name) => name !== EARLY_RELEASE))('the publ
     expect(broken.flatMap(({ entry, name, breaks }) => breaks.map((each) => `${entry} ${name}${each}`))).toEqual([]);
   });
 
-  it('has no command that requires another flag now', () => {
+  it('has no command with a newly required flag', () => {
     expect(findNewlyRequired(release, current.required)).toEqual([]);
   });
 
@@ -92,12 +92,12 @@ describe(`the public surface of the early format, ${EARLY_RELEASE}`, () => {
     broken = findBrokenExports(EARLY_RELEASE);
   });
 
-  it('has every export that the page does not list as removed', () => {
+  it('has lost exactly the exports that deprecated.md lists as removed', () => {
     const removed = broken.filter(({ breaks }) => breaks.some((each) => /^: (entry point )?removed$/.test(each)));
     expect(removed.map(({ name }) => name).sort()).toEqual(listedUnder('Removed exports'));
   });
 
-  it('has no incompatible change that the page does not explain', () => {
+  it('has no incompatible change that deprecated.md does not explain', () => {
     const exports = new Set(['Removed exports', 'Changed arguments'].flatMap(listedUnder));
     const members = new Set(listedUnder('Changed members'));
     const isExplained = (change: string): boolean =>

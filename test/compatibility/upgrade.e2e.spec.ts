@@ -103,7 +103,7 @@ function testUpgradeFrom(commit: string): void {
       expect(shown).toEqual(expected);
     });
 
-    it('goes on counting the guesses of a claim from before the upgrade', async () => {
+    it('keeps counting the guesses of a claim from before the upgrade', async () => {
       const cli = clients.old;
       const guess = ['--memorable-file', cli.file(`wrong guess ${upgraded}`), '--out', cli.newPath()];
       const result = await cli.attempt('claim', 'recover', '--state', early.state, ...guess);

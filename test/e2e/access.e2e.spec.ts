@@ -79,15 +79,15 @@ afterAll(() => federation?.close());
 
 const guarded = (): Route[] => routes.filter(({ listener, caller }) => listener === 'admin' && caller !== 'anyone');
 
-describe('when somebody asks every route of a node', () => {
-  it('knows all of them', () => {
+describe('when every route of a node is called', () => {
+  it('finds the routes of each listener in the OpenAPI document', () => {
     const count = (listener: string): number => routes.filter((route) => route.listener === listener).length;
     expect(count('public')).toBeGreaterThanOrEqual(18);
     expect(count('admin')).toBeGreaterThanOrEqual(25);
     expect([count('console'), count('every')]).toEqual([4, 3]);
   });
 
-  it('throws UNAUTHENTICATED with no login, with wrong ones, and with one that has ended', async () => {
+  it('throws UNAUTHENTICATED for a missing, invalid or logged-out token', async () => {
     const ended = await logIn('admin');
     await ask(`${node.adminUrl}/admin/v1/logout`, {
       method: 'POST',
@@ -103,7 +103,7 @@ describe('when somebody asks every route of a node', () => {
     }
   });
 
-  it('throws UNAUTHENTICATED with a login that was revoked, idle for an hour, or made half a day ago', async () => {
+  it('throws UNAUTHENTICATED for a session that is revoked, idle for an hour, or 12 hours old', async () => {
     const { token } = await logIn('admin');
     const me = (asked: string): Promise<Answer> =>
       ask(`${node.adminUrl}/admin/v1/me`, { headers: { authorization: `Bearer ${asked}` } });
@@ -135,7 +135,7 @@ describe('when somebody asks every route of a node', () => {
     }
   });
 
-  it('throws FORBIDDEN where the role does not reach, and nowhere else', async () => {
+  it("throws FORBIDDEN exactly when the operator's role is too low", async () => {
     const rank = ['viewer', 'case-officer', 'admin'];
     for (const role of rank) {
       const { token } = await logIn(role);
@@ -153,7 +153,7 @@ describe('when somebody asks every route of a node', () => {
     }
   });
 
-  it('throws NOT_FOUND at a door that a route does not belong to', async () => {
+  it('throws NOT_FOUND for a route that is called on the wrong listener', async () => {
     const { token } = await logIn('admin');
     for (const route of routes) {
       if (route.listener === 'every') continue;
@@ -184,7 +184,7 @@ describe('when somebody asks every route of a node', () => {
   });
 });
 
-describe('when somebody who is no peer asks the routes of peers', () => {
+describe('when the peer routes authenticate a request', () => {
   let honest: PeerRequest;
   const send = ({ path, body, headers }: SignedPeerRequest, to = node): Promise<Answer> =>
     ask(`${to.directUrl}${path}`, { method: 'POST', headers, body });
@@ -195,7 +195,7 @@ describe('when somebody who is no peer asks the routes of peers', () => {
     honest = { index: 2, key: two.signing, recipientKey: one.key, path: '/peer/v1/offer', content: { ids: [] } };
   });
 
-  it('answers a peer, once, and remembers over a restart what it was told', async () => {
+  it('accepts a signed request once, and rejects a replayed push even after a restart', async () => {
     const asking = signPeerRequest(honest);
     const telling = signPeerRequest({ ...honest, path: '/peer/v1/push', content: { statements: [] } });
     for (const signed of [asking, telling]) {
@@ -208,7 +208,7 @@ describe('when somebody who is no peer asks the routes of peers', () => {
     expect(codeOf(await send(signPeerRequest(honest)))).toBe('200 ok');
   });
 
-  it('throws PEER_CLOCK_SKEW for a request from another minute', async () => {
+  it('throws PEER_CLOCK_SKEW for a timestamp that is more than 60 seconds off', async () => {
     // Guardian 3 runs in this process, so this stops its clock too.
     const recipient = federation.at(3);
     const { key: recipientKey } = await CorruptGuardian.of(recipient, 3);
@@ -224,7 +224,7 @@ describe('when somebody who is no peer asks the routes of peers', () => {
     }
   });
 
-  it('throws PEER_UNAUTHENTICATED for everything else', async () => {
+  it('rejects a wrong signer, recipient, path, nonce or body, and a missing signature', async () => {
     const stranger = generateSigningKeyPair(systemRng);
     const good = signPeerRequest(honest);
     const three = await CorruptGuardian.of(federation.at(3), 3);
@@ -258,12 +258,12 @@ describe('when somebody who is no peer asks the routes of peers', () => {
   });
 });
 
-describe('when a page in a browser asks', () => {
+describe('when a browser makes a cross-origin request', () => {
   const origin = 'https://evil.example';
   const preflight = (url: string): Promise<Answer> =>
     ask(url, { method: 'OPTIONS', headers: { origin, 'access-control-request-method': 'POST' } });
 
-  it('may call the routes of clients, and no others', async () => {
+  it('allows CORS on the client routes only', async () => {
     for (const { path, listener } of routes) {
       if (listener === 'every') continue;
       const isOpen = listener === 'public' && !path.startsWith('/peer/');
@@ -274,7 +274,7 @@ describe('when a page in a browser asks', () => {
     }
   });
 
-  it('gets headers that keep it from loading, framing, sniffing or keeping anything', async () => {
+  it('sends CSP, nosniff, referrer, HSTS and no-store headers', async () => {
     for (const url of [`${node.directUrl}/v1/federation`, `${node.adminUrl}/admin/v1/me`, `${node.directUrl}/none`]) {
       const { headers } = await ask(url);
       expect(headers.get('content-security-policy')).toBe("default-src 'none';frame-ancestors 'none'");
@@ -289,7 +289,7 @@ describe('when a page in a browser asks', () => {
   });
 });
 
-describe('when a page in a browser reaches the admin listener under a name of its own', () => {
+describe('when the admin listener gets a foreign Host header (DNS rebinding)', () => {
   const reach = (host: string, options: { method: string; path: string; headers?: object }, content = '') =>
     new Promise<IncomingMessage>((resolve, reject) => {
       const { hostname, port } = new URL(node.adminUrl);
@@ -299,7 +299,7 @@ describe('when a page in a browser reaches the admin listener under a name of it
         .end(content);
     });
 
-  it('is not answered, whatever it knows', async () => {
+  it('responds with 421, even to a valid login', async () => {
     const headers = { 'content-type': 'application/json' };
     const login = { method: 'POST', path: '/admin/v1/login', headers };
     const known = JSON.stringify({ name: 'admin', password });

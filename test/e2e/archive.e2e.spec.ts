@@ -35,8 +35,8 @@ async function wardkeep(...args: readonly string[]): Promise<string> {
   return (await execute(process.execPath, [installed('bin/wardkeep'), ...args], { cwd: folder })).stdout;
 }
 
-describe('when the archive is installed by npm where nothing else is', () => {
-  it('has one version of each package, the one that was tested', async () => {
+describe('when npm installs the archive into an empty prefix', () => {
+  it('pins every dependency to an exact version', async () => {
     const manifest = installed('lib/node_modules/wardkeep/package.json');
     const { dependencies, optionalDependencies } = JSON.parse(await readFile(manifest, 'utf8')) as Record<
       string,
@@ -47,11 +47,11 @@ describe('when the archive is installed by npm where nothing else is', () => {
     expect(versions.filter((version) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(String(version)))).toEqual([]);
   });
 
-  it('gives a wardkeep that enrols and recovers outside the checkout', async () => {
+  it('provides a wardkeep command that enrols and recovers outside the checkout', async () => {
     expect(await enrolAndRecover(installed('bin'), folder)).toBe(SEED);
   });
 
-  it('makes and starts a node that serves both web apps', async () => {
+  it('initialises and starts a node that serves both web apps', async () => {
     const dir = join(folder, 'node');
     const url = `http://127.0.0.1:${String(await findFreePort())}`;
     await wardkeep('guardian', 'init', '--dir', dir, '--name', 'Ada', '--url', url);
@@ -69,7 +69,7 @@ describe('when the archive is installed by npm where nothing else is', () => {
       expect(await readFile(`/proc/${String(node.pid)}/maps`, 'utf8')).toContain('sodium-native.node');
   });
 
-  it('gives the emergency page with the digest that packing told for the notes of a release', async () => {
+  it('writes the emergency page with the digest that packing printed', async () => {
     const out = join(folder, 'emergency.html');
     const { sha256 } = JSON.parse(await wardkeep('emergency', 'page', '--out', out, '--json')) as { sha256: string };
     expect(told).toContain(`emergency page: SHA-256 ${sha256}`);
@@ -80,7 +80,7 @@ describe('when the archive is installed by npm where nothing else is', () => {
     ).toBe(sha256);
   });
 
-  it('serves the portal with the digest that the node tells', async () => {
+  it('serves the portal with the same digest that the node reports', async () => {
     const portal = await background(installed('bin/wardkeep'), ['portal', 'serve', '--port', '0', '--json']);
     try {
       const said = (await (

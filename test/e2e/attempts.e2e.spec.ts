@@ -128,7 +128,7 @@ describe('when an impostor with an approved claim guesses', () => {
     }
   });
 
-  it('goes on with the same α on the next number when the tickets were split', async () => {
+  it('retries the same α under the next attempt number when the tickets were split', async () => {
     const person = await enrolPerson(federation);
     const claim = await approvedClaim(person);
     const rival = await RawClaimant.of((await approvedClaim(person)).device);
@@ -174,7 +174,7 @@ describe('when an impostor with an approved claim guesses', () => {
     await expect(recover(again.device, { memorable: 'second guess' })).rejects.toEqual(new WrongMemorableError(8));
   });
 
-  it('recovers a second backup under the same identity in the same claim, each with guesses of its own', async () => {
+  it('recovers two backups of one identity in one claim, each with its own guess counter', async () => {
     const first = await enrolPerson(federation, { memorable: 'first boat' });
     const { identity, device } = first;
     const second = await enrolPerson(federation, { identity, device, memorable: 'second boat', seed: 'of the second' });

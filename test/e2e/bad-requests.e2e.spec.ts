@@ -41,7 +41,7 @@ const COUNTED = ['statements', 'backups', 'payloads', 'claims', 'evidence', 'own
 /** Whoever asks whether a guardian is the true one chooses these bytes. */
 const ANY_NONCE = /^nonce is "[\w-]{39}$/;
 
-describe('when nodes are fed rubbish', () => {
+describe('when nodes receive malformed requests', () => {
   const identity = newIdentity();
   let federation: RunningFederation;
   let person: Person;
@@ -103,7 +103,7 @@ describe('when nodes are fed rubbish', () => {
     }
   };
 
-  it.each([...POSTS, ...NODE_POSTS, ...PEER_POSTS])('refuses what is no JSON on %s', async (path) => {
+  it.each([...POSTS, ...NODE_POSTS, ...PEER_POSTS])('rejects malformed requests on %s', async (path) => {
     const contents: Record<string, RawRequest> = {
       nothing: {},
       empty: { content: '' },
@@ -135,7 +135,7 @@ describe('when nodes are fed rubbish', () => {
     }
   });
 
-  it.each(POSTS)('refuses every request to %s that is spoilt in one place, before the good one', (path) => {
+  it.each(POSTS)('rejects every single mutation of a request to %s, sent before the valid one', (path) => {
     const answers = spoilt.get(path)?.answers ?? [];
     expect(answers.length).toBeGreaterThanOrEqual(25);
     const faults = answers.flatMap(({ how, answer }) => {
@@ -146,7 +146,7 @@ describe('when nodes are fed rubbish', () => {
     expect(faults).toEqual([]);
   });
 
-  it.each(POSTS)('stores nothing and fails at nothing when they come to %s after it', async (path) => {
+  it.each(POSTS)('stores nothing and has no internal error for mutations sent to %s afterwards', async (path) => {
     const before = await Promise.all(NODES.map(countsOf));
     for (const { how, body } of spoil(spoilt.get(path)?.request.body)) {
       const { status } = await send(path, contentOf(body));
@@ -158,7 +158,7 @@ describe('when nodes are fed rubbish', () => {
     expect(after.map((each) => ({ ...each, outbox: 0 }))).toEqual(before.map((each) => ({ ...each, outbox: 0 })));
   });
 
-  it('stores nothing and fails at nothing when a peer signs what is spoilt', async () => {
+  it('stores nothing and has no internal error for mutated requests that a peer signs', async () => {
     const [one, two] = [await CorruptGuardian.of(federation.at(1), 1), await CorruptGuardian.of(federation.at(2), 2)];
     const ask = (path: string, content: unknown): Promise<RawAnswer> => {
       const signed = signPeerRequest({ index: 2, key: two.signing, recipientKey: one.key, path, content });
@@ -201,14 +201,14 @@ describe('when nodes are fed rubbish', () => {
     '/v1/federation/..%2f..%2fadmin',
     '/admin/v1/invites',
     '/admin/v1/me',
-  ])('answers %s on the public listener with a coded refusal', async (path) => {
+  ])('responds to %s on the public listener with a 4xx problem and a code', async (path) => {
     for (const method of ['GET', 'POST']) {
       const answer = await send(path, { method, contentType: null });
       expect([method, faultOf(answer)]).toEqual([method, '']);
     }
   });
 
-  it('is as healthy as before, has logged no failure of its own, and has lost nothing', async () => {
+  it('stays ready, logs no internal error, and still recovers the backup', async () => {
     for (const index of NODES) await federation.at(index).untilReady();
     expect(federation.world.readLogs()).not.toContain('"msg":"request failed"');
     const { backups } = await checkUp(person.device);

@@ -12,14 +12,14 @@ import {
   type GuardianNode,
 } from './harness/index.js';
 
-describe('when five guardians hold the ceremony', () => {
+describe('when five guardians hold the founding ceremony', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found();
   });
   afterAll(() => federation?.close());
 
-  it('shows the same twelve words on every node', async () => {
+  it('shows the same fingerprint on every node', async () => {
     const shown = await Promise.all(federation.nodes.map((node) => untilProposed(node, federation.proposal.configId)));
     expect(new Set(shown.map(({ fingerprint }) => fingerprint.join(' '))).size).toBe(1);
     expect(shown[0]?.fingerprint).toHaveLength(12);
@@ -49,7 +49,7 @@ describe('when a node is killed in the middle of the ceremony', () => {
   let world: World;
   afterEach(() => world.close());
 
-  it('still completes once it is back, whether it was to sign or had proposed', async () => {
+  it('completes once the node restarts, whether it is a signer or the proposer', async () => {
     world = new World();
     const nodes = await Promise.all(Array.from({ length: 3 }, () => world.makeNode()));
     await Promise.all(nodes.map((node) => node.start()));

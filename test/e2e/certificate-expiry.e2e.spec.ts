@@ -14,7 +14,7 @@ import { type CertificateFiles, makeCertificate } from '../faults/self-signed.js
 
 const [HOST, HOUR] = ['127.0.0.1', 3_600_000];
 
-describe('when a certificate has one of its two days left', () => {
+describe('when a TLS certificate nears its expiry', () => {
   let folder: string;
   let files: CertificateFiles;
   let node: RunningNode;
@@ -55,7 +55,7 @@ describe('when a certificate has one of its two days left', () => {
     return (await conditions.show()).raised.map(({ detail }) => detail);
   }
 
-  it("raises a proxy's certificate, and keeps the alert while the proxy is down", async () => {
+  it("raises an alert for a proxy's certificate, and keeps it while the proxy is down", async () => {
     const port = await findFreePort();
     const proxy = createServer({ cert: await readFile(files.cert), key: await readFile(files.key) }, (socket) => {
       socket.on('error', () => socket.destroy()).end();
@@ -72,7 +72,7 @@ describe('when a certificate has one of its two days left', () => {
     expect(await raisedAt(100)).toHaveLength(1);
   });
 
-  it("raises the node's own certificate, although it cannot reach its public URL", async () => {
+  it("raises an alert for the node's own certificate, even if its public URL is unreachable", async () => {
     await start(await findFreePort(), { tls: { certFile: files.cert, keyFile: files.key } });
     expect(await raisedAt(15)).toEqual([]);
     expect(await raisedAt(17)).toEqual([expect.stringContaining("of this node's listener expires at")]);

@@ -43,7 +43,7 @@ const DAY = 24 * HOUR;
 const WILL = 'The house goes to Clara.';
 const [ADA, BRUNO] = [newIdentity(), newIdentity()];
 
-describe('when three of five guardians who had approved leave, and one comes', () => {
+describe('when a reshare removes three of five guardians that had voted, and adds one', () => {
   let federation: RunningFederation;
   let time: SharedTime;
   let person: Person;
@@ -104,7 +104,7 @@ describe('when three of five guardians who had approved leave, and one comes', (
   const statusOf = async ({ device }: TestClaim) => (await claimStatus(device)).status;
 
   it(
-    'carries over what was decided, and of what was not the votes of those who stay',
+    'carries over decided claims, and for undecided ones the votes of remaining guardians',
     async () => {
       const joining = [(await newcomer.get('/admin/v1/card')).card];
       const nodes = federation.nodes.slice(0, 3);
@@ -126,7 +126,7 @@ describe('when three of five guardians who had approved leave, and one comes', (
     3 * MINUTE,
   );
 
-  it('throws EPOCH_OVER for a vote by a key of then, of whoever has left or stayed', async () => {
+  it("throws EPOCH_OVER for a vote signed with an old epoch's key, of a departed or remaining guardian", async () => {
     const raw = await RawClaimant.of(collecting.device);
     const about = { claimId: collecting.claimId as StatementId, configId: former.config.id };
     const vote = { ...about, decision: 'approve' as const, method: 'in-person' as const, documents: ['passport'] };
@@ -135,7 +135,7 @@ describe('when three of five guardians who had approved leave, and one comes', (
     expect(await failureOf(approve(federation, 5, collecting.claimId, person.identity))).toMatch(/FEDERATION_MOVED/);
   });
 
-  it('gives the backup back after the delay that began before, and what was half approved once the others say so', async () => {
+  it('releases after the original delay, and lets a partly approved claim reach its quorum', async () => {
     await approve(federation, 2, collecting.claimId, person.identity);
     await waitFor('the certificate', async () => (await statusOf(collecting)) === 'approved');
     newcomer.shiftClock(time.shiftMs + DAY + MINUTE);
@@ -146,7 +146,7 @@ describe('when three of five guardians who had approved leave, and one comes', (
     }
   });
 
-  it('lets heirs wait no longer than before', async () => {
+  it("does not restart the heirs' waiting period", async () => {
     const { at } = (await missingOf(heir))!;
     const leftMs = (at ?? 0) - time.clock.now() + MINUTE;
     expect(Math.round(leftMs / DAY)).toBe(59);
@@ -157,7 +157,7 @@ describe('when three of five guardians who had approved leave, and one comes', (
   });
 
   it(
-    'has all of it decided anew after a theft',
+    'requires new approvals after a reshare for theft',
     async () => {
       const claim = await claimAs(federation, person.identity, { device: await time.device(), approvedBy: [1, 2] });
       await approveOn([newcomer], claim, person.identity);

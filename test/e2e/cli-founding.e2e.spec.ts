@@ -20,10 +20,10 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-describe('when three guardians found a federation with nothing but the command line', () => {
+describe('when three guardians found a federation on the command line', () => {
   let fingerprint: string[] = [];
 
-  it('makes three nodes, none of them twice', async () => {
+  it('initialises three nodes, and rejects a second init with ALREADY_INITIALISED', async () => {
     for (const [at, name] of NAMES.entries()) {
       const url = `http://127.0.0.1:${String(await findFreePort())}`;
       const args = [
@@ -50,12 +50,12 @@ describe('when three guardians found a federation with nothing but the command l
     expect((await wardkeepForPeople(args)).stderr).toMatch(/^wardkeep: [^\n]+\n$/);
   });
 
-  it('ends with 1 and NODE_NOT_RUNNING before they are started', async () => {
+  it('exits 1 with NODE_NOT_RUNNING before they are started', async () => {
     const shown = await wardkeep(['guardian', 'status', '--dir', dir(1)]);
     expect(shown).toMatchObject({ code: 1, json: { ok: false, code: 'NODE_NOT_RUNNING' } });
   });
 
-  it('starts them', async () => {
+  it('starts the nodes, and rejects a second start with ALREADY_RUNNING', async () => {
     for (const index of [1, 2, 3]) {
       const node = await background(WARDKEEP, ['guardian', 'start', '--dir', dir(index), '--json']);
       running.push(node);
@@ -67,7 +67,7 @@ describe('when three guardians found a federation with nothing but the command l
     expect(second).toMatchObject({ code: 7, json: { ok: false, code: 'ALREADY_RUNNING' } });
   });
 
-  it('collects their cards', async () => {
+  it("exports each node's card", async () => {
     for (const index of [1, 2, 3]) {
       const args = ['guardian', 'card', '--dir', dir(index), '--out', card(index)];
       expect(await wardkeep(args)).toMatchObject({ code: 0, json: { name: NAMES[index - 1] } });
@@ -78,7 +78,7 @@ describe('when three guardians found a federation with nothing but the command l
     expect(printed.stdout).toBe(await readFile(card(1), 'utf8'));
   });
 
-  it('proposes, from files or standard input, and refuses a card that is cut off', async () => {
+  it('proposes with cards from standard input, and rejects a truncated card file', async () => {
     const propose = ['federation', 'propose', '--dir', dir(1), '--name', 'Three friends', '--delay', '0', '--trial'];
     await writeFile(card(4), (await readFile(card(2), 'utf8')).slice(0, -30));
     const cut = await wardkeep([...propose, '--card-file', card(1), card(4), card(3)]);
@@ -90,18 +90,18 @@ describe('when three guardians found a federation with nothing but the command l
     expect(fingerprint).toHaveLength(12);
   });
 
-  it('ends with 7 and FINGERPRINT_DIFFERS for other words', async () => {
+  it('exits 7 with FINGERPRINT_DIFFERS for a wrong fingerprint', async () => {
     await seesProposal(2);
     const words = [...fingerprint.slice(1), fingerprint[0]].join(' ');
     const signed = await wardkeep(['federation', 'sign', '--dir', dir(2), '--fingerprint', words]);
     expect(signed).toMatchObject({ code: 7, json: { ok: false, code: 'FINGERPRINT_DIFFERS' } });
   });
 
-  it('ends with 2 when nobody can be asked whether the words are the same', async () => {
+  it('exits 2 without --fingerprint when it cannot prompt', async () => {
     expect(await wardkeep(['federation', 'sign', '--dir', dir(2)])).toMatchObject({ code: 2, json: { code: 'USAGE' } });
   });
 
-  it('shows the same words on every node and seals when all have signed', async () => {
+  it('shows the same fingerprint on every node, and seals the config when all have signed', async () => {
     for (const index of [2, 3]) {
       await seesProposal(index);
       const shown = await wardkeep(['federation', 'fingerprint', '--dir', dir(index)]);
@@ -128,7 +128,7 @@ describe('when three guardians found a federation with nothing but the command l
 });
 
 describe('when a federation is founded', () => {
-  it('makes, lists and revokes invites', async () => {
+  it('creates, lists and revokes invites', async () => {
     const made = await wardkeep(['invite', 'create', '--dir', dir(1), '--uses', '2', '--label', 'for Anna']);
     expect(made).toMatchObject({ code: 0, json: { ok: true, uses: 2, used: 0, status: 'open', label: 'for Anna' } });
     expect(made.json.invite).toMatch(/^wk1/);
@@ -148,7 +148,7 @@ describe('when a federation is founded', () => {
     expect(stderr).toContain('█');
   });
 
-  it('makes and resets accounts of operators', async () => {
+  it('creates and resets operator accounts', async () => {
     const add = ['operator', 'add', 'ann', '--role', 'case-officer', '--dir', dir(1)];
     const made = await wardkeep([...add, '--generate']);
     expect(made).toMatchObject({ code: 0, json: { name: 'ann', role: 'case-officer' } });
@@ -162,7 +162,7 @@ describe('when a federation is founded', () => {
     expect(await wardkeep(reset, 'short\n')).toMatchObject({ code: 7, json: { code: 'BODY_INVALID' } });
   });
 
-  it('proposes another name and delay, which hold once another guardian agrees', async () => {
+  it('proposes a new name and delay, which take effect once a second guardian agrees', async () => {
     const change = ['federation', 'change', '--dir', dir(1), '--name', 'Four friends', '--delay', '3600'];
     const proposals = [{ number: 1, name: 'Four friends', signedBy: [1] }];
     expect(await wardkeep(change)).toMatchObject({ code: 0, json: { name: 'Three friends', proposals } });
@@ -177,13 +177,13 @@ describe('when a federation is founded', () => {
     expect(changed.policies).toMatchObject({ recoveryDelaySeconds: 3600, trial: true });
   });
 
-  it('announces how people reach a guardian, and leaves its address', async () => {
+  it('announces new contact details, and keeps the URLs', async () => {
     const { json: before } = await wardkeep(['guardian', 'card', '--dir', dir(1)]);
     const announced = await wardkeep(['guardian', 'announce', '--dir', dir(1), '--contact', 'call Ada at home']);
     expect(announced).toMatchObject({ code: 0, json: { urls: before.urls, contact: 'call Ada at home' } });
   });
 
-  it('ends with 1 when its node is killed', async () => {
+  it('exits 1 when its node is killed', async () => {
     const { json, ended } = running.pop()!;
     process.kill(json.pid, 'SIGKILL');
     expect(await ended).toBe(1);

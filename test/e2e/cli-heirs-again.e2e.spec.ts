@@ -1,4 +1,4 @@
-/** What heirs and guardians type when something is different: news before any heir, another device, an owner key in wrong hands. */
+/** Less common inheritance commands: death notices, continuing a claim on another device, and owner key overrides. */
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { caseOn, untilApproved, untilKnown } from './claims/index.js';
@@ -33,8 +33,8 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-describe('when somebody is said to have died', () => {
-  it('tells all guardians, and lists it until the owner answers', async () => {
+describe('when a guardian records a death notice', () => {
+  it('replicates the notice, and lists it as unanswered until the owner checks in', async () => {
     const tell = ['case', 'death-notice', '--identity-file', file('anna'), '--contact', 'a neighbour', ...dir(1)];
     const { noticeId } = await mustDo(...tell);
     expect(await wardkeep(tell)).toMatchObject({ code: 7, json: { code: 'DEATH_KNOWN' } });
@@ -56,7 +56,7 @@ describe('when an heir has lost the device that opened the claim', () => {
   let first = '';
   let second = '';
 
-  it('goes on from another one, and ends with 2 for what is no claim', async () => {
+  it('continues the claim on another device, and exits 2 for an invalid claim id', async () => {
     const who = ['--identity-file', file('anna'), '--heir-file', file('lars')];
     const invite = federation.plainInvite();
     ({ claimId: first } = await mustDo('claim', 'open', invite, '--inheritance', ...who, ...state('lost')));
@@ -67,7 +67,7 @@ describe('when an heir has lost the device that opened the claim', () => {
     expect((await caseOn(federation, 2, second)).heirs).toMatchObject({ continues: first });
   });
 
-  it('lets guardians allow more guesses, and say since when the key of the dead is in wrong hands, not before the death', async () => {
+  it('accepts an unlock vote and an override, but no --since before the date of death', async () => {
     const met = ['--identity-file', file('lars'), '--method', 'in-person', '--document', 'passport'];
     const death = [
       '--deceased-file',
@@ -94,7 +94,7 @@ describe('when an heir has lost the device that opened the claim', () => {
     expect(done).toMatchObject({ code: 0, json: { case: { overrides: [{ since: Date.parse('2026-03-05') }] } } });
   });
 
-  it('ends with 2 where an owner claims, whose key is lost as a whole', async () => {
+  it('exits 2 for an override with --since on a recovery claim', async () => {
     const { claimId } = await mustDo(
       ...['claim', 'open', federation.plainInvite(), '--identity-file', file('lars'), ...state('owner')],
     );

@@ -30,12 +30,12 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-describe('when an owner says who inherits', () => {
+describe('when an owner sets an inheritance policy', () => {
   const kept = (): string[] => ['--identity-file', file('anna'), '--secret-file', file('seed'), ...state('phone')];
   const words = (): string[] => ['--memorable-file', file('memorable'), '--phrase-file', file('phrase')];
   const show = async () => (await mustDo('policy', 'show', ...state('phone'))).policy;
 
-  it('ends with 2 for what does not fit together, and with 7 for what nobody could fulfil; nothing is kept then', async () => {
+  it('exits 2 for conflicting options and 7 for an unsatisfiable policy, and stores nothing', async () => {
     const policy = ['--policy-file', write('heirs', { heirs: HEIRS })];
     const enrol = (...args: string[]) => wardkeep(['enrol', ...kept(), ...args]);
     const usage = { code: 2, json: { code: 'USAGE' } };
@@ -50,7 +50,7 @@ describe('when an owner says who inherits', () => {
     expect(await wardkeep(['enrol', '--resume', ...state('phone')])).toMatchObject({ json: { code: 'NOT_ENROLLED' } });
   });
 
-  it('enrols both ways, and shows the policy as it was written', async () => {
+  it('enrols both paths, and shows the policy as it was written', async () => {
     await mustDo('enrol', ...kept(), '--path', 'both', '--policy-file', file('heirs'), ...words());
     const executors = [{ ...LARS, contact: '+46 90 555', mail: null, language: 'en' }];
     expect(await show()).toMatchObject({ heirs: { ...HEIRS, executors, together: 1, standIn: true } });
@@ -58,7 +58,7 @@ describe('when an owner says who inherits', () => {
     expect(stdout).toContain('after your death to Lars Eriksson; with your phrase.');
   });
 
-  it('changes a part of it, which a new version keeps, and cannot change how it opens', async () => {
+  it('keeps a partial policy change across a rotation, and rejects changing the unlock mode', async () => {
     const other = write('other', { heirs: { ...HEIRS, unlock: 'quorum' } });
     const set = (path: string) => wardkeep(['policy', 'set', '--policy-file', path, ...state('phone')]);
     expect(await set(other)).toMatchObject({ code: 2, json: { code: 'USAGE' } });
@@ -67,7 +67,7 @@ describe('when an owner says who inherits', () => {
     expect(await show()).toMatchObject({ heirs: { waiting: '1 second' }, facts: 'Born in Luleå' });
   });
 
-  it('shows what happened, the newest last', async () => {
+  it("lists the backup's activity, newest last", async () => {
     await mustDo('check-in', ...state('phone'));
     const { events } = await mustDo('activity', ...state('phone'));
     expect(events.map(({ what }: Answer) => what)).toEqual(expect.arrayContaining(['enrolled', 'policy', 'check-in']));
@@ -81,7 +81,7 @@ describe('when an heir claims', () => {
   const recover = (...args: string[]) =>
     wardkeep(['claim', 'recover', '--out', file('got'), ...state('laptop'), ...args]);
 
-  it('ends with 4 until enough guardians have said everything, and with 7 for a vote that says nothing of the death', async () => {
+  it('exits 4 until a quorum approves and matches, and 7 for a vote that omits the death', async () => {
     const who = ['--identity-file', file('anna'), '--heir-file', file('lars'), ...state('laptop')];
     const open = ['claim', 'open', federation.plainInvite(), ...who];
     expect(await wardkeep(open)).toMatchObject({ code: 2, json: { code: 'USAGE' } });
@@ -109,7 +109,7 @@ describe('when an heir claims', () => {
     expect(stdout).toMatch(/a {2}ERIKSSON, LARS.*claims[^]*1 {2}ERIKSSON, LARS[^]*Born in Luleå/);
   });
 
-  it('counts wrong phrases, and gives the secret for the right one, but not the rights of the owner', async () => {
+  it('counts a wrong phrase, and releases the secret but not ownership for the right one', async () => {
     expect(await mustDo('claim', 'status', '--wait', ...state('laptop'))).toMatchObject({ releasable: true });
     expect(await recover()).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await recover('--memorable-file', file('wrong'))).toMatchObject({ code: 3, json: { guessesLeft: 9 } });
@@ -118,7 +118,7 @@ describe('when an heir claims', () => {
     expect(readFileSync(file('got'), 'utf8')).toBe('legal winner thank year');
   });
 
-  it('opens all backups into a folder, and spends no guess on a phrase that cannot be right', async () => {
+  it('recovers all backups into a folder with --all', async () => {
     mkdirSync(file('all'));
     const all = (out: string, phrase: string) =>
       wardkeep(['claim', 'recover', '--all', '--out', file(out), '--memorable-file', phrase, ...state('laptop')]);
@@ -129,7 +129,7 @@ describe('when an heir claims', () => {
     expect(readFileSync(json.secrets[0].file, 'utf8')).toBe('legal winner thank year');
   });
 
-  it('lets a guardian ask for more time', async () => {
+  it('lets a guardian put the claim on hold', async () => {
     const held = await mustDo('case', 'hold', claimId, '--reason', 'The son calls back on Monday', ...dir(3));
     expect(held.case.heirs.holds).toMatchObject([{ guardian: 3, reason: 'The son calls back on Monday' }]);
   });

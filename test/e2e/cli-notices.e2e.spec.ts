@@ -72,7 +72,7 @@ it('confirms the mail address of an owner with the code that a guardian sends', 
   expect(await shown()).not.toContain('not confirmed');
 });
 
-it('asks an owner who is said to have died, by mail and in what the command shows, until she answers', async () => {
+it('warns the owner of a death notice by mail and in the check-up, until she checks in', async () => {
   const tell = ['case', 'death-notice', '--identity-file', file('anna'), '--dir', federation.at(1).folder];
   await mustDo(...tell);
   expect(await wardkeep(tell)).toMatchObject({ json: { code: 'DEATH_KNOWN' } });

@@ -29,13 +29,13 @@ describe('when guardians practise at the console', () => {
     expect((await wardkeepForPeople(['practice', 'list', ...dir(1)])).stdout).toContain('PRACTICE, open');
   });
 
-  it('ends with 2 when nobody can be asked for the identity', async () => {
+  it('exits 2 without --identity-file when it cannot prompt', async () => {
     expect(await wardkeep(['practice', 'open', ...dir(1)])).toMatchObject({ code: 2, json: { code: 'USAGE' } });
   });
 });
 
 describe('when guardians wind down at the console', () => {
-  it('ends with 2 without a name and with 7 for a wrong one', async () => {
+  it('exits 2 without a name and 7 for a wrong one', async () => {
     expect(await wardkeep(['federation', 'wind-down', ...dir(1)])).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await wardkeep(['federation', 'wind-down', ...dir(1), '--name', 'Other'])).toMatchObject({
       code: 7,
@@ -44,7 +44,7 @@ describe('when guardians wind down at the console', () => {
     expect((await wardkeepForPeople(['federation', 'show', ...dir(1)])).stdout).not.toMatch(/wind(s|ing) down/i);
   });
 
-  it('says how far it has come, and that it is in force', async () => {
+  it('shows the declarations so far, and takes effect at the quorum', async () => {
     const name = 'Valley mint';
     const first = await wardkeepForPeople(['federation', 'wind-down', ...dir(1), '--name', name]);
     expect(first.stdout).toBe('Declared.\nWinding down is declared by guardian 1; 2 guardians are needed.\n');

@@ -18,20 +18,20 @@ const seenBy = (index: number, reshareId: string): Promise<Json> =>
     return reshare?.reshareId === reshareId && reshare;
   });
 
-describe('when three guardians renew their keys with nothing but the command line', () => {
+describe('when three guardians refresh their keys on the command line', () => {
   let reshare: Json;
 
-  it('says that there is none yet', async () => {
+  it('shows no reshare before one is proposed', async () => {
     expect(await mustDo('reshare', 'show', ...dir(1))).toMatchObject({ reshare: null });
     expect(await wardkeep(['reshare', 'agree', ...dir(1)])).toMatchObject({ code: 2, json: { code: 'USAGE' } });
   });
 
-  it('signs nothing before somebody has said yes', async () => {
+  it('proposes nothing without --yes when it cannot prompt', async () => {
     expect(await wardkeep(propose())).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await mustDo('reshare', 'show', ...dir(1))).toMatchObject({ reshare: null });
   });
 
-  it('proposes, and shows who is missing', async () => {
+  it('proposes, and shows which guardians have not agreed yet', async () => {
     ({ reshare } = await mustDo(...propose('--yes')));
     expect(reshare).toMatchObject({ stage: 'proposed', agreeing: [1], leaving: [], joining: [] });
     await seenBy(2, reshare.reshareId);
@@ -40,7 +40,7 @@ describe('when three guardians renew their keys with nothing but the command lin
     expect(stdout).toContain('wardkeep reshare agree');
   });
 
-  it('agrees only to the words that the others read', async () => {
+  it('agrees only with the matching fingerprint', async () => {
     const words = reshare.successor.fingerprint as string[];
     const agree = (index: number, typed: readonly string[]) =>
       wardkeep(['reshare', 'agree', ...dir(index), '--fingerprint', typed.join(' ')]);
@@ -51,7 +51,7 @@ describe('when three guardians renew their keys with nothing but the command lin
     }
   });
 
-  it('waits until all act in the next epoch', async () => {
+  it('waits with --wait until all guardians are active in the next epoch', async () => {
     for (const index of [1, 2, 3]) {
       const shown = await mustDo('reshare', 'show', '--wait', ...dir(index));
       expect(shown.reshare).toMatchObject({ stage: 'done', active: [1, 2, 3] });
@@ -60,8 +60,8 @@ describe('when three guardians renew their keys with nothing but the command lin
   });
 });
 
-describe('when guardians think better of a reshare', () => {
-  it('ends it, and goes on in the same epoch', async () => {
+describe('when a reshare does not go ahead', () => {
+  it("aborts by a quorum's votes, and stays in the same epoch", async () => {
     const { reshare } = await mustDo(...propose('--yes'));
     const fingerprint = reshare.successor.fingerprint.join(' ');
     await seenBy(2, reshare.reshareId);
@@ -78,7 +78,7 @@ describe('when guardians think better of a reshare', () => {
     expect(await mustDo('guardian', 'status', ...dir(1))).toMatchObject({ acting: true, config: { epoch: 2 } });
   });
 
-  it('says what to do about a guardian that does not answer', async () => {
+  it('advises a reshare for loss when a guardian does not respond', async () => {
     await federation.stopAll([3]);
     const { code, stderr } = await wardkeepForPeople(propose('--yes'));
     expect(code).toBe(7);
@@ -87,7 +87,7 @@ describe('when guardians think better of a reshare', () => {
   });
 });
 
-describe('when somebody comes in the place of a guardian that is gone', () => {
+describe('when a new guardian replaces a lost one', () => {
   let newcomer: GuardianNode;
   const join = (...more: string[]) => wardkeep(['reshare', 'join', '--dir', newcomer.folder, ...more]);
   beforeAll(async () => {
@@ -95,7 +95,7 @@ describe('when somebody comes in the place of a guardian that is gone', () => {
     await newcomer.start();
   });
 
-  it('is invited, compares the words, and joins', async () => {
+  it('invites the new node, which joins only with the matching fingerprint', async () => {
     expect(await join()).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     const card = federation.world.path('dora.card');
     await mustDo('guardian', 'card', '--dir', newcomer.folder, '--out', card);
@@ -112,7 +112,7 @@ describe('when somebody comes in the place of a guardian that is gone', () => {
     await mustDo('reshare', 'agree', ...dir(2), '--fingerprint', words.join(' '));
   });
 
-  it('becomes a guardian by itself', async () => {
+  it('activates the new guardian automatically', async () => {
     await newcomer.untilReady(60_000);
     const { reshare } = await mustDo('reshare', 'show', '--wait', '--dir', newcomer.folder);
     expect(reshare).toMatchObject({ stage: 'done', active: [1, 2, 4], isAgreed: true });

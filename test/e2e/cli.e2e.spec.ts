@@ -50,7 +50,7 @@ const recover = (name: string, memorable: string, out: string, ...more: string[]
   wardkeep(['claim', 'recover', ...state(name), '--memorable-file', file(memorable), '--out', file(out), ...more]);
 
 describe('when an owner enrols', () => {
-  it('ends with 1 and NOT_JOINED before joining', async () => {
+  it('exits 1 with NOT_JOINED before joining', async () => {
     expect(await enrol('phone')).toMatchObject({ code: 1, json: { ok: false, code: 'NOT_JOINED' } });
   });
 
@@ -58,19 +58,19 @@ describe('when an owner enrols', () => {
     ['INVITE_TRUNCATED', (code: string) => code.slice(0, -40)],
     ['INVITE_ALTERED', (code: string) => `${code.slice(0, 60)}${code[60] === 'q' ? 'p' : 'q'}${code.slice(61)}`],
     ['INVITE_PREFIX', () => 'hello'],
-  ])('ends with 7 and %s for such an invite', async (code, change) => {
+  ])('exits 7 with %s for a malformed invite', async (code, change) => {
     const joined = await wardkeep(['join', change(invite), ...state('phone')]);
     expect(joined).toMatchObject({ code: 7, json: { ok: false, code } });
   });
 
-  it('joins, and shows the words that the guardians know', async () => {
+  it('joins, and shows the same fingerprint as the guardians', async () => {
     const joined = await wardkeep(['join', invite, ...state('phone')]);
     expect(joined).toMatchObject({ code: 0, json: { ok: true, epoch: 1 } });
     const shown = await wardkeep(['federation', 'fingerprint', ...dir(2)]);
     expect(joined.json.fingerprint).toEqual(shown.json.fingerprint);
   });
 
-  it('ends with 2 for files that are missing, wrong, or both on standard input', async () => {
+  it('exits 2 for files that are missing, wrong, or both on standard input', async () => {
     const run = (...args: string[]): Promise<CommandResult> => wardkeep(['enrol', ...state('phone'), ...args], '{}');
     expect(await run(...identity, '--memorable-file', file('right'))).toMatchObject({
       code: 2,
@@ -87,7 +87,7 @@ describe('when an owner enrols', () => {
     });
   });
 
-  it('ends with 7 and SCRIPT_NOT_SUPPORTED, with advice, for a script without a table', async () => {
+  it('exits 7 with SCRIPT_NOT_SUPPORTED, with advice, for a script without a table', async () => {
     writeFileSync(file('script'), JSON.stringify({ surname: '王', givenNames: '小明', dateOfBirth: '1974-08-12' }));
     const args = ['enrol', ...state('phone'), '--identity-file', file('script'), ...kept()];
     const refused = await wardkeepForPeople(args);
@@ -96,7 +96,7 @@ describe('when an owner enrols', () => {
     expect(refused.stderr).toContain('Latin letters in the passport');
   });
 
-  it('ends with 6 and says which guardian is missing, then resumes', async () => {
+  it('exits 6 and says which guardian is missing, then resumes', async () => {
     await federation.stopAll([3]);
     const cut = await enrol('phone');
     expect(cut).toMatchObject({ code: 6, json: { ok: false, code: 'TOO_FEW_GUARDIANS', needed: 3, got: 2 } });
@@ -106,18 +106,18 @@ describe('when an owner enrols', () => {
     expect(resumed).toMatchObject({ code: 0, json: { ok: true, receipts: 3, underHeld: false, backupVersion: 1 } });
   });
 
-  it('keeps its folder to itself', () => {
+  it('makes its state files inaccessible to other users', () => {
     for (const name of readdirSync(file('phone'))) expect(statSync(file(`phone/${name}`)).mode & 0o077).toBe(0);
   });
 
-  it('has every guardian prove that it holds its part', async () => {
+  it('reports every guardian as healthy in a check-up', async () => {
     const { code, json } = await wardkeep(['check-up', ...state('phone')]);
     expect(code).toBe(0);
     expect(json.backups).toMatchObject([{ label: 'seed', healthy: 3, underHeld: false, recoverable: true }]);
     expect(json.claims).toEqual([]);
   });
 
-  it('ends with 7 and INVITE_USED_UP for a second owner with the same invite', async () => {
+  it('exits 7 with INVITE_USED_UP for a second owner with the same invite', async () => {
     expect(await wardkeep(['join', invite, ...state('second')])).toMatchObject({ code: 0 });
     expect(await enrol('second')).toMatchObject({ code: 7, json: { ok: false, code: 'INVITE_USED_UP' } });
   });
@@ -128,14 +128,14 @@ describe('when the device is lost', () => {
   let claimId = '';
   let url = '';
 
-  it('ends with 1 and NOT_CLAIMED before a claim is open', async () => {
+  it('exits 1 with NOT_CLAIMED before a claim is open', async () => {
     expect(await wardkeep(['claim', 'status', ...state('laptop')])).toMatchObject({
       code: 1,
       json: { code: 'NOT_CLAIMED' },
     });
   });
 
-  it('asks for the words of the federation when nothing but a URL is known', async () => {
+  it("requires the federation's fingerprint to open a claim by URL", async () => {
     url = federation.at(2).url;
     const open = ['claim', 'open', url, ...state('laptop'), '--identity-file', file('mrz'), '--contact', 'call me'];
     expect(await wardkeep(open)).toMatchObject({ code: 2, json: { ok: false, code: 'USAGE' } });
@@ -154,25 +154,25 @@ describe('when the device is lost', () => {
     expect((await wardkeepForPeople(['claim', 'status', '--words', ...state('laptop')])).stdout).toBe(`${words}\n`);
   });
 
-  it('ends with 4 while approvals are missing', async () => {
+  it('exits 4 while approvals are missing', async () => {
     expect(await recover('laptop', 'right', 'out')).toMatchObject({
       code: 4,
       json: { ok: false, code: 'NOT_APPROVED', standing: { approvals: 0, approvalsNeeded: 2 } },
     });
   });
 
-  it('ends with 1 and INTERRUPTED when the person does not want to wait', async () => {
+  it('exits 1 with INTERRUPTED when --wait is interrupted', async () => {
     const untilRunning = () => waitFor('the command to lock its state', () => existsSync(file('laptop/state.lock')));
     const waiting = await wardkeep(['claim', 'status', '--wait', ...state('laptop')], '', untilRunning);
     expect(waiting).toMatchObject({ code: 1, json: { ok: false, code: 'INTERRUPTED' } });
   });
 
-  it('ends with 2 and FILE_INVALID for a document that is none', async () => {
+  it('exits 2 with FILE_INVALID for evidence of an unsupported type', async () => {
     const open = ['claim', 'open', invite, ...state('nobody'), ...identity, '--evidence', file('seed')];
     expect(await wardkeep(open)).toMatchObject({ code: 2, json: { code: 'FILE_INVALID' } });
   });
 
-  it('keeps documents until a guardian has asked for them, and sends them with what was added', async () => {
+  it('uploads evidence, including later additions, only after a guardian admits the claim', async () => {
     const early = await wardkeep(['case', 'evidence', words, ...dir(3), '--out', file('early')]);
     expect(early).toMatchObject({ code: 0, json: { files: [], absent: 2 } });
     const added = await wardkeep(['claim', 'add-evidence', file('letter.pdf'), ...state('laptop')]);
@@ -185,7 +185,7 @@ describe('when the device is lost', () => {
     });
   });
 
-  it('gives each guardian the documents, into files that nobody else reads', async () => {
+  it('saves the evidence for a guardian in files with mode 0600', async () => {
     const out = file('documents');
     const saved = await wardkeep(['case', 'evidence', words, ...dir(3), '--out', out]);
     const files = [`${out}/evidence-1.pdf`, `${out}/evidence-2.png`, `${out}/evidence-3.pdf`];
@@ -197,7 +197,7 @@ describe('when the device is lost', () => {
     expect(again).toMatchObject({ code: 2, json: { code: 'FILE_EXISTS' } });
   });
 
-  it('lets guardians make a code for somebody whom they have talked to', async () => {
+  it('creates an admission code, opens a claim with it, and records it in the audit log', async () => {
     const made = await wardkeep(['case', 'admission-code', ...dir(1)]);
     expect(made).toMatchObject({ code: 0, json: { code: expect.stringMatching(/^[\w-]{16}$/) } });
     writeFileSync(file('code'), `${made.json.code}\n`);
@@ -207,7 +207,7 @@ describe('when the device is lost', () => {
     expect(entries).toContainEqual(expect.objectContaining({ action: 'admission-code.create', who: 'console' }));
   });
 
-  it('shows the case to guardians, who find it by its words', async () => {
+  it('lists the case for guardians, and finds it by its verification words', async () => {
     const { json } = await wardkeep(['case', 'list', ...dir(1)]);
     expect(json.cases).toContainEqual(
       expect.objectContaining({ status: 'open', words: words.split(' '), approvals: 0 }),
@@ -218,7 +218,7 @@ describe('when the device is lost', () => {
     expect(await wardkeep(['case', 'show', 'six words that do not exist', ...dir(1)])).toMatchObject({ code: 2 });
   });
 
-  it('ends with 7 and IDENTITY_MISMATCH when the papers are of somebody else', async () => {
+  it('exits 7 with IDENTITY_MISMATCH when the documents show another person', async () => {
     const approve = ['case', 'approve', words, ...dir(1), ...MET, '--identity-file', file('other')];
     expect(await wardkeep(approve)).toMatchObject({ code: 7, json: { ok: false, code: 'IDENTITY_MISMATCH' } });
   });
@@ -236,22 +236,22 @@ describe('when the device is lost', () => {
     expect(waited).toMatchObject({ code: 0, json: { status: 'approved', releasable: true, approvals: [1, 2] } });
   });
 
-  it('spends no guess when the file is there already', async () => {
+  it('exits 2 with FILE_EXISTS before spending a guess when the output file exists', async () => {
     expect(await recover('laptop', 'wrong', 'seed')).toMatchObject({ code: 2, json: { code: 'FILE_EXISTS' } });
   });
 
-  it('ends with 3 and the guesses left for wrong memorable information', async () => {
+  it('exits 3 with the guesses left for wrong memorable information', async () => {
     const wrong = await recover('laptop', 'wrong', 'out');
     expect(wrong).toMatchObject({ code: 3, json: { ok: false, code: 'WRONG_MEMORABLE', guessesLeft: 9 } });
   });
 
-  it('ends with 6 when too few guardians are up', async () => {
+  it('exits 6 when too few guardians are up', async () => {
     await federation.stopAll([1, 3]);
     expect(await recover('laptop', 'right', 'out')).toMatchObject({ code: 6, json: { code: 'TOO_FEW_GUARDIANS' } });
     await federation.startAll([1, 3]);
   });
 
-  it('ends with 5 when the guesses are used up, and with 3 again when guardians allow more', async () => {
+  it('exits 5 when the guesses are used up, and 3 again when guardians allow more', async () => {
     expect(await recover('laptop', 'wrong', 'out')).toMatchObject({ code: 3, json: { guessesLeft: 9 } });
     for (let left = 8; left >= 0; left -= 1) {
       writeFileSync(file('guess'), `a boat with another name, number ${String(left)}`);
@@ -275,7 +275,7 @@ describe('when the device is lost', () => {
     expect(await recover('laptop', 'guess', 'out')).toMatchObject({ code: 3, json: { guessesLeft: 1 } });
   });
 
-  it('rebuilds the secret byte for byte, into a file that only its owner reads', async () => {
+  it('recovers the secret byte for byte, into a file with mode 0600', async () => {
     const done = await recover('laptop', 'right', 'out');
     expect(done).toMatchObject({ code: 0, json: { ok: true, ownership: 'rotated', culprits: [] } });
     expect(done.json.secrets).toEqual([{ label: 'seed', kind: 'file', bytes: SEED.length, file: file('out') }]);
@@ -317,14 +317,14 @@ describe('when a claim is not the owner’s', () => {
   });
 });
 
-describe('when an owner is there', () => {
-  it('tells all guardians so, and is told that they know', async () => {
+describe('when an owner checks in', () => {
+  it('delivers the check-in to every guardian', async () => {
     const { code, json } = await wardkeep(['check-in', ...state('laptop')]);
     expect([code, json.guardians.map((each: { outcome: string }) => each.outcome)]).toEqual([0, ['ok', 'ok', 'ok']]);
   });
 });
 
-describe('when an owner is done', () => {
+describe('when an owner rotates or deletes a backup', () => {
   it('rotates to new memorable information', async () => {
     writeFileSync(file('new'), 'seven herons over the weir');
     const files = ['--secret-file', file('seed'), '--memorable-file', file('new')];
@@ -333,7 +333,7 @@ describe('when an owner is done', () => {
     expect(rotated).toMatchObject({ code: 0, json: { ok: true, backupVersion: 3, receipts: 3, memorable: 'strong' } });
   });
 
-  it('gives the backup up', async () => {
+  it("schedules the backup's deletion", async () => {
     const deleted = await wardkeep(['delete', ...state('laptop')]);
     expect(deleted).toMatchObject({ code: 0, json: { ok: true } });
     expect(deleted.json.effectiveAt).toBeGreaterThan(Date.now() + 6 * 86_400_000);

@@ -46,7 +46,7 @@ describe('when the clock of a node is 10 minutes off', () => {
   afterEach(() => federation.at(5).shiftClock(0));
 
   it.each([TEN_MINUTES, -TEN_MINUTES])(
-    'refuses claims with CLOCK_SKEW, and the others go on (%d ms)',
+    'rejects claims with CLOCK_SKEW, while the other nodes complete the recovery (%d ms)',
     async (shift) => {
       federation.at(5).shiftClock(shift);
       const device = await joinedDevice(federation);
@@ -83,7 +83,7 @@ describe('when a clock is 10 minutes off in the ceremony', () => {
   let world: World;
   afterEach(() => world.close());
 
-  it('signs nothing before it is right, with PREFLIGHT_FAILED', async () => {
+  it('throws PREFLIGHT_FAILED on signing until the clock is corrected', async () => {
     world = new World({ inProcess: true });
     const nodes = await Promise.all(Array.from({ length: 3 }, () => world.makeNode()));
     const [first, second, third] = nodes as [GuardianNode, GuardianNode, GuardianNode];
@@ -103,7 +103,7 @@ describe('when a clock is 10 minutes off in the ceremony', () => {
   });
 });
 
-describe('when a claim gets old', () => {
+describe('when a claim expires', () => {
   let federation: RunningFederation;
   let time: SharedTime;
   let person: Person;
@@ -120,7 +120,7 @@ describe('when a claim gets old', () => {
     return claim;
   };
 
-  it('expires after 30 days without approval, and for good', async () => {
+  it('expires after 30 days without a quorum, and a late approval does not reopen it', async () => {
     const claim = await open([1, 2]);
     await time.pass(30 * DAY - 60_000);
     expect((await claimStatus(claim.device)).status).toBe('open');

@@ -23,7 +23,7 @@ const MANY = 60;
 const nameOf = (death: Death): string => String(death).replaceAll('/', '-');
 const PATIENCE = { timeoutMs: 20_000, retries: 0, backoffMs: 100, hedgeAfterMs: 5000 };
 
-describe('when a device dies at each single step of an enrolment', () => {
+describe('when a device crashes at each step of an enrolment', () => {
   const identity = newIdentity();
   let federation: RunningFederation;
   let claim: TestClaim;
@@ -77,7 +77,7 @@ describe('when a device dies at each single step of an enrolment', () => {
     return textOf(secrets);
   };
 
-  it('goes on with a first enrolment from whatever is on its disk', async () => {
+  it('completes a first enrolment from whatever state was saved', async () => {
     const other = newIdentity();
     const wanted = [
       '/v1/federation',
@@ -109,7 +109,7 @@ describe('when a device dies at each single step of an enrolment', () => {
     });
   }, 300_000);
 
-  it('keeps the older version recoverable until the newer is, and ends with the newer', async () => {
+  it('keeps one version recoverable throughout a rotation, and ends with the newer one', async () => {
     const wanted = ['/v1/enrolments/stage', '/v1/enrolments/commit', 'save'];
     const died = await dieEverywhere(wanted, async (death) => {
       const folder = federation.world.path(`next-${nameOf(death)}`);

@@ -34,7 +34,7 @@ function write(name: string, text: string): string {
 }
 
 describe('when deploy/ is listed', () => {
-  it('has no configuration that no test validates', () => {
+  it('contains only the configuration files that tests validate', () => {
     expect(readdirSync(DEPLOY).filter((name) => !/\.(md|env)$/.test(name))).toEqual([
       'Caddyfile',
       'Dockerfile',
@@ -81,7 +81,7 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
     expect(services().guardian!.restart).toBe('always');
   });
 
-  it('builds from the top of the checkout', () => {
+  it('builds from the repository root', () => {
     const { context, dockerfile } = services().guardian!.build;
     expect([existsSync(join(context, 'package-lock.json')), join(context, dockerfile)]).toEqual([
       true,
@@ -112,7 +112,7 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
 });
 
 describe('when the unit makes the file system read-only', () => {
-  it('leaves the folder for share files that the runbook recommends writable', () => {
+  it("keeps the runbook's share file folder writable", () => {
     const [, recommended = ''] = /^install --directory .* (\/mnt\/\S+)$/m.exec(read('runbook.md')) ?? [];
     const writable = /^ReadWritePaths=(.*)$/m.exec(read('wardkeep-guardian.service'))?.[1]?.split(' ') ?? [];
     expect(writable.filter((path) => `-${recommended}`.startsWith(`${path}/`))).toHaveLength(1);

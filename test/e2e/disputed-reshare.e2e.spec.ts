@@ -17,7 +17,7 @@ const MOVED = [2, 3];
 /** Their operators have called it off, and they see the liar vote against it. */
 const STAYED = [4, 5];
 
-describe('when guardians have decided two things, since one of them has signed for both', () => {
+describe('when an equivocating guardian causes both a commit and an abort certificate', () => {
   let federation: RunningFederation;
   let person: Person;
   let liar: CorruptGuardian;
@@ -113,7 +113,7 @@ describe('when guardians have decided two things, since one of them has signed f
   }
 
   it(
-    'has all of them stop, names who has signed both, and destroys nothing',
+    'reports the dispute with proof of the equivocation, and keeps the shares of both epochs',
     async () => {
       await split([3]);
       for (const index of [2, 4, 5]) {
@@ -133,7 +133,7 @@ describe('when guardians have decided two things, since one of them has signed f
   );
 
   it(
-    'goes back to the old epoch where people settle that nothing changes, also who hears of it last',
+    'returns all guardians to the old epoch when operators settle on abort, even one that was offline',
     async () => {
       for (const index of [2, 4, 5])
         await federation.at(index).post('/admin/v1/reshares/settle', { reshareId, outcome: null });
@@ -150,7 +150,7 @@ describe('when guardians have decided two things, since one of them has signed f
   );
 
   it(
-    'goes over into the next one where people settle that it holds',
+    'moves all guardians to the new epoch when operators settle on commit',
     async () => {
       await split();
       const [{ words }] = (await shownBy(federation.at(4), reshareId)).dispute;
@@ -166,7 +166,7 @@ describe('when guardians have decided two things, since one of them has signed f
   );
 
   it(
-    'lets a guardian that is restored say anew what holds, where too many have said different things',
+    'lets a restored guardian settle again when conflicting settlements block a quorum',
     async () => {
       config = (await openFederation(person.device)).config;
       liar = await CorruptGuardian.of(federation.at(LIAR), LIAR, config.epoch);

@@ -48,7 +48,7 @@ describe('when an owner keeps backups with five guardians', () => {
   });
   afterAll(() => federation?.close());
 
-  it('joins and enrols in one call, and tells what each guardian did', async () => {
+  it("joins and enrols in one call, and reports each guardian's outcome", async () => {
     first = await joinAndEnrol(device, federation.plainInvite(), secretOf('seed of version 1'), identity, memorable);
     expect(first).toMatchObject({ backupVersion: 1, holders: ALL, missing: [], isUnderHeld: false });
     expect(first.staged).toEqual(ALL.map((index) => ({ index, outcome: 'ok' })));
@@ -60,7 +60,7 @@ describe('when an owner keeps backups with five guardians', () => {
     expect(staged).toHaveLength(ALL.length);
   });
 
-  it('has every guardian prove that it holds its parts', async () => {
+  it('reports every guardian as healthy in a check-up', async () => {
     const { backups, claims } = await checkUp(device);
     expect(backups).toMatchObject([
       { backupId: first.backupId, backupVersion: 1, isUnderHeld: false, isRecoverable: true },
@@ -89,7 +89,7 @@ describe('when an owner keeps backups with five guardians', () => {
     expect(state.enrolments).toEqual([]);
   });
 
-  it('replaces a version by another with new secrets and memorable information', async () => {
+  it('rotates to a new version with new secrets and memorable information', async () => {
     const next = { identity, memorable: 'the red barn at Zug', secrets: [secretOf('seed of version 2')] };
     const rotated = await rotate(device, { ...next, backupId: first.backupId });
     expect(rotated).toMatchObject({ backupId: first.backupId, backupVersion: 2, holders: ALL });
@@ -97,7 +97,7 @@ describe('when an owner keeps backups with five guardians', () => {
     expect(backups.find(({ backupId }) => backupId === first.backupId)).toMatchObject({ backupVersion: 2, healthy: 5 });
   });
 
-  it('moves to another device with its state, and only with the passphrase', async () => {
+  it('exports the device state, which another device imports only with the passphrase', async () => {
     const exported = await exportState(device, 'correct horse battery');
     expect(exported).not.toContain(first.backupId);
     const tablet = federation.device({ store: memoryStore() });
@@ -122,7 +122,7 @@ describe('when an owner keeps backups with five guardians', () => {
     device = tablet;
   });
 
-  it('deletes a backup after 7 days, and what was replaced, but nothing that a claim is open on', async () => {
+  it('erases a deleted backup after 7 days, unless a claim is open on it', async () => {
     const claimed = newIdentity();
     const kept = await enrol(device, { identity: claimed, memorable, secrets: [secretOf('under a claim')] });
     const day = Date.now();

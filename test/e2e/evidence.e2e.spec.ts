@@ -44,7 +44,7 @@ describe('when strangers open claims', () => {
       await waitFor('the admission', async () => (await findCase(federation, other, claimId))?.isAdmitted === true);
   };
 
-  it('takes no byte of a file before a guardian has talked to them', async () => {
+  it('rejects evidence uploads with ADMISSION_NEEDED until a guardian admits the claim', async () => {
     const { device, claimId } = await claimAs(federation, newIdentity(), { evidence: [PDF] });
     await addEvidence(device, { evidence: [PNG] });
     for (const index of [1, 2, 3]) {
@@ -67,7 +67,7 @@ describe('when strangers open claims', () => {
     ]);
   });
 
-  it('shows every guardian the evidence, as it was, and nobody else', async () => {
+  it('gives every guardian the evidence unchanged, and does not store it in plaintext', async () => {
     const documents = [PDF, PNG, JPEG];
     const { claimId, device } = await claimAs(federation, newIdentity(), { evidence: documents });
     await admit(1, claimId);
@@ -89,7 +89,7 @@ describe('when strangers open claims', () => {
     }
   });
 
-  it('refuses evidence over size, of another kind, or too much of it', async () => {
+  it('rejects oversized evidence, an unsupported media type, and too many documents', async () => {
     const device = await joinedDevice(federation);
     const claimWith = (evidence: Parameters<typeof openClaim>[1]['evidence']) =>
       failureOf(openClaim(device, { identity: newIdentity(), evidence: evidence ?? [] }));
@@ -98,7 +98,7 @@ describe('when strangers open claims', () => {
     expect(await claimWith(Array.from({ length: 11 }, () => PNG))).toMatch(/^ProtocolError /);
   });
 
-  it('takes only what the claim names, byte for byte, and only while it is open', async () => {
+  it('accepts only evidence with a digest that the claim lists, and only while it is open', async () => {
     const claim = await claimAs(federation, newIdentity(), { evidence: [PNG] });
     const raw = await RawClaimant.of(claim.device);
     const { claimId } = raw;
@@ -118,7 +118,7 @@ describe('when strangers open claims', () => {
     expect(await send(named?.digest ?? '', other.ciphertext)).toBe('RefusedError CLAIM_CLOSED');
   });
 
-  it('throws CLAIMS_FULL to a flood, and lets one pass with a one-time admission code', async () => {
+  it('throws CLAIMS_FULL during a flood, but accepts one claim per admission code', async () => {
     const claim = await claimAs(federation, newIdentity());
     const raw = await RawClaimant.of(claim.device);
     const { body: claimed } = parseEnvelopeOf(raw.stored.claim, 'claim');
@@ -151,7 +151,7 @@ describe('when strangers open claims', () => {
     await waitFor('guardian 2 to hear of it', () => findCase(federation, 2, claimId));
   });
 
-  it('throws RATE_LIMITED to one address that opens claim after claim, and says how long to wait', async () => {
+  it('throws RATE_LIMITED with Retry-After when one address opens too many claims', async () => {
     const node = federation.at(3);
     await node.stop();
     const file = join(node.folder, 'node.json');

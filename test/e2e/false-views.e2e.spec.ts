@@ -18,7 +18,7 @@ const TICKET = '/v1/attempts/ticket';
 const EVALUATE = '/v1/attempts/evaluate';
 const RELEASE = '/v1/releases';
 
-describe('when t − 1 guardians say what is not so, refuse, or say nothing', () => {
+describe('when t − 1 guardians lie, refuse or stay silent', () => {
   let scene: LyingGuardians;
   /** A backup of somebody else, as honest guardians describe it to its own claimant. */
   let plantedView: ClaimQueryResponse['backups'][number] | undefined;
@@ -43,25 +43,22 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
   it.each<[string, Lie]>([
     ['a backup that somebody else enrolled', (answer: ClaimQueryResponse) => ({ ...answer, backups: [planted()] })],
     [
-      'it beside the true one',
+      "somebody else's backup beside the real one",
       (answer: ClaimQueryResponse) => ({ ...answer, backups: [planted(), ...answer.backups] }),
     ],
     ['no backup at all', (answer: ClaimQueryResponse) => ({ ...answer, backups: [] })],
     ['a claim that is vetoed', (answer: ClaimQueryResponse) => withView(answer, { status: 'vetoed' }, 'vetoed')],
     ['a claim that has expired', (answer: ClaimQueryResponse) => ({ ...answer, status: 'expired', backups: [] })],
     ['that all guesses are spent', (answer: ClaimQueryResponse) => withView(answer, { lastAttempt: 30, limit: 10 })],
-    [
-      'that it was committed in a hundred years',
-      (answer: ClaimQueryResponse) => withView(answer, { committedAt: 4e12 }),
-    ],
-  ])('does not believe fewer than t guardians that list %s', async (_, lie) => {
+    ['a commit date far in the future', (answer: ClaimQueryResponse) => withView(answer, { committedAt: 4e12 })],
+  ])('recovers when fewer than t guardians report %s', async (_, lie) => {
     scene.tell(QUERY, lie);
     const { secrets, manifestId } = await scene.recoverHearingLiars();
     expect([textOf(secrets), manifestId]).toEqual([scene.person.seed, scene.person.manifestId]);
     for (const { seen } of scene.proxies) expect(seen.some(({ path }) => path === QUERY)).toBe(true);
   });
 
-  it('names whoever shows votes that nobody cast', async () => {
+  it('blames guardians that return forged votes', async () => {
     scene.tell(QUERY, (answer: ClaimQueryResponse) => ({
       ...answer,
       votes: answer.votes.map((text) => text.replace('"in-person"', '"video"')),
@@ -69,7 +66,7 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
     await expectCulprits('SIGNATURE_INVALID');
   });
 
-  it('names whoever tickets another attempt, and needs no ticket of liars', async () => {
+  it('blames guardians that sign a ticket for another attempt, and recovers without them', async () => {
     scene.tell(TICKET, ({ ticket }: { ticket: string }, liar) => ({
       ticket: liar.resign(ticket, 'ticket', (body) => ({ ...body, attempt: body.attempt + 1 })),
     }));
@@ -82,7 +79,7 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
     ['PATH_LOCKED', 423, { limit: 10, guessesLeft: 0 }],
     ['CLAIM_VETOED', 403, {}],
     ['NOT_APPROVED', 403, { approvals: 0, approvalsNeeded: 5 }],
-  ])('goes on when fewer refuse, with %s %d %j', async (code, status, extras) => {
+  ])('recovers when they refuse with %s %d %j', async (code, status, extras) => {
     for (const route of [TICKET, EVALUATE, RELEASE]) {
       const body = { type: 'about:blank', title: code, status, code, ...extras };
       scene.apply(route, async () => ({ status, body: Buffer.from(JSON.stringify(body)) }));
@@ -91,9 +88,9 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
   });
 
   it.each<[string, Rule]>([
-    ['a web page', async () => ({ status: 200, body: Buffer.from('<html>log in first</html>') })],
+    ['an HTML page', async () => ({ status: 200, body: Buffer.from('<html>log in first</html>') })],
     [
-      'half an answer',
+      'a truncated response',
       async (request, forward) => {
         const answer = await forward(request);
         return { ...answer, body: answer.body.subarray(0, answer.body.length / 2) };
@@ -101,14 +98,14 @@ describe('when t − 1 guardians say what is not so, refuse, or say nothing', ()
     ],
     ['status 500', async () => ({ status: 500, body: Buffer.from('{}') })],
     ['a redirect', async () => ({ status: 302, headers: { location: 'http://127.0.0.1:1/' }, body: Buffer.alloc(0) })],
-    ['nothing, with the connection cut', async () => null],
+    ['a dropped connection', async () => null],
     ['another route’s answer', async () => ({ status: 200, body: Buffer.from('{"stored":true}') })],
   ])('recovers when they answer everything with %s', async (_, rule) => {
     scene.apply('/v1/', rule);
     expect(textOf((await scene.recover()).secrets)).toBe(scene.person.seed);
   });
 
-  it('does not wait for those that take their time', async () => {
+  it('recovers without waiting for silent guardians', async () => {
     expect(textOf((await scene.recoverDespiteSilence('/v1/')).secrets)).toBe(scene.person.seed);
   });
 });

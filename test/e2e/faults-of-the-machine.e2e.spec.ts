@@ -17,27 +17,27 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-describeWithSmallDisk('when the disk of a person is full', () => {
+describeWithSmallDisk("when the client's disk is full", () => {
   let disk: SmallDisk;
   beforeEach(() => {
     disk = SmallDisk.mount(2);
   });
   afterEach(() => disk.unmount());
 
-  it('throws DISK_FULL before a guess is spent, and leaves nothing', async () => {
+  it('throws DISK_FULL when reserving the output file, and leaves no file', async () => {
     disk.fill(128 * 1024);
     await expect(SecretFiles.reserve(join(disk.folder, 'seed'), 64)).rejects.toMatchObject({ code: 'DISK_FULL' });
     expect(await readdir(disk.folder)).toEqual(['ballast']);
   });
 
-  it('writes secrets into the room that was held for them, though the disk has filled up meanwhile', async () => {
+  it('writes secrets into the reserved space, even if the disk has filled up since', async () => {
     const places = await SecretFiles.reserve(join(disk.folder, 'seed'), 64);
     disk.fill();
     const names = await places.write([Buffer.alloc(1000, 1), Buffer.alloc(1000, 2)], ['one', 'two']);
     expect(await Promise.all(names.map(async (name) => (await readFile(name)).length))).toEqual([1000, 1000]);
   });
 
-  it('throws DISK_FULL for secrets that are larger than the room, and leaves no part of any', async () => {
+  it('throws DISK_FULL for secrets larger than the reserved space, and leaves no partial file', async () => {
     const places = await SecretFiles.reserve(join(disk.folder, 'seed'), 64);
     disk.fill();
     const written = places.write([Buffer.alloc(1000, 1), Buffer.alloc(1024 * 1024, 2)], ['one', 'two']);
@@ -45,7 +45,7 @@ describeWithSmallDisk('when the disk of a person is full', () => {
     expect(await readdir(disk.folder)).toEqual(['ballast']);
   });
 
-  it('keeps the old state, and no part of the new one', async () => {
+  it('keeps the old device state when saving fails, and leaves no partial file', async () => {
     const store = await fileStore(join(disk.folder, 'state'));
     await store.save('old');
     disk.fill(64 * 1024);
@@ -56,7 +56,7 @@ describeWithSmallDisk('when the disk of a person is full', () => {
   });
 });
 
-describe('when a door cannot be opened', () => {
+describe('when a listener cannot be bound', () => {
   it('throws ADDRESS_UNAVAILABLE for an address that the machine does not have', async () => {
     const dir = join(folder, 'node');
     const hosts = ['--public-host', '192.0.2.1', '--behind-proxy', '--public-port', '0'];
@@ -65,8 +65,8 @@ describe('when a door cannot be opened', () => {
   });
 });
 
-describe('when whoever reads the output has seen enough', () => {
-  it('leaves a node running, which says once that its log is lost', async () => {
+describe('when standard output is a closed pipe (EPIPE)', () => {
+  it('keeps a node running, and reports LOG_LOST once', async () => {
     const dir = join(folder, 'node');
     await runGuardian(['init', '--dir', dir, '--name', 'A', '--url', 'http://127.0.0.1:1']);
     const node = await startGuardian(dir);
@@ -91,7 +91,7 @@ describe('when whoever reads the output has seen enough', () => {
     }
   });
 
-  it('says nothing of it at the end of a command', async () => {
+  it('ends a command without an error message', async () => {
     const command = `"${process.execPath}" "${WARDKEEP}" --help | :`;
     const stderr = await new Promise<string>((resolve) => {
       execFile('sh', ['-c', command], (_, __, text) => resolve(text));
@@ -101,14 +101,10 @@ describe('when whoever reads the output has seen enough', () => {
 });
 
 const describeWithFullDevice = process.platform === 'linux' ? describe : describe.skip;
-describeWithFullDevice('when the output is kept on a full disk', () => {
+describeWithFullDevice('when standard output is on a full disk', () => {
   it.each([
     ['wardkeep', `"${WARDKEEP}" --help`, /^wardkeep: cannot write output: the disk is full: .*\n$/],
-    [
-      'the program of the node',
-      `"${GUARDIAN}" --help`,
-      /^{"code":"DISK_FULL","message":"output cannot be written: .*"}\n$/,
-    ],
+    ['wardkeep-guardian', `"${GUARDIAN}" --help`, /^{"code":"DISK_FULL","message":"output cannot be written: .*"}\n$/],
   ])('fails with one line: %s', async (_, command, said) => {
     const [error, stderr] = await new Promise<[unknown, string]>((resolve) => {
       execFile('sh', ['-c', `"${process.execPath}" ${command} > /dev/full`], (error, _out, text) =>
@@ -120,18 +116,18 @@ describeWithFullDevice('when the output is kept on a full disk', () => {
   });
 });
 
-describe('when a file is not what a command needs', () => {
+describe('when a command is given an unusable path', () => {
   it.each([
-    ['is not there', 'none', 'no such file'],
+    ['does not exist', 'none', 'no such file'],
     ['is a folder', '.', 'the path is a folder'],
-  ])('throws FILE_UNREADABLE and says what to do where it %s', async (_, name, words) => {
+  ])('throws FILE_UNREADABLE with the reason when the file %s', async (_, name, words) => {
     const password = ['--password-file', join(folder, name)];
     const { code, json } = await wardkeep(['operator', 'add', 'ann', '--role', 'admin', '--dir', folder, ...password]);
     expect([code, json.code]).toEqual([2, 'FILE_UNREADABLE']);
     expect(json.message).toContain(words);
   });
 
-  it.each(['/dev/zero', '- < /dev/zero'])('throws FILE_INVALID for one without an end: %s', async (name) => {
+  it.each(['/dev/zero', '- < /dev/zero'])('throws FILE_INVALID for endless input: %s', async (name) => {
     const args = `operator add ann --role admin --dir "${folder}" --json --password-file ${name}`;
     const said = await new Promise<string>((resolve) => {
       execFile('sh', ['-c', `"${process.execPath}" "${WARDKEEP}" ${args}`], (_, stdout) => resolve(stdout));
@@ -139,7 +135,7 @@ describe('when a file is not what a command needs', () => {
     expect(JSON.parse(said)).toMatchObject({ code: 'FILE_INVALID' });
   });
 
-  it('throws USAGE where the socket of a node would be cut off', async () => {
+  it("throws USAGE when the node's socket path would be too long", async () => {
     const { json } = await wardkeep(['guardian', 'status', '--dir', join(folder, 'x'.repeat(107))]);
     expect(json.code).toBe('USAGE');
   });

@@ -16,7 +16,7 @@ import { RunningFederation, waitFor } from './harness/index.js';
 
 const COMMIT = '/v1/enrolments/commit';
 
-describe('when only the fewest guardians allowed take part in an enrolment', () => {
+describe('when only the minimum number of guardians take part in an enrolment', () => {
   let federation: RunningFederation;
 
   beforeAll(async () => {
@@ -45,7 +45,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
     let commits: KeepingTransport;
     let true5: string;
 
-    it('commits, and shows the owner that the backup is under-held', async () => {
+    it('commits, and shows the owner that the backup is under-replicated', async () => {
       commits = new KeepingTransport((path) => path === COMMIT);
       const device = await joinedDevice(federation, { transport: commits });
       person = await enrolPerson(federation, { device, minReceipts: 4 });
@@ -62,7 +62,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       true5 = sent?.absentParcels[0]?.parcel ?? '';
     });
 
-    it('keeps no rubbish for the absent guardian, whoever brings it with the commit', async () => {
+    it('rejects a commit with a forged parcel for the absent guardian', async () => {
       const device = await joinedDevice(federation);
       const claim = await claimAs(federation, person.identity, { device });
       const { federation: seen } = await RawClaimant.of(device, claim.claimId);
@@ -94,7 +94,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       expect([textOf(secrets), culprits]).toEqual([person.seed, []]);
     });
 
-    it('gives the absent guardian its parcel from those that are left, and recovers with it', async () => {
+    it("delivers the absent guardian's parcel from the remaining holders, and recovers with it", async () => {
       // The two holders that deliver first are down for ever; the third waits for its turn, which comes after 40 seconds.
       await federation.stopAll([2]);
       for (const index of [3, 4, 5]) federation.at(index).shiftClock(120_000);
@@ -109,7 +109,7 @@ describe('when only the fewest guardians allowed take part in an enrolment', () 
       expect(textOf(secrets)).toBe(person.seed);
     });
 
-    it('heals to healthy everywhere once the others are back', async () => {
+    it('reports every guardian as healthy once the others are back', async () => {
       for (const index of [1, 2]) federation.at(index).shiftClock(120_000);
       await federation.startAll([1, 2]);
       const later = federation.device({ store: person.device.store, clockShiftMs: 120_000 });

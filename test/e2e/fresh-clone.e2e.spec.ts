@@ -45,7 +45,7 @@ describe('when the demo is the first command in a fresh clone', () => {
     expect(['node_modules/jest', 'node_modules/vite', 'apps/portal/dist'].filter(has)).toEqual([]);
   });
 
-  it('has all that a node needs', async () => {
+  it('builds enough to initialise a node', async () => {
     const url = `http://127.0.0.1:${String(await findFreePort())}`;
     const node = ['--dir', join(folder, 'node'), '--name', 'Ada', '--url', url];
     await runAsUser(clone, join(clone, 'scripts/bin/wardkeep.mjs'), 'guardian', 'init', ...node);

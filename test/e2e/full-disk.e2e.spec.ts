@@ -38,7 +38,7 @@ import { wardkeep } from './wardkeep.js';
 const FULL = 2;
 const MEGABYTE = 1024 * 1024;
 
-describeWithSmallDisk('when the disk of a guardian gets full', () => {
+describeWithSmallDisk("when a guardian's disk fills up", () => {
   let disk: SmallDisk;
   let federation: RunningFederation;
   let node: GuardianNode;
@@ -87,13 +87,13 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     disk?.unmount();
   });
 
-  describe('and only the reserve is left', () => {
+  describe('and only the reserved space is left', () => {
     beforeAll(async () => {
       disk.fill(60 * MEGABYTE);
       await untilMeasured();
     });
 
-    it('throws DISK_FULL for a new backup, which the others take if the owner wants', async () => {
+    it('throws DISK_FULL for a new backup, which the others store if fewer receipts are allowed', async () => {
       const device = await joinedDevice(federation);
       expect(await failureOf(enrolAnybody(device))).toBe('RefusedError DISK_FULL');
       during = await joinedDevice(federation);
@@ -102,14 +102,14 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       expect(staged.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
     });
 
-    it('throws DISK_FULL for a new claim, which the others take', async () => {
+    it('throws DISK_FULL for a new claim, which the other guardians accept', async () => {
       const device = await joinedDevice(federation);
       const { claimId, guardians } = await openClaim(unhurried(device), { identity: newIdentity() });
       expect(guardians.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
       waiting = claimId;
     });
 
-    it('finishes the work that it has begun', async () => {
+    it('still completes a recovery whose claim was already open', async () => {
       await federation.stopAll([1, 5]);
       for (const index of [FULL, 3, 4]) await approve(federation, index, claim.claimId, before.identity);
       await untilReleasable(claim);
@@ -119,7 +119,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     });
   });
 
-  describe('and nothing is left', () => {
+  describe('and no space is left', () => {
     let acknowledged: string[];
     let codes = 0;
 
@@ -129,7 +129,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       await untilMeasured();
     });
 
-    it('throws DISK_FULL for whatever it would have to write down', async () => {
+    it('throws DISK_FULL for requests that need a write', async () => {
       expect(disk.freeBytes).toBe(0);
       const device = await joinedDevice(federation);
       expect(await failureOf(enrolAnybody(device))).toBe('RefusedError DISK_FULL');
@@ -147,7 +147,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       expect(refusal).toMatchObject({ status: 507, code: 'DISK_FULL' });
     });
 
-    it('still answers what it can answer without writing', async () => {
+    it('still serves read-only requests', async () => {
       const { outcomes } = await checkUp(before.device);
       // Whoever listens could ask again what was not written down as answered.
       expect(outcomes.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
@@ -157,7 +157,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
       expect(await idsInLog()).toEqual(expect.arrayContaining(acknowledged));
     });
 
-    it('starts when it is killed, has everything, and says that it does not act', async () => {
+    it('restarts after a kill with no data lost, and reports that it is not ready', async () => {
       await node.kill9();
       await node.start();
       await expect(node.get('/health/ready')).rejects.toMatchObject({ status: 503 });
@@ -168,20 +168,20 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
     });
   });
 
-  describe('and there is room again', () => {
+  describe('and space is freed', () => {
     beforeAll(async () => {
       disk.clear();
       await node.untilReady();
     });
 
-    it('takes work again, without being started again', async () => {
+    it('accepts enrolments and votes again without a restart', async () => {
       expect(await holdingOf(before.device)).toBe('healthy');
       const { holders } = await enrolAnybody(await joinedDevice(federation));
       expect(holders).toEqual([1, FULL, 3, 4, 5]);
       expect(await approve(federation, FULL, other.claimId, otherIdentity)).toMatchObject({ approvals: 1 });
     });
 
-    it('is given what it refused', async () => {
+    it('receives the claim and the parcel that it had rejected', async () => {
       await untilKnown(federation, waiting, [FULL]);
       await waitFor('the parcel to be delivered', async () => (await holdingOf(during)) === 'healthy', 60_000);
       expect(await holdingOf(during)).toBe('healthy');
@@ -189,7 +189,7 @@ describeWithSmallDisk('when the disk of a guardian gets full', () => {
   });
 });
 
-describeWithSmallDisk('when a guardian is saved to a full disk, or restored on one', () => {
+describeWithSmallDisk('when a share file is written to a full disk, or restored onto one', () => {
   let disk: SmallDisk;
   let world: World;
   const guardian = (...args: string[]) => wardkeep(['guardian', ...args, '--unencrypted']);
@@ -204,7 +204,7 @@ describeWithSmallDisk('when a guardian is saved to a full disk, or restored on o
     disk.unmount();
   });
 
-  it('throws DISK_FULL, leaves no part of a file, and keeps the guardian that was there', async () => {
+  it('throws DISK_FULL, leaves no partial file, and keeps the existing guardian', async () => {
     const [ada, bruno, share] = [world.path('ada'), join(disk.folder, 'bruno'), world.path('share')];
     await makeNodeFolder(ada, { name: 'Ada' });
     await makeNodeFolder(bruno, { name: 'Bruno' });

@@ -55,7 +55,7 @@ describe.each([
     expect(stdout).toContain('Usage: wardkeep');
   });
 
-  it('gives a wardkeep that enrols and recovers outside the checkout', async () => {
+  it('provides a wardkeep command that enrols and recovers outside the checkout', async () => {
     expect(await enrolAndRecover(join(prefix, bin), prefix)).toBe(SEED);
   });
 
@@ -69,7 +69,7 @@ describe.each([
     );
   });
 
-  it('brings the native packages in the versions that were tested', async () => {
+  it('installs the native packages in the tested versions', async () => {
     const { dependencies } = await readManifest(ROOT);
     const found = Object.keys(dependencies).map(async (name) => {
       return [name, (await readManifest(join(installed, 'node_modules', name))).version];

@@ -79,7 +79,7 @@ describe('a guardian process', () => {
     await rm(folder, { recursive: true, force: true });
   });
 
-  it('keeps its folder, keys and socket to itself', async () => {
+  it('restricts its folder, keys and socket to its own user', async () => {
     await init();
     const node = await start();
     const modes = await Promise.all(
@@ -93,7 +93,7 @@ describe('a guardian process', () => {
   });
 
   it.each(['SIGTERM', 'SIGINT'] as const)(
-    'finishes what is under way on %s, accepts nothing more and exits 0',
+    'finishes requests in flight on %s, accepts no new ones and exits 0',
     async (signal) => {
       await makeNodeFolder(dir());
       const { child, ports } = await start();
@@ -123,7 +123,7 @@ describe('a guardian process', () => {
     },
   );
 
-  it('starts again after it was killed, over the socket that was left behind', async () => {
+  it('restarts after a kill despite the stale socket file', async () => {
     await makeNodeFolder(dir());
     const first = await start();
     first.child.kill('SIGKILL');
@@ -159,7 +159,7 @@ describe('a guardian process', () => {
     expect(await failureOf(start())).toBe('KEY_FILE_INVALID');
   });
 
-  it('throws KEYS_MISSING when the database is not the one that init made', async () => {
+  it('throws KEYS_MISSING when its database was deleted', async () => {
     await makeNodeFolder(dir());
     for (const name of ['guardian.db', 'guardian.db-wal', 'guardian.db-shm'])
       await rm(join(dir(), name), { force: true });
@@ -184,7 +184,7 @@ describe('a guardian process', () => {
     expect(await failureOf(init('c', '--url', 'http://guardian.example'))).toBe('TLS_REQUIRED');
   });
 
-  it('throws NOT_INITIALISED in an empty folder, CONFIG_INVALID with a configuration it cannot read', async () => {
+  it('throws NOT_INITIALISED for an empty folder, and CONFIG_INVALID for a bad node.json', async () => {
     expect(await failureOf(start())).toBe('NOT_INITIALISED');
     await makeNodeFolder(dir());
     await writeFile(join(dir(), 'node.json'), '{"name":"A"}');

@@ -17,7 +17,7 @@ const ALL = [1, 2, 3, 4];
 
 type Guess = ReturnType<typeof RawClaimant.guess>;
 
-describe('when guesses are under way each time that guardians go over', () => {
+describe('when guesses are in flight during each of several reshares', () => {
   let federation: RunningFederation;
   let person: Person;
   let claims: [TestClaim, TestClaim];
@@ -83,7 +83,7 @@ describe('when guesses are under way each time that guardians go over', () => {
   }
 
   it(
-    'evaluates one that was only ticketed before, under the same number, and no other in its place',
+    'evaluates a guess ticketed in the old epoch under the same number, and no other guess',
     async () => {
       const [one, other] = [await claimant(0), await claimant(1)];
       const [alone, few, counted] = [RawClaimant.guess(), RawClaimant.guess(), RawClaimant.guess()];
@@ -105,7 +105,7 @@ describe('when guesses are under way each time that guardians go over', () => {
   );
 
   it(
-    'counts one that fewer than t have evaluated once, and lets its number be used for nothing else',
+    'keeps the attempt number of a partly evaluated guess bound to that guess',
     async () => {
       const one = await claimant(1);
       const guess = RawClaimant.guess();
@@ -119,7 +119,7 @@ describe('when guesses are under way each time that guardians go over', () => {
   );
 
   it(
-    'lets no single guardian use numbers up, before or after',
+    "does not let one guardian's forged ticket use up attempt numbers, in either epoch",
     async () => {
       const one = await claimant(0);
       const { config } = one.federation;
@@ -134,7 +134,7 @@ describe('when guesses are under way each time that guardians go over', () => {
   );
 
   it(
-    'evaluates no more than the limit, over all claims and epochs',
+    'enforces the guess limit across all claims and epochs',
     async () => {
       for (let number = 6; number <= 10; number += 1)
         expect(await guessAt(await claimant(number % 2 === 0 ? 0 : 1), number)).toEqual(everybody('ok'));

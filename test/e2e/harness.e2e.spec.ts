@@ -10,8 +10,8 @@ import { collectCards, propose, RunningFederation, untilPreflightPasses, World }
 const CURRENCY = '/v1/federation/currency';
 const TEN_MINUTES = 600_000;
 
-/** The tests of bad luck stand on these faults: each must really happen. */
-describe('when faults are made from outside', () => {
+/** The fault-tolerance tests rely on these injected faults, so each must really happen. */
+describe('when the harness injects faults', () => {
   let federation: RunningFederation;
   let membership: Membership;
   beforeAll(async () => {
@@ -30,7 +30,7 @@ describe('when faults are made from outside', () => {
   const issuedAt = async (index: number): Promise<number> =>
     verifyFreshnessProof(await currencyOf(index, nonce), membership, nonce, index).body.issuedAt;
 
-  it('reaches a node through its proxy, which passes everything on', async () => {
+  it("forwards client and peer requests through a node's proxy", async () => {
     expect(Math.abs((await issuedAt(3)) - Date.now())).toBeLessThan(5000);
     expect(federation.proxyAt(3).seen.some(({ path, from }) => path === CURRENCY && from === null)).toBe(true);
     expect(federation.proxyAt(3).seen.some(({ from }) => from === 1)).toBe(true);
@@ -45,7 +45,7 @@ describe('when faults are made from outside', () => {
     expect(Math.abs((await issuedAt(2)) - Date.now())).toBeLessThan(5000);
   });
 
-  it('loses, alters and replays answers', async () => {
+  it('drops, alters and replays responses', async () => {
     const proxy = federation.proxyAt(3);
     proxy.drop(CURRENCY);
     await expect(currencyOf(3, nonce)).rejects.toThrow('fetch failed');
@@ -60,7 +60,7 @@ describe('when faults are made from outside', () => {
     await expect(issuedAt(3)).resolves.toBeDefined();
   });
 
-  it('lets a corrupt guardian sign what its software would not', async () => {
+  it('lets a corrupt guardian sign an altered statement', async () => {
     const liar = await federation.corrupt(3);
     federation.proxyAt(3).alter(CURRENCY, ({ currency }) => ({
       currency: liar.resign(currency, 'currency', (body) => ({ ...body, issuedAt: 1 })),
@@ -69,7 +69,7 @@ describe('when faults are made from outside', () => {
     federation.proxyAt(3).reset();
   });
 
-  it('puts a data folder back to yesterday', async () => {
+  it('rolls a data folder back to an earlier copy', async () => {
     const yesterday = federation.world.path('yesterday');
     const node = federation.at(1);
     await node.copyData(yesterday);
@@ -87,14 +87,14 @@ describe('when faults are made from outside', () => {
     await node.untilReady();
   });
 
-  it('makes invites whose token a device keeps', async () => {
+  it('creates invites whose enrolment token a device stores', async () => {
     const device = federation.device();
     const { code } = await federation.createInvite({ by: 2 });
     await join(device, code);
     expect((await readState(device)).federations[0]?.token?.length).toBe(16);
   });
 
-  it('leaves nothing behind', async () => {
+  it('removes its folder and ends its processes on close', async () => {
     const { folder, nodes } = federation.world;
     const pids = nodes.filter(({ isUp }) => isUp).map(({ pid }) => pid);
     await federation.close();
@@ -138,7 +138,7 @@ describe('when nodes run in the process of the test', () => {
   });
 });
 
-describeOnPostgres('when the guardians keep PostgreSQL databases', () => {
+describeOnPostgres('when the guardians use PostgreSQL databases', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found({ guardians: 3, database: 'postgresql' });
@@ -151,7 +151,7 @@ describeOnPostgres('when the guardians keep PostgreSQL databases', () => {
     expect(existsSync(`${federation.at(1).folder}/guardian.db`)).toBe(false);
   });
 
-  it('goes on after all nodes were killed', async () => {
+  it('lets a device join after all nodes were killed and restarted', async () => {
     await federation.killAll([1, 2, 3]);
     await federation.startAll([1, 2, 3]);
     await expect(join(federation.device(), federation.plainInvite())).resolves.toBeDefined();

@@ -39,7 +39,7 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-// Those that die with an answer are in `restarts`: it is the same for heirs.
+// Kills after a response are covered in `restarts`, and are the same for heirs.
 describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is killed with each request, %s', (moment) => {
   const [ada, bruno, clara] = [newIdentity(), newIdentity(), newIdentity()];
   let transport: KillingTransport;
@@ -80,7 +80,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
       return cases.every((found) => found !== undefined && isSo(found));
     });
 
-  it('opens, joins, and brings a document', async () => {
+  it('opens the claim, lets a second heir join, and uploads evidence', async () => {
     laptop = await time.device({ transport, patience });
     ({ claimId } = await openClaim(laptop, { identity: ada, heir: { identity: bruno } }));
     await transport.settled();
@@ -98,7 +98,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     await untilOnAll('who has joined', ({ heirs }) => heirs.joins.length === 1);
   });
 
-  it('counts what guardians said just before they were killed, once', async () => {
+  it('counts votes and matches made just before a kill exactly once', async () => {
     for (const index of QUORUM) {
       const approve = () => approveHeirs(federation, [index], { claimId, dead: ada, heir: bruno });
       await decideTwice(index, 'votes', approve);
@@ -112,7 +112,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     });
   });
 
-  it('waits as long as if nothing had happened, and gives them the will', async () => {
+  it('keeps the waiting period unchanged across restarts, and releases the will', async () => {
     const standing = async () => (await claimStatus(laptop)).heirs?.find(({ backupId }) => backupId === will);
     const { at } = await waitFor('a date', async () => {
       const found = await standing();
@@ -130,7 +130,7 @@ describe.each(MOMENTS.slice(1))('when heirs claim a will and every node is kille
     await waitFor('the release', async () => (await claimStatus(laptop)).status === 'released');
   });
 
-  it('killed nodes at every stage, and none has forgotten what it said', () => {
+  it('killed nodes at every stage, and no node changed a response after its restart', () => {
     expect(transport.stages).toEqual(expect.arrayContaining(STAGES));
     expect(transport.forgotten).toEqual([]);
   });

@@ -7,8 +7,8 @@ import { attacksOnVetoes } from './hostile/refused-for-now.js';
 import { attacksByStrangers, floodOfClaims } from './hostile/strangers.js';
 
 /*
- * One federation stands all of it, one attack after the other, and is used during each: somebody enrols, somebody recovers. How
- * long that takes meanwhile is for `npm run bench -- hostile` to say: a test that is timed fails on a busy machine.
+ * One federation faces every attack in turn, and must enrol and recover during each. Latency under attack is
+ * measured by `npm run bench -- hostile`, because a timed test would fail on a busy machine.
  */
 describe('when a federation is attacked', () => {
   let besieged: Besieged | undefined;
@@ -22,11 +22,11 @@ describe('when a federation is attacked', () => {
   afterAll(() => besieged?.federation.close());
 
   describe('by strangers', () => attacksByStrangers(siege));
-  describe('by who asks', () => attacksByAsking(siege));
-  describe('by those who may sign', () => attacksByMembers(siege));
-  describe('in its vetoes', () => attacksOnVetoes(siege));
+  describe('by probing for information', () => attacksByAsking(siege));
+  describe('by enrolled owners and a corrupt guardian', () => attacksByMembers(siege));
+  describe('by attempts to bypass a veto or a rotation', () => attacksOnVetoes(siege));
 
-  describe('by who claims', () => floodOfClaims(siege));
+  describe('by a flood of claims', () => floodOfClaims(siege));
 
-  it('is used as before afterwards', () => expect(siege().use()).resolves.toBeUndefined());
+  it('still enrols and recovers afterwards', () => expect(siege().use()).resolves.toBeUndefined());
 });

@@ -41,7 +41,7 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-describe('when people write names in their own ways', () => {
+describe('when one name has several spellings', () => {
   /** A claim whose identity the guardians read from papers that spell it otherwise. */
   const claimWithPapers = async (claimed: IdentityInput, onPapers: IdentityInput): Promise<TestClaim> => {
     const claim = await claimAs(federation, claimed);
@@ -50,7 +50,7 @@ describe('when people write names in their own ways', () => {
     return claim;
   };
 
-  it.each(LANGUAGES)('gives %s names back to who claims with the machine-readable zone', async (language) => {
+  it.each(LANGUAGES)('finds a backup under a %s name from its machine-readable zone', async (language) => {
     const pair = pairs.find(({ note }) => note === language);
     if (pair === undefined) throw new Error(`no pair for ${language}`);
     const { mrz, surname: shown, givenNames: shownGiven, cyrillicLanguage } = pair;
@@ -64,7 +64,7 @@ describe('when people write names in their own ways', () => {
     expect((await claimStatus(claim.device)).backups).toMatchObject([{ backupId: person.backupId }]);
   });
 
-  it('takes other case, order, spelling, titles and a whole line for the same person, and gives the seed back', async () => {
+  it('recovers despite different case, word order, transliteration, titles or a whole MRZ line', async () => {
     const identity = { surname: 'Groß-Ångström', givenNames: 'Zoë Marie', dateOfBirth: BORN };
     const person = await enrolPerson(federation, { identity });
     const spellings: readonly IdentityInput[] = [
@@ -82,7 +82,7 @@ describe('when people write names in their own ways', () => {
     }
   });
 
-  it('never takes one person for another', async () => {
+  it('treats similar names and dates of birth as different identities', async () => {
     const mine = { surname: 'Keller', givenNames: 'Ada Maria', dateOfBirth: BORN };
     await enrolPerson(federation, { identity: mine });
     const others: readonly IdentityInput[] = [
@@ -113,7 +113,7 @@ describe('when people write names in their own ways', () => {
     expect(await caseOn(federation, 1, impostor.claimId)).toMatchObject({ approvals: 0, votes: [] });
   });
 
-  it('refuses a script without a table with advice, wherever it is typed', async () => {
+  it('throws SCRIPT_NOT_SUPPORTED with advice on enrolment, claim and approval', async () => {
     const identity = { surname: '山田', givenNames: '太郎', dateOfBirth: BORN };
     const device = await joinedDevice(federation);
     const advice = /type the latin line of the passport/i;
@@ -139,7 +139,7 @@ describe('when people write names in their own ways', () => {
     await approve(federation, 1, claim.claimId, latin);
   });
 
-  it('keeps two people of one name and birth date apart by what each of them remembers', async () => {
+  it('separates two people with the same identity by their memorable information', async () => {
     const identity = { surname: 'Müller', givenNames: 'Hans', dateOfBirth: BORN };
     const one = await enrolPerson(federation, { identity, memorable: 'what the one remembers', seed: 'of the one' });
     const other = await enrolPerson(federation, {
@@ -172,7 +172,7 @@ describe("when others plant backups under a victim's name", () => {
     victim = await enrolPerson(federation, { identity });
   });
 
-  it('lets one key plant only so many, told by nothing of the victim’s, and the victim still rotates', async () => {
+  it('limits one owner key to 32 backups per identity, and still lets the victim rotate', async () => {
     const thief = await joinedDevice(federation);
     const { canonical } = normalizeIdentity(identity, Date.now());
     const planted = await lookupId(canonical, decodeBase64url(federation.proposal.federationId));
@@ -188,7 +188,7 @@ describe("when others plant backups under a victim's name", () => {
     });
   });
 
-  it('gives the victim their own backup, whose guesses nobody has touched', async () => {
+  it('lets the victim recover their own backup among the planted ones', async () => {
     const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
     await untilReleasable(claim);
     const { backups } = await claimStatus(claim.device);

@@ -75,7 +75,7 @@ describe('when heirs claim a will and a wallet', () => {
       return found?.missing === code && found;
     });
 
-  it('stops for the owner who lives, on the backup of which she says so', async () => {
+  it('releases nothing once the living owner vetoes the claim on a backup', async () => {
     const thief = await time.device();
     const { claimId } = await openClaim(thief, { identity: ada, heir: { identity: bruno } });
     await expect(recover(thief, {})).rejects.toMatchObject({ code: 'NOT_APPROVED' });
@@ -96,7 +96,7 @@ describe('when heirs claim a will and a wallet', () => {
     });
   });
 
-  it('gives two who come together what was left to them, byte for byte, and never the owner key', async () => {
+  it('releases both backups byte for byte once the second heir joins, but never the owner key', async () => {
     const received: Place[] = [];
     const transport = fetchTransport(async (...request) => {
       const response = await fetch(...request);

@@ -40,7 +40,7 @@ const start = async (environment?: Readonly<Record<string, string>>): Promise<St
 const startFailure = async (environment?: Readonly<Record<string, string>>): Promise<string> =>
   (await runGuardian(['start', '--dir', dir(), '--admin-port', '0', '--public-port', '0'], environment)).json.code;
 
-describe('when an init is told something wrong', () => {
+describe('when init gets invalid options', () => {
   it.each([
     ['DATABASE_UNAVAILABLE', [], { DATABASE_URL: `postgresql://u:${PASSWORD}@127.0.0.1:1/none` }],
     ['DATABASE_URL_INVALID', [], { DATABASE_URL: `postgresql://u:p@${PASSWORD}/word@127.0.0.1/none` }],
@@ -51,7 +51,7 @@ describe('when an init is told something wrong', () => {
     ['CONFIG_INVALID', ['--name', 'A', '--url', 'nonsense'], {}],
     ['PATH_INVALID', ['--tls-cert', '/none', '--tls-key', '/none'], {}],
     ['TLS_INVALID', ['--tls-cert', '/etc/hostname', '--tls-key', '/etc/hostname'], {}],
-  ])('throws %s, makes nothing, and is repeated with the right thing', async (code, more, environment) => {
+  ])('throws %s, creates nothing, and succeeds when repeated with valid options', async (code, more, environment) => {
     const { code: exitCode, json, said } = await runGuardian(initArgs(...more), environment);
     expect([exitCode, json.code]).toEqual([1, code]);
     expect(said).not.toContain(PASSWORD);
@@ -65,11 +65,11 @@ describe('when an init is told something wrong', () => {
     }
   });
 
-  it('throws USAGE for a port that an unset variable left empty, in place of taking any', async () => {
+  it('throws USAGE for an empty port instead of choosing a random one', async () => {
     expect((await runGuardian(initArgs('--public-port', ''))).json.code).toBe('USAGE');
   });
 
-  it('throws PATH_INVALID where the socket would not fit into the folder', async () => {
+  it('throws PATH_INVALID when the socket path would be too long', async () => {
     const long = join(folder, 'x'.repeat(107));
     const { json } = await runGuardian(['init', '--dir', long, '--name', 'A', '--url', 'http://127.0.0.1:1']);
     expect(json.code).toBe('PATH_INVALID');
@@ -77,19 +77,17 @@ describe('when an init is told something wrong', () => {
   });
 
   it.each([
-    ['a file is in the way', () => join(folder, 'file')],
-    ['a file is in the way further up', () => join(folder, 'file', 'node')],
+    ['the path is a file', () => join(folder, 'file')],
+    ['a parent of the path is a file', () => join(folder, 'file', 'node')],
     // Elsewhere nobody can make it, but for another reason.
-    ...(process.platform === 'linux'
-      ? ([['the folder above finds nothing that is made in it', () => '/proc/wardkeep']] as const)
-      : []),
+    ...(process.platform === 'linux' ? ([['the parent folder is /proc', () => '/proc/wardkeep']] as const) : []),
   ])('throws PATH_INVALID where %s', async (_, path) => {
     await writeFile(join(folder, 'file'), '');
     const { json } = await runGuardian(['init', '--dir', path(), '--name', 'A', '--url', 'http://127.0.0.1:1']);
     expect(json.code).toBe('PATH_INVALID');
   });
 
-  it('never replaces the root key of a node that is there', async () => {
+  it('never replaces the root key of an existing node', async () => {
     await runGuardian(initArgs());
     const key = readFileSync(join(dir(), 'root.key'));
     await writeFile(join(folder, 'other.key'), Buffer.alloc(32, 7), { mode: 0o600 });
@@ -101,7 +99,7 @@ describe('when an init is told something wrong', () => {
 });
 
 describe('when an init is killed', () => {
-  it('is repeated, whenever that was', async () => {
+  it('can be repeated, at whatever moment it was killed', async () => {
     for (const after of [150, 250, 350, 450, 550, 650]) {
       const child = spawnGuardian(initArgs());
       await sleep(after);
@@ -117,8 +115,8 @@ describe('when an init is killed', () => {
   });
 });
 
-describeWithSmallDisk('when an init meets a full disk', () => {
-  it('throws DISK_FULL, and is repeated once there is room', async () => {
+describeWithSmallDisk('when init runs on a full disk', () => {
+  it('throws DISK_FULL, and succeeds once space is freed', async () => {
     const disk = SmallDisk.mount(8);
     try {
       const args = ['init', '--dir', join(disk.folder, 'node'), '--name', 'A', '--url', 'http://127.0.0.1:1'];
@@ -141,7 +139,7 @@ describeWithSmallDisk('when an init meets a full disk', () => {
 
 describe('when a migration is killed', () => {
   it.each(isPostgresTested() ? (['sqlite', 'postgresql'] as const) : (['sqlite'] as const))(
-    'is applied by the next try on %s',
+    'completes on the next run on %s',
     async (engine) => {
       const environment: Record<string, string> =
         engine === 'postgresql' ? { DATABASE_URL: await createDatabase('killed') } : {};
@@ -166,9 +164,9 @@ describe('when a migration is killed', () => {
   );
 });
 
-describe('when a start names another database than init', () => {
+describe('when start uses a different database than init', () => {
   (isPostgresTested() ? it : it.skip)(
-    'throws DATABASE_DIFFERS without the DATABASE_URL of init, or with one that init had not',
+    'throws DATABASE_DIFFERS when DATABASE_URL was set for only one of init and start',
     async () => {
       const DATABASE_URL = await createDatabase('named');
       await runGuardian(initArgs(), { DATABASE_URL });
@@ -181,7 +179,7 @@ describe('when a start names another database than init', () => {
     },
   );
 
-  it('throws KEYS_MISSING with an empty one, and leaves it empty', async () => {
+  it('throws KEYS_MISSING when the database is missing, and does not create one', async () => {
     await runGuardian(initArgs());
     for (const name of ['', '-wal', '-shm']) await rm(join(dir(), `guardian.db${name}`), { force: true });
     expect(await startFailure()).toBe('KEYS_MISSING');

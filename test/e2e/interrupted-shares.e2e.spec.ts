@@ -35,7 +35,7 @@ describe('when work on a share file is interrupted', () => {
   };
   const backUp = () => ['backup', '--dir', at('node'), '--out', at('shares/ada')];
 
-  it('leaves nothing of a backup at SIGINT and SIGTERM, and at SIGKILL only until the next one', async () => {
+  it('leaves no temporary file after SIGINT or SIGTERM, and cleans up after SIGKILL on the next run', async () => {
     expect(await interrupt(backUp(), at('shares'), 'SIGINT')).toBe(130);
     expect(await interrupt(backUp(), at('shares'), 'SIGTERM')).toBe(143);
     expect(await readdir(at('shares'))).toEqual([]);
@@ -45,7 +45,7 @@ describe('when work on a share file is interrupted', () => {
     expect(await readdir(at('shares'))).toEqual(['ada']);
   }, 180_000);
 
-  it('leaves no copy of the database of a check', async () => {
+  it('leaves no temporary database after an interrupted restore --check', async () => {
     const check = ['restore', '--check', '--dir', at('none'), '--file', at('shares/ada')];
     expect(await interrupt(check, at('temporary'), 'SIGINT', '')).toBe(130);
     expect(await readdir(at('temporary'))).toEqual([]);

@@ -55,7 +55,7 @@ describe('when a federation enrols only by invite', () => {
     expect(textOf(secrets)).toBe('seed of the owner');
   };
 
-  it('refuses codes that are cut short or altered, before anybody is asked', async () => {
+  it('rejects truncated or altered codes without sending a request', async () => {
     const { code } = await federation.createInvite();
     const requests: string[] = [];
     const transport = {
@@ -84,7 +84,7 @@ describe('when a federation enrols only by invite', () => {
     await join(federation.device(), ` ${code.toUpperCase().replace(/.{20}/g, '$&\n')} `);
   });
 
-  it('refuses the invite of another federation, of another config, or of an epoch to come', async () => {
+  it('rejects an invite for another federation, another config or a future epoch', async () => {
     const invite: Invite = parseInvite(federation.plainInvite());
     const device = federation.device();
     const reasonOf = (changes: Partial<Invite>) => failureOf(join(device, encodeInvite({ ...invite, ...changes })));
@@ -99,13 +99,13 @@ describe('when a federation enrols only by invite', () => {
     expect(await failureOf(enrolOn(foreign))).toBe('RefusedError INVITE_UNKNOWN');
   });
 
-  it('joins without a token, but enrols nobody then', async () => {
+  it('lets a device join without a token, but rejects its enrolment with INVITE_REQUIRED', async () => {
     const device = await joined(federation.plainInvite());
     expect(await failureOf(enrolOn(device))).toBe('RefusedError INVITE_REQUIRED');
     expect(await failureOf(checkUp(device))).toBe('InputError NOT_ENROLLED');
   });
 
-  it('is used up by one owner key, which goes on, and still opens the claims of others', async () => {
+  it('binds a single-use invite to one owner key, and still allows claims with it', async () => {
     const { inviteId, code } = await inviteOf({ uses: 1 });
     const first = await joined(code);
     const { backupId } = await enrolOn(first, owner, 'seed of the owner');
@@ -119,7 +119,7 @@ describe('when a federation enrols only by invite', () => {
     await recoversWith(code);
   });
 
-  it('enrols nobody once any guardian revoked it, and still opens claims', async () => {
+  it('rejects enrolment once any guardian revokes the invite, and still allows claims', async () => {
     const { inviteId, code } = await inviteOf({ uses: 5, by: 1 });
     const before = await joined(code);
     await enrolOn(before);
@@ -130,7 +130,7 @@ describe('when a federation enrols only by invite', () => {
     await recoversWith(code);
   });
 
-  it('stores no more bytes than its quota, and keeps what is stored', async () => {
+  it("throws QUOTA_EXCEEDED above the invite's quota, and keeps the stored backups", async () => {
     const { code } = await inviteOf({ quotaBytes: 20_000 });
     const device = await joined(code);
     const { backupId } = await enrolOn(device, newIdentity(), 'x'.repeat(9000));
@@ -141,7 +141,7 @@ describe('when a federation enrols only by invite', () => {
     await enrolOn(await joined((await inviteOf({ quotaBytes: 65_536 })).code), newIdentity(), 'x'.repeat(9000));
   });
 
-  it('enrols nobody once it has expired, and still opens claims', async () => {
+  it('rejects enrolment once the invite has expired, and still allows claims', async () => {
     const { inviteId, code } = await inviteOf({ expiresInSeconds: 600, uses: 5 });
     await enrolOn(await joined(code));
     clockShiftMs = 601_000;
@@ -151,7 +151,7 @@ describe('when a federation enrols only by invite', () => {
     await recoversWith(code);
   });
 
-  it('shows what every invite led to on every node alike', async () => {
+  it('lists the same status and use count for every invite on every node', async () => {
     const listed = await Promise.all(ALL.map((index) => federation.at(index).get('/admin/v1/invites')));
     const statuses = listed.map(({ invites }) =>
       (invites as { inviteId: string; status: string; used: number }[]).map(({ inviteId, status, used }) => [

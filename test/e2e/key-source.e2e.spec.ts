@@ -52,7 +52,7 @@ describe('when a change of key source is killed at every step', () => {
     }
   };
 
-  it('opens with what opened it before or with what was to follow, never with neither', async () => {
+  it('always leaves a root key that opens with the old or the new key source', async () => {
     let before = join(folder, 'made');
     await mkdir(before);
     await createRootKeyFile(join(before, 'root.key'), systemRng);
@@ -92,7 +92,7 @@ describe('when a change of key source is killed at every step', () => {
   });
 });
 
-describe('when operators keep the key of a node from the command line', () => {
+describe("when operators manage a node's key source on the command line", () => {
   let node: Background;
   let keys: string[] = [];
   let cancelled: string[] = [];
@@ -109,7 +109,7 @@ describe('when operators keep the key of a node from the command line', () => {
   });
   afterAll(() => node.stop());
 
-  it('is sealed although it cannot write that down, and says not to restart it', async () => {
+  it('seals the node even if that cannot be saved, and warns not to restart it', async () => {
     // Nothing is written over a folder.
     const file = join(dir(), 'key-source.json');
     await mkdir(file);
@@ -119,7 +119,7 @@ describe('when operators keep the key of a node from the command line', () => {
     expect(await guardian('unseal')).toEqual({ ok: true, sealed: false });
   });
 
-  it('splits it, and uses the new keys once each was typed back', async () => {
+  it('switches to unseal keys once each is typed back', async () => {
     expect(await guardian('key-source', 'show')).toMatchObject({ kind: 'file', change: null });
     const set = ['key-source', 'set', 'unseal-keys', '--count', '3', '--needed', '2'];
     ({ unsealKeys: cancelled } = await guardian(...set));
@@ -132,7 +132,7 @@ describe('when operators keep the key of a node from the command line', () => {
     expect(all.json).toMatchObject({ kind: 'unseal-keys', needed: 2, count: 3, change: null, keyFileLeft: false });
   });
 
-  it('starts sealed, says so, and is opened by enough of them', async () => {
+  it('starts sealed, and unseals with a threshold of distinct current keys', async () => {
     await node.stop();
     await start();
     expect(node.json).toMatchObject({ ok: true, sealed: true });
@@ -150,7 +150,7 @@ describe('when operators keep the key of a node from the command line', () => {
     expect((await wardkeepForPeople(['guardian', 'status', '--dir', dir()])).code).toBe(0);
   });
 
-  it('is sealed at once, and goes over to a passphrase', async () => {
+  it('seals on command, and switches to a passphrase', async () => {
     expect(await guardian('seal')).toEqual({ ok: true, sealed: true, opensAtStart: false });
     await withInput(keys.join('\n'), 'unseal', '--secrets-file', '-');
     const files = { present: join(folder, 'present'), passphrase: join(folder, 'passphrase') };
@@ -168,7 +168,7 @@ describe('when operators keep the key of a node from the command line', () => {
     for (const secret of [PASSPHRASE, ...keys]) expect(kept).not.toContain(secret);
   });
 
-  it('gives a share file while it is open, and throws SEALED while it is not, or does not run', async () => {
+  it('writes a share file while unsealed, and throws SEALED while sealed or stopped', async () => {
     const out = join(folder, 'open.wkshare');
     const backUp = async () => withInput(`${PASSPHRASE} \r\n\r\n`, 'backup', '--out', out, '--passphrase-file', '-');
     expect((await backUp()).json).toMatchObject({ ok: true, file: out, header: { guardian: 'Ada' } });

@@ -19,7 +19,7 @@ const STEPS = [
   '/v1/enrolments/commit',
 ];
 
-describe('when the claimant’s program is killed again and again', () => {
+describe("when the claimant's program is killed repeatedly", () => {
   let federation: RunningFederation;
   let person: Person;
   let state: string;
@@ -65,7 +65,7 @@ describe('when the claimant’s program is killed again and again', () => {
     expect([code, signal]).toEqual([null, 'SIGKILL']);
   };
 
-  it('opens a claim whose words are in its folder, though it never heard an answer', async () => {
+  it('has saved the claim when it is killed before the response arrives', async () => {
     await inState((device) => join(device, federation.plainInvite()));
     const identity = federation.world.path('identity.json');
     const invite = federation.plainInvite();
@@ -81,7 +81,7 @@ describe('when the claimant’s program is killed again and again', () => {
   });
 
   it.each(STEPS.flatMap((route) => [[route, 'before'] as const, [route, 'after'] as const]))(
-    'dies at %s, %s guardian 1 has worked on it',
+    'is killed at %s, %s guardian 1 handles it, and has saved the seed only if past the release',
     async (route, moment) => {
       const args = recoverArguments();
       await killAt(route, moment, args);
@@ -92,7 +92,7 @@ describe('when the claimant’s program is killed again and again', () => {
     },
   );
 
-  it('goes on to the end: the same seed, new shards, and not one guess lost', async () => {
+  it('then recovers the seed and rotates the backup without losing a guess', async () => {
     const args = recoverArguments();
     const done = await wardkeep(args);
     expect(done).toMatchObject({ code: 0, json: { ownership: 'rotated', culprits: [] } });

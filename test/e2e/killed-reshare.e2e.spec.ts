@@ -102,7 +102,7 @@ describe('when guardians are killed in a reshare', () => {
   }
 
   it.each(KILLINGS)(
-    'goes on after $after, without $who',
+    'completes when guardians $who are killed after $after',
     async ({ after, who }) => {
       for (const index of who) federation.at(index).dieAfter(after);
       const { result: reshareId, deaths } = await reviving(refresh());
@@ -119,7 +119,7 @@ describe('when guardians are killed in a reshare', () => {
     180_000,
   );
 
-  it('gives every backup back afterwards', async () => {
+  it('recovers every backup afterwards', async () => {
     for (const person of people) await giveBack(federation, person, [2, 3]);
   });
 });

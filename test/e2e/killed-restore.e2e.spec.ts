@@ -26,7 +26,7 @@ describe('when a restore is killed at any moment', () => {
   });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
-  it('leaves the guardian that was there or the new one, with its keys, and is done by the next call', async () => {
+  it('leaves the old or the new guardian with matching keys, and completes on the next run', async () => {
     const found = new Set<string>();
     for (const [position, delay] of DELAYS.entries()) {
       const dir = at(`node-${String(position)}`);
@@ -47,7 +47,7 @@ describe('when a restore is killed at any moment', () => {
     await kill(child);
   }, 300_000);
 
-  it('has a share file made with the new key where only the database was in its place', async () => {
+  it('writes a share file with root.key.next when only the database had been replaced', async () => {
     const dir = at('between');
     await cp(at('Bruno'), dir, { recursive: true });
     await runGuardian([...restore, '--dir', dir, '--file', share]);
@@ -56,7 +56,7 @@ describe('when a restore is killed at any moment', () => {
     expect(await backUp(dir, at('of-between'))).toMatchObject({ header: { guardian: 'Ada' } });
   });
 
-  it('is done once where several are at it, and throws ALREADY_RUNNING for the others', async () => {
+  it('lets concurrent restores either complete or throw ALREADY_RUNNING', async () => {
     const all = Array.from({ length: 4 }, () => runGuardian([...restore, '--dir', at('both'), '--file', share]));
     const answers = (await Promise.all(all)).map(({ json }) => String(json.code ?? json.header.guardian));
     // One that comes after the end of another does it again.
@@ -65,7 +65,7 @@ describe('when a restore is killed at any moment', () => {
     expect((await backUp(at('both'), at('of-both'))).header.guardian).toBe('Ada');
   });
 
-  it('leaves no torn file where a share file is written', async () => {
+  it('leaves no partial share file when a backup is killed', async () => {
     // The last run is killed as soon as the file appears, so that at least one file is checked.
     for (const [position, delay] of [...DELAYS, null].entries()) {
       const out = at(`killed-${String(position)}`);

@@ -13,7 +13,7 @@ import {
 
 const MINUTE = 60_000;
 
-describe('when all founders have left, one of them without hearing of it', () => {
+describe('when all founders have been replaced, one of them while offline', () => {
   let federation: RunningFederation;
   let founders: readonly GuardianNode[];
   let successors: readonly GuardianNode[];
@@ -37,7 +37,7 @@ describe('when all founders have left, one of them without hearing of it', () =>
   afterAll(() => federation?.close(), MINUTE);
 
   it(
-    'has it do nothing while it reaches nobody, and lead on clients that know only it',
+    'keeps the isolated founder inactive, while its clients still reach the current epoch',
     async () => {
       const third = founders[2] as GuardianNode;
       third.cutOff([third]);
@@ -52,7 +52,7 @@ describe('when all founders have left, one of them without hearing of it', () =>
   );
 
   it(
-    'leads it on over two epochs once it reaches others, without letting it act',
+    'lets that founder catch up two epochs once it reaches others, and keeps it inactive',
     async () => {
       const third = founders[2] as GuardianNode;
       const { acting } = await waitFor(
@@ -69,7 +69,7 @@ describe('when all founders have left, one of them without hearing of it', () =>
   );
 
   it(
-    'has an owner that knows only founders find the new guardians through the one that is left',
+    'lets an owner who knows only the founders find the new guardians through the last one',
     async () => {
       await Promise.all(founders.slice(0, 2).map((node) => node.stop()));
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);

@@ -18,7 +18,7 @@ import { enrolPerson, LIARS, LyingGuardians, RawClaimant, textOf, type Lie } fro
 const EVALUATE = '/v1/attempts/evaluate';
 const RELEASE = '/v1/releases';
 
-describe('when t − 1 guardians send wrong evaluations or parts', () => {
+describe('when t − 1 guardians send wrong evaluations or shares', () => {
   let scene: LyingGuardians;
   /** Parts of another person's backup, and of the version before, by liar. */
   const ofAnother = new Map<number, StolenParts>();
@@ -43,7 +43,7 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
     expect(await scene.blamed()).toEqual(new Map(LIARS.map((index) => [index, reason])));
   };
 
-  it('tells the truth otherwise: nobody is blamed while nobody lies', async () => {
+  it('blames nobody when no guardian lies (control)', async () => {
     const { culprits, secrets } = await scene.recoverHearingLiars();
     expect(textOf(secrets)).toBe(scene.person.seed);
     expect(culprits).toEqual([]);
@@ -65,18 +65,18 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
   const otherId = 'A'.repeat(43) as StatementId;
 
   it.each<[string, Lie, string]>([
-    ['under the part of another backup', under(ofAnother), 'EVALUATION_INVALID'],
-    ['under the part of the version before', under(ofBefore), 'EVALUATION_INVALID'],
+    ["made with another backup's OPRF share", under(ofAnother), 'EVALUATION_INVALID'],
+    ["made with the previous version's OPRF share", under(ofBefore), 'EVALUATION_INVALID'],
     ['of another α', evaluationWith({ alphaDigest: alphaDigestOf(new Uint8Array(32)) }), 'EVALUATION_INVALID'],
     ['of another backup', evaluationWith({ manifestId: otherId }), 'EVALUATION_INVALID'],
-    ['with a proof of nothing', evaluationWith({ proof: zeros }), 'EVALUATION_INVALID'],
+    ['with an all-zero proof', evaluationWith({ proof: zeros }), 'EVALUATION_INVALID'],
     ['that is no point', evaluationWith({ beta: encodeBase64url(new Uint8Array(32).fill(255)) }), 'EVALUATION_INVALID'],
     ['that is the identity', evaluationWith({ beta: encodeBase64url(new Uint8Array(32)) }), 'EVALUATION_INVALID'],
     ['of another guardian', (_, { index }) => ({ evaluation: evaluationOf(index) }), 'WRONG_SIGNER'],
     ['with a bit flipped', ({ evaluation }) => ({ evaluation: flipped(evaluation) }), 'SIGNATURE_INVALID'],
-    ['that is no statement', () => ({ evaluation: '{"body":1}' }), 'STATEMENT_MALFORMED'],
-    ['that is nothing at all', () => ({}), 'ANSWER_MALFORMED'],
-  ])('names whoever sends an evaluation %s', async (_, lie, reason) => {
+    ['that is a malformed statement', () => ({ evaluation: '{"body":1}' }), 'STATEMENT_MALFORMED'],
+    ['that is missing from the response', () => ({}), 'ANSWER_MALFORMED'],
+  ])('blames guardians that send an evaluation %s', async (_, lie, reason) => {
     if (reason === 'WRONG_SIGNER') await collectEvaluations();
     scene.tell(EVALUATE, lie);
     await expectCulprits(reason);
@@ -132,12 +132,12 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
       'SHARD_DIGEST_MISMATCH',
     ],
     [
-      'of the version before',
+      'of the previous version',
       (answer, liar) => resealed(answer, liar, ofBefore.get(liar.index)!),
       'SHARD_DIGEST_MISMATCH',
     ],
     [
-      'whose part of s is another one',
+      'with a wrong share of s',
       async (answer, liar) =>
         resealed(answer, liar, { ...(await ownParts(liar.index)), releasePart: ofAnother.get(1)!.releasePart }),
       'COMMITMENT_MISMATCH',
@@ -148,35 +148,35 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
       'SHARD_DIGEST_MISMATCH',
     ],
     [
-      'that it did not sign for',
+      'that do not match the signed digest',
       (answer, liar) => released({ sealedDigest: otherId })(answer, liar),
       'RELEASE_INVALID',
     ],
     ['for another request', (answer, liar) => released({ requestId: otherId })(answer, liar), 'RELEASE_INVALID'],
     [
-      'that do not open',
+      'with an altered ciphertext',
       (answer: Released) => ({
         ...answer,
         sealed: `${answer.sealed.startsWith('A') ? 'B' : 'A'}${answer.sealed.slice(1)}`,
       }),
       'RELEASE_INVALID',
     ],
-  ])('names whoever releases parts %s', async (_, lie, reason) => {
+  ])('blames guardians that release shares %s', async (_, lie, reason) => {
     scene.tell(RELEASE, lie);
     await expectCulprits(reason);
   });
 
   it.each<[string, string, Lie]>([
     ['evaluations', EVALUATE, evaluationWith({ epoch: 2 })],
-    ['parts', RELEASE, (answer, liar) => released({ epoch: 2 })(answer, liar)],
-  ])('blames nobody for %s from another epoch, which may be of a guardian that has moved', async (_, route, lie) => {
+    ['shares', RELEASE, (answer, liar) => released({ epoch: 2 })(answer, liar)],
+  ])('blames nobody for %s from another epoch, since an honest guardian may have moved on', async (_, route, lie) => {
     scene.tell(route, lie);
     const { culprits, secrets } = await scene.recoverHearingLiars();
     expect(textOf(secrets)).toBe(scene.person.seed);
     expect(culprits).toEqual([]);
   });
 
-  it('asks another for the payload when those that were asked hold it back until all others have answered', async () => {
+  it('fetches the payload from another guardian when the first ones stall', async () => {
     const GARBAGE_MS = 2500;
     scene.apply(RELEASE, async () => {
       await sleep(GARBAGE_MS);
@@ -188,7 +188,7 @@ describe('when t − 1 guardians send wrong evaluations or parts', () => {
     expect(textOf((await scene.recoverDespiteSilence(RELEASE)).secrets)).toBe(scene.person.seed);
   });
 
-  it('asks another for the payload when the first sends something else, or nothing', async () => {
+  it('fetches the payload from another guardian when the first sends a wrong one or none', async () => {
     for (const payload of [new Uint8Array(64), undefined]) {
       scene.tell(RELEASE, (answer: Released) => (answer.payload === undefined ? answer : { ...answer, payload }));
       const { secrets, culprits } = await scene.recoverHearingLiars();

@@ -47,7 +47,7 @@ describe('when all guesses are used up', () => {
   const unlock = (index: number, limit: number) =>
     federation.at(index).post(`/admin/v1/cases/${claim.claimId}/unlock`, { manifestId: person.manifestId, limit });
 
-  it('counts down to none, and throws PATH_LOCKED', async () => {
+  it('counts down to zero, and then throws PATH_LOCKED', async () => {
     for (let left = 9; left >= 1; left--) {
       const guess = recover(claim.device, { memorable: `wrong ${String(left)}` });
       await expect(guess).rejects.toEqual(new WrongMemorableError(left));
@@ -61,7 +61,7 @@ describe('when all guesses are used up', () => {
     });
   });
 
-  it('stays locked for another claim, and for whoever asks the nodes directly', async () => {
+  it('stays locked for another claim, and for direct ticket requests', async () => {
     const other = await claimAs(federation, person.identity, { approvedBy: [2, 3] });
     await untilApproved(federation, other, ALL, 2);
     expect(await failureOf(recover(other.device, person))).toBe('PathLockedError PATH_LOCKED');
@@ -95,7 +95,7 @@ describe('when all guesses are used up', () => {
     expect(await failureOf(recover(claim.device, person))).toBe('PathLockedError PATH_LOCKED');
   });
 
-  it('is unlocked by q guardians to the limit that they agree on, and the seed comes back', async () => {
+  it('is unlocked by q guardians to the limit that they agree on, and recovers the seed', async () => {
     expect(await unlock(2, 12)).toMatchObject({ limit: 12 });
     await waitFor('all to know the new limit', async () => {
       const cases = await Promise.all(ALL.map((index) => findCase(federation, index, claim.claimId)));

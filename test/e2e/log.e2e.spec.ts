@@ -33,7 +33,7 @@ async function exportLog(node: GuardianNode): Promise<Entry[]> {
   }
 }
 
-describe('when somebody checks the log of every node after a recovery', () => {
+describe('when the log of every node is audited after a recovery', () => {
   let federation: RunningFederation;
   let person: Person;
   let keys: ReadonlyMap<number, string>;
@@ -69,7 +69,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     );
   };
 
-  it('recomputes the root that each node has signed', async () => {
+  it("recomputes the Merkle root of each node's signed checkpoint", async () => {
     for (const index of [1, 2, 3]) expect(await isWhole(index)).toBe(true);
     const { note } = await federation.at(1).get('/admin/v1/log/checkpoint');
     const key = keys.get(2) ?? '';
@@ -78,7 +78,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     );
   });
 
-  it('finds the certificate and the request of every release before it', async () => {
+  it("finds a quorum of approvals and the request logged before each node's own release", async () => {
     const releasing = new Set<number>();
     for (const [place, node] of federation.nodes.entries()) {
       const entries = await exportLog(node);
@@ -108,8 +108,8 @@ describe('when somebody checks the log of every node after a recovery', () => {
     ['removed', "DELETE FROM statements WHERE type = 'vote' AND signer_index = 3"],
     ['altered', "UPDATE statements SET text = replace(text, 'passport', 'passporT') WHERE type = 'vote'"],
     ['moved', 'UPDATE statements SET log_index = -1 - log_index WHERE log_index IN (3, 4)'],
-    ['given another number', 'UPDATE statements SET log_index = log_index + 1000 WHERE log_index = 5'],
-  ])('notices when a row was %s', async (name, sql) => {
+    ['given another index', 'UPDATE statements SET log_index = log_index + 1000 WHERE log_index = 5'],
+  ])('fails the checkpoint when a row was %s', async (name, sql) => {
     const node = federation.at(2);
     await node.stop();
     const untouched = federation.world.path(`before-${name.replaceAll(' ', '-')}`);
@@ -128,7 +128,7 @@ describe('when somebody checks the log of every node after a recovery', () => {
     expect(await isWhole(2)).toBe(true);
   });
 
-  it('finishes an enrolment that is under way when a node is told to stop, and keeps what it says', async () => {
+  it('finishes an in-flight enrolment request on shutdown, and returns the same receipt later', async () => {
     let staged: TransportRequest | undefined;
     const node = federation.at(1);
     const device = await joinedDevice(federation);

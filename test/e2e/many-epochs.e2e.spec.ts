@@ -22,7 +22,7 @@ const STEPS = IS_WHOLE ? 24 : 5;
 /** Names what happens: the same one gives the same again. */
 const SEED = process.env.WARDKEEP_SEED ?? 'autumn';
 
-describe(`when guardians come, go, die and are restored one after another (${SEED})`, () => {
+describe(`when guardians join, leave, crash and are restored in turn (${SEED})`, () => {
   let federation: RunningFederation;
   let person: Person;
   /** Guardians of now. */
@@ -96,7 +96,7 @@ describe(`when guardians come, go, die and are restored one after another (${SEE
   const names = Object.keys(steps) as (keyof typeof steps)[];
 
   it.each(Array.from({ length: STEPS }, (_, at) => at + 1))(
-    'keeps the backup with exactly the guardians of now, step %d',
+    'keeps the backup healthy on every current guardian, step %d',
     async () => {
       // Large federations would only take longer.
       const name = pick(names.filter((each) => each !== 'one comes' || members.length < 6));
@@ -109,7 +109,7 @@ describe(`when guardians come, go, die and are restored one after another (${SEE
   );
 
   it(
-    'gives it back afterwards',
+    'recovers the backup afterwards',
     async () => {
       const { device, claimId } = await claimAs(federation, person.identity, { device: person.device });
       await approveOn(members, { claimId }, person.identity);

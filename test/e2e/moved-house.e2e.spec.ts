@@ -4,7 +4,7 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { claimAs, enrolPerson, textOf, untilKnown, untilReleasable } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
-describe('when two of three nodes get other addresses while devices are away', () => {
+describe('when two of three nodes change their address while devices are offline', () => {
   let federation: RunningFederation;
   beforeAll(async () => {
     federation = await RunningFederation.found({
@@ -15,7 +15,7 @@ describe('when two of three nodes get other addresses while devices are away', (
   });
   afterAll(() => federation?.close());
 
-  it('lets an owner check up and veto, and a claimant recover, all with what they knew', async () => {
+  it('lets devices with the old addresses check up, veto and recover', async () => {
     const [careful, robbed] = [await enrolPerson(federation), await enrolPerson(federation)];
     const impostor = await claimAs(federation, robbed.identity, { approvedBy: [] });
     const claim = await claimAs(federation, careful.identity, { approvedBy: [1, 2, 3] });

@@ -1,4 +1,4 @@
-/** Papers and devices from a federation's first epoch, used while and after every founder is replaced. */
+/** Kits, letters and devices from a federation's first epoch, used while and after every founder is replaced. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import {
   checkIn,
@@ -76,7 +76,7 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-it('keeps in `policy set` and `rotate` what another device of the owner has set', async () => {
+it("keeps another device's policy changes in `policy set` and `rotate`", async () => {
   const backup = [...file('identity', newIdentity()), ...file('secret', 'legal'), ...file('memorable', 'third oven')];
   await mustDo('join', federation.plainInvite(), ...state('phone'));
   await mustDo('enrol', ...backup, ...state('phone'));
@@ -109,7 +109,7 @@ it('reconnects the owner’s device by its kit and one current address after eve
   await expectVetoAndCheckIn(owner, async () => device, [4, 5, 6]);
 });
 
-it('opens a claim by the code or the twelve words on an old paper, and by no other words', async () => {
+it('opens a claim with the code or fingerprint of an old paper, and rejects a wrong fingerprint', async () => {
   const { url } = guardians.at(-1)!;
   const words = fingerprintOf(federation.proposal.configId as never);
   const open = async (device: string, ...target: string[]) =>
@@ -124,7 +124,7 @@ it('opens a claim by the code or the twelve words on an old paper, and by no oth
   expect(await open('c', url, '--fingerprint', others)).toMatchObject({ code: 'FINGERPRINT_DIFFERS' });
 });
 
-it('recovers the secret from guardians that the old invite does not know', async () => {
+it('recovers the secret from guardians that the old invite does not list', async () => {
   const device = federation.device();
   await join(device, inviteVia(federation.plainInvite(), guardians[1]!.url));
   const claim = await claimAs(federation, owner.identity, { device });

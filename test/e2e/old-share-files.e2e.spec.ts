@@ -34,12 +34,12 @@ describe('when all guardians have destroyed their old keys after a reshare', () 
   });
   afterAll(() => federation?.close());
 
-  it('still opens a backup from t share files that were made before', async () => {
+  it('still opens a backup from t share files made before the reshare', async () => {
     const { backups } = await open(oldFiles);
     expect(backups.map(({ secrets }) => textOf(secrets))).toEqual([person.seed]);
   });
 
-  it('opens nothing from an old file together with a new one', async () => {
+  it('throws SHARES_OF_EPOCHS for an old share file combined with a new one', async () => {
     const mixed = [...oldFiles.slice(0, 1), await shareFileOf(3, 'new')];
     await expect(open(mixed)).rejects.toMatchObject({ code: 'SHARES_OF_EPOCHS' });
   });

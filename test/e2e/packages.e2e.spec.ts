@@ -52,7 +52,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 describe('when a wallet maker installs the packages in an empty project', () => {
-  it('finds sources, types and license, and nothing of the tests', async () => {
+  it('ships sources, types and the licence, but no tests', async () => {
     for (const name of ['crypto', 'protocol', 'client']) {
       const files = await readdir(join(project, 'node_modules/@wardkeep', name), { recursive: true });
       expect(files).toEqual(expect.arrayContaining(['LICENSE', 'README.md', 'dist/index.d.ts', 'src/index.ts']));
@@ -60,7 +60,7 @@ describe('when a wallet maker installs the packages in an empty project', () => 
     }
   });
 
-  it('has a reference of all it can call, from the doc comments', async () => {
+  it('generates the API reference from the doc comments', async () => {
     const reference = join(folder, 'api');
     const options = ['--options', join(ROOT, 'libs/client/typedoc.json'), '--out', reference];
     expect(await tool('typedoc/bin/typedoc', ...options)).toBe(0);
@@ -71,7 +71,7 @@ describe('when a wallet maker installs the packages in an empty project', () => 
     expect(pages.filter((name) => /\.(Zod\w+|Uint8Array|AbortSignal)\.html$/.test(name))).toEqual([]);
   });
 
-  it('joins and enrols by the ten lines of the README', async () => {
+  it("joins and enrols with the README's example", async () => {
     const federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
     try {
       await writeFile(join(project, 'protect.js'), await codeOfReadme('node'));
@@ -83,7 +83,7 @@ describe('when a wallet maker installs the packages in an empty project', () => 
     }
   });
 
-  it('has types that hold without those of Node.js', async () => {
+  it('type-checks without the Node.js types', async () => {
     const use = `import type { BrowserClient } from '@wardkeep/client/browser';
 import { clientContext, joinAndEnrol, memoryStore } from '@wardkeep/client';
 import { SecretBytes } from '@wardkeep/crypto';
@@ -106,7 +106,7 @@ parseInvite(1);
     expect(await tool('@typescript/native/bin/tsc', '-p', '.')).toBe(0);
   });
 
-  it('builds a page with Vite, the worker beside it and nothing of Node.js in them', async () => {
+  it('builds a page and its worker with Vite, importing no Node.js module', async () => {
     await writeFile(join(project, 'page.js'), await codeOfReadme('browser'));
     await writeFile(join(project, 'main.js'), "import { protect } from './page.js';\nglobalThis.protect = protect;\n");
     await writeFile(join(project, 'index.html'), '<!doctype html><script type="module" src="/main.js"></script>');

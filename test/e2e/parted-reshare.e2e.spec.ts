@@ -29,7 +29,7 @@ const WHOLE: readonly Cut[] = SIDES.flatMap((side) => [
 const SOME = WHOLE.filter(({ side }, at) => at === 0 || at === 4 || (at > 6 && side.length === 2));
 const CUTS = process.env.WARDKEEP_KILLS === 'all' ? WHOLE : SOME;
 
-describe('when guardians are cut off from the others in a reshare', () => {
+describe('when the network is partitioned during a reshare', () => {
   let federation: RunningFederation;
   let person: Person;
   beforeAll(async () => {
@@ -55,7 +55,7 @@ describe('when guardians are cut off from the others in a reshare', () => {
     (await node.get('/admin/v1/federation')).config.configId;
 
   it.each(CUTS)(
-    'never has one side go over and the other go on, and all come to one epoch, after $side were cut off while $while',
+    'never both commits and aborts, and converges on one epoch, after $side were cut off while $while',
     async ({ after, side }) => {
       const { nodes } = federation;
       const last = federation.at(side.at(-1) ?? 0);
@@ -94,5 +94,5 @@ describe('when guardians are cut off from the others in a reshare', () => {
     5 * MINUTE,
   );
 
-  it('gives the backup back afterwards', () => giveBack(federation, person, [1, 3, 4]), 2 * MINUTE);
+  it('recovers the backup afterwards', () => giveBack(federation, person, [1, 3, 4]), 2 * MINUTE);
 });

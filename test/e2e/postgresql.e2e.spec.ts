@@ -97,7 +97,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
   }, 240_000);
   afterAll(() => federation?.close());
 
-  it('enrols with each of them in turn', async () => {
+  it('enrols through both processes, which return the same receipt', async () => {
     const { code } = await replicatedInvite(federation, { uses: 1 });
     person = await enrolPerson(federation, { device: await joinedBy(code) });
     expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 3 }]);
@@ -110,7 +110,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     expect(new Set(answers.map(({ body }) => (body as { receipt: string }).receipt)).size).toBe(1);
   });
 
-  it('spends an invite of one use once, when two owners bring it to one process each', async () => {
+  it('spends a single-use invite once when two owners use it concurrently', async () => {
     const { code, inviteId } = await replicatedInvite(federation, { uses: 1, by: 2 });
     const devices = await Promise.all([joinedBy(code), joinedBy(code)]);
     const asLoser = ignoreCodes('INVITE_USED_UP', 'TOO_FEW_GUARDIANS');
@@ -122,7 +122,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     }
   });
 
-  it('gives one ticket for 50 different guesses at once', async () => {
+  it('issues one ticket for 50 concurrent different guesses', async () => {
     claim = await claimAs(federation, person.identity, { approvedBy: [1, 2] });
     await untilReleasable(claim);
     await untilApproved(federation, claim, [1, 2, 3], 2);
@@ -141,7 +141,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     expect(await countOwn('ticket', claim.claimId)).toBe(1);
   });
 
-  it('gives one ticket again and again for one guess sent many times at once', async () => {
+  it('returns the same ticket for 20 concurrent copies of one guess', async () => {
     const { alpha } = RawClaimant.guess('the same');
     const request = raw.request(raw.attempt(person.manifestId, 2, alpha));
     const answers = await Promise.all(
@@ -154,7 +154,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     expect(await countOwn('ticket', claim.claimId)).toBe(2);
   });
 
-  it('votes once, when operators at both consoles say the same at once', async () => {
+  it('signs one vote when both consoles approve concurrently', async () => {
     const identity = newIdentity();
     const { claimId } = await claimAs(federation, identity);
     await untilKnown(federation, claimId, [1]);
@@ -181,7 +181,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     await expect(approve(federation, 1, claimId, identity)).rejects.toMatchObject({ code: 'VOTE_AFTER_REJECT' });
   });
 
-  it('looks at a claim that the other took in just before it was killed', async () => {
+  it('processes a claim that the other process accepted just before it was killed', async () => {
     const device = federation.device({ transport: toFirstProcess() });
     await join(device, federation.plainInvite());
     const { claimId } = await openClaim(device, { identity: person.identity });
@@ -213,13 +213,13 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       await Promise.all([first.kill9(), ...busy]);
     });
 
-    it('has counted one guess at most meanwhile', async () => {
+    it('has issued at most one ticket for the requests in flight', async () => {
       const count = await countOwn('ticket', claim.claimId);
       expect(count).toBeGreaterThanOrEqual(2);
       expect(count).toBeLessThanOrEqual(3);
     });
 
-    it('lets the other speak with the peers and vote', async () => {
+    it('lets the surviving process vote and replicate to its peers', async () => {
       const body = { decision: 'approve', identity, method: 'video', documents: ['passport'] };
       await twin.post(`/admin/v1/cases/${next.claimId}/vote`, body);
       await waitFor(
@@ -231,7 +231,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
       expect((await caseOn(federation, 2, next.claimId)).approvals).toBe(2);
     });
 
-    it('recovers with the other', async () => {
+    it('recovers through the surviving process', async () => {
       const { secrets } = await recover(next.device, { memorable: person.memorable, afterwards: 'nothing' });
       expect(textOf(secrets)).toBe(person.seed);
       await first.start();

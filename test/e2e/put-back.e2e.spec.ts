@@ -23,7 +23,7 @@ const isOfDatabase = (name: string): boolean => name.includes('.db');
 const PASSPHRASE = 'correct horse battery staple';
 const { XDG_STATE_HOME } = process.env;
 
-describe('when a guardian comes back from an earlier day', () => {
+describe("when a guardian's database is rolled back", () => {
   let federation: RunningFederation;
   let person: Person;
   let claim: TestClaim;
@@ -64,12 +64,12 @@ describe('when a guardian comes back from an earlier day', () => {
     await federation?.close();
   });
 
-  it('throws NOT_PUT_BACK for one that only started again', async () => {
+  it('throws NOT_PUT_BACK for claim-instance after an ordinary restart', async () => {
     const refused = await wardkeep(['guardian', 'claim-instance', ...dir()]);
     expect(refused).toMatchObject({ code: 7, json: { ok: false, code: 'NOT_PUT_BACK' } });
   });
 
-  it('throws DATABASE_PUT_BACK until enough others have taken note of it, then acts by itself', async () => {
+  it('throws DATABASE_PUT_BACK until enough peers acknowledge the rollback, then resumes', async () => {
     // Of this one the earlier database knows nothing.
     await enrolPerson(federation);
     await federation.stopAll([3, 4]);
@@ -97,7 +97,7 @@ describe('when a guardian comes back from an earlier day', () => {
     expect(await failureOf(claimant.ticket(1, attempt()))).toBe('ok');
   });
 
-  it('counts the backup that it lacks as under-replicated, and takes the agreement to repair it', async () => {
+  it('counts the missing backup as under-replicated, and accepts the agreement to repair it', async () => {
     const { stdout } = await wardkeepForPeople(['guardian', 'scrub', ...dir()]);
     expect(stdout).toContain('Guardian 1 lacks 1 backup.');
     expect(stdout).toContain('To agree: wardkeep guardian repair');
@@ -107,7 +107,7 @@ describe('when a guardian comes back from an earlier day', () => {
     expect((await mustDo('guardian', 'repair', ...dir())).repair).toMatchObject({ stage: 'agreed' });
   });
 
-  it('writes a share file that the standard tool opens, and says what is in it', async () => {
+  it('writes a share file that passes restore --check, and warns of several in one folder', async () => {
     const out = federation.world.path('shares');
     await mkdir(out);
     const made = await mustDo('guardian', 'backup', ...dir(), '--out', out, '--passphrase-file', passphrase);
@@ -165,7 +165,7 @@ describe('when a guardian comes back from an earlier day', () => {
       await writeFile(files.memorable, person.memorable);
     });
 
-    it('gives the secrets of both backups from the files of t guardians, each in a file of its own', async () => {
+    it('recovers both backups from t share files, each secret into its own file', async () => {
       const { json } = await recoverFrom(shares);
       expect(json).toMatchObject({ ok: true, unopened: 0, faults: [] });
       const backups = json.backups as { secrets: { file: string }[] }[];

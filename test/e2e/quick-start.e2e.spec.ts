@@ -29,7 +29,7 @@ async function quickStart(): Promise<string> {
   return block;
 }
 
-describe('when somebody follows the quick start to the letter', () => {
+describe('when the quick start is run exactly as written', () => {
   it('ends with the secret, byte for byte', async () => {
     const script = await quickStart();
     const { stdout } = await promisify(execFile)('bash', ['-euo', 'pipefail', '-c', script], {

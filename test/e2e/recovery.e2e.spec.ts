@@ -58,7 +58,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
     await untilReleasable(approved);
   };
 
-  it('opens a claim that every guardian sees with the same words', async () => {
+  it('opens a claim with the same verification words on every running guardian', async () => {
     laptop = await time.device();
     claim = await claimAs(federation, identity, { device: laptop, contact: 'at the harbour' });
     for (const index of [2, 3, 5]) {
@@ -84,7 +84,7 @@ describe('when somebody loses their phone while two guardians are down', () => {
     expect((await claimStatus(laptop)).backups).toMatchObject([{ guessesLeft: 8, status: 'releasable' }]);
   });
 
-  it('gives the seed back byte for byte, and makes the laptop the owner', async () => {
+  it('recovers the seed byte for byte, and makes the laptop the owner', async () => {
     const recovered = await recover(laptop, {
       memorable: `  ${person.memorable.toUpperCase().replaceAll(' ', '\u00A0')}. `,
     });

@@ -45,8 +45,8 @@ const shown = (): Promise<string> =>
 const fromFile = async ({ cert }: CertificateFiles): Promise<string> => readFile(cert, 'utf8');
 const logged = (msg: string) => waitFor(msg, () => node.log().find((line) => line.msg === msg));
 
-describe('when a node is told to reload (SIGHUP)', () => {
-  it('serves with the certificate that was renewed, and lives', async () => {
+describe('when a node reloads on SIGHUP', () => {
+  it('serves the renewed certificate without exiting', async () => {
     expect((await shown()).trim()).toBe((await fromFile(before)).trim());
     await put(after);
     node.child.kill('SIGHUP');
@@ -55,7 +55,7 @@ describe('when a node is told to reload (SIGHUP)', () => {
     expect(node.child.exitCode).toBeNull();
   });
 
-  it('goes on with what it has where the new files are wrong, says the code, and takes the next ones', async () => {
+  it('keeps the old certificate and logs TLS_INVALID for bad files, then loads valid ones', async () => {
     await writeFile(file('cert'), 'half a certifica');
     node.child.kill('SIGHUP');
     expect(await logged('reload failed')).toMatchObject({ err: { code: 'TLS_INVALID' } });
@@ -66,7 +66,7 @@ describe('when a node is told to reload (SIGHUP)', () => {
     expect((await shown()).trim()).toBe((await fromFile(after)).trim());
   });
 
-  it('takes over what it can of node.json and names what takes a new start', async () => {
+  it('applies reloadable settings of node.json, and logs those that need a restart', async () => {
     const config = JSON.parse(await readFile(file('node/node.json'), 'utf8')) as Record<string, unknown>;
     const rateLimits = { default: { perMinute: 1, burst: 1 } };
     const next = { ...config, rateLimits, loopbackRateFactor: 1, contact: 'elsewhere' };
@@ -80,7 +80,7 @@ describe('when a node is told to reload (SIGHUP)', () => {
     expect(statuses).toContain(429);
   });
 
-  it('goes on where node.json is damaged', async () => {
+  it('keeps running and logs CONFIG_INVALID when node.json is malformed', async () => {
     await writeFile(file('node/node.json'), '{');
     node.child.kill('SIGHUP');
     expect(await logged('reload failed')).toMatchObject({ err: { code: 'CONFIG_INVALID' } });

@@ -37,7 +37,7 @@ async function approveBeside(nodes: readonly GuardianNode[], claim: TestClaim, i
     await waitFor('all approvals', async () => (await node.get(`/admin/v1/cases/${claim.claimId}`)).approvals === 4);
 }
 
-describe('when the conductor dies for good after all have stopped', () => {
+describe('when the coordinator dies permanently after the freeze', () => {
   let federation: RunningFederation;
   let people: Person[];
   let others: GuardianNode[];
@@ -49,7 +49,7 @@ describe('when the conductor dies for good after all have stopped', () => {
   afterAll(() => federation?.close(), MINUTE);
 
   it(
-    'goes on in the old epoch by itself',
+    'aborts after the timeout, and recovers in the old epoch',
     async () => {
       federation.at(1).dieAfter('reshare-freeze-call self');
       const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });
@@ -74,7 +74,7 @@ describe('when the conductor dies for good after all have stopped', () => {
   );
 
   it(
-    'lets another guardian lead the next one, without the dead one',
+    'lets another guardian coordinate the next reshare without the dead one',
     async () => {
       const reshareId = await agreeAll(others, { reason: 'loss', leaving: [1] });
       await untilStage(others, reshareId, 'done');
@@ -84,7 +84,7 @@ describe('when the conductor dies for good after all have stopped', () => {
   );
 });
 
-describe('when a guardian that stays is away while the others go over', () => {
+describe('when a remaining guardian is offline during a reshare', () => {
   let federation: RunningFederation;
   let person: Person;
   let others: GuardianNode[];
@@ -111,7 +111,7 @@ describe('when a guardian that stays is away while the others go over', () => {
   }
 
   it(
-    'goes on in the old epoch where operators do not want to go on without it',
+    'aborts after the timeout when operators do not consent to continue without it',
     async () => {
       const reshareId = await untilAsked();
       for (const node of others) node.shiftClock(11 * MINUTE);
@@ -126,7 +126,7 @@ describe('when a guardian that stays is away while the others go over', () => {
   );
 
   it(
-    'asks operators whether to go on, and destroys nothing before it is back',
+    "continues with the operators' consent, and erases no old keys before it is back",
     async () => {
       const reshareId = await untilAsked();
       for (const node of others) await node.post('/admin/v1/reshares/consent', { reshareId });
@@ -145,7 +145,7 @@ describe('when a guardian that stays is away while the others go over', () => {
   );
 
   it(
-    'has its parts then',
+    'gives the returned guardian working shares',
     async () => {
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 5 }]);
       await federation.stopAll([1, 2]);
@@ -155,7 +155,7 @@ describe('when a guardian that stays is away while the others go over', () => {
   );
 });
 
-describe('when newcomers take over while somebody guesses and somebody enrols', () => {
+describe('when new guardians join during guesses and an enrolment', () => {
   let federation: RunningFederation;
   let newcomers: readonly GuardianNode[];
   let joining: readonly string[];
@@ -196,7 +196,7 @@ describe('when newcomers take over while somebody guesses and somebody enrols', 
   }
 
   it(
-    'stops guesses, and tells whoever was about to commit to enrol with the new ones',
+    'stops the guesses and completes the reshare while an enrolment waits to commit',
     async () => {
       const request = { reason: 'more-guardians', leaving: [3], joining };
       const reshareId = await agreeAll([federation.at(1), federation.at(2)], request);
@@ -230,7 +230,7 @@ describe('when newcomers take over while somebody guesses and somebody enrols', 
   );
 
   it(
-    'loses nothing that was said to be committed',
+    'recovers the backup whose commit overlapped the reshare',
     async () => {
       const { identity, memorable, seed } = await late;
       const made = await claimAs(federation, identity, { approvedBy: [1, 2] });
@@ -242,7 +242,7 @@ describe('when newcomers take over while somebody guesses and somebody enrols', 
   );
 
   it(
-    'has each newcomer count on where the others were',
+    'carries the guess counter over to each new guardian',
     async () => {
       const device = await joinedDevice(federation);
       const again = await claimAs(federation, person.identity, { device, approvedBy: [1, 2] });

@@ -8,7 +8,7 @@ import { ignoreCodes, type GuardianNode, RunningFederation, waitFor, type Answer
 const shownBy = async (federation: RunningFederation, index: number): Promise<Answer> =>
   (await federation.at(index).get('/admin/v1/reshares')).reshares[0];
 
-describe('when one of five guardians is dead and leaves', () => {
+describe('when a reshare removes one dead guardian of five', () => {
   let federation: RunningFederation;
   let person: Person;
   beforeAll(async () => {
@@ -18,7 +18,7 @@ describe('when one of five guardians is dead and leaves', () => {
   });
   afterAll(() => federation?.close());
 
-  it('leads the others into the next epoch with every backup', async () => {
+  it('moves the other four to the next epoch with every backup', async () => {
     const request = { reason: 'loss', leaving: [5] };
     const { reshareId } = await federation.at(1).post('/admin/v1/reshares', request);
     for (const index of [2, 3, 4]) {
@@ -34,7 +34,7 @@ describe('when one of five guardians is dead and leaves', () => {
     expect(await shownBy(federation, 2)).toMatchObject({ backups: 1, dealt: 1, leaving: [5], active: [1, 2, 3, 4] });
   });
 
-  it('lets the owner check up, and somebody recover from the new parts', async () => {
+  it('recovers from the new shares, and passes a check-up', async () => {
     const claim = await claimAs(federation, person.identity, { approvedBy: [2, 3, 4] });
     await untilReleasable(claim);
     const { secrets } = await recover(claim.device, person);
@@ -43,7 +43,7 @@ describe('when one of five guardians is dead and leaves', () => {
   });
 });
 
-describe('when two guardians come and one goes', () => {
+describe('when two guardians join and one leaves', () => {
   let federation: RunningFederation;
   let person: Person;
   let newcomers: GuardianNode[];
@@ -55,7 +55,7 @@ describe('when two guardians come and one goes', () => {
   });
   afterAll(() => federation?.close());
 
-  it('has them join once their operators have accepted, with every backup', async () => {
+  it("completes once the new guardians' operators accept the invitation", async () => {
     const joining = await Promise.all(newcomers.map(async (node) => (await node.get('/admin/v1/card')).card));
     const request = { reason: 'more-guardians', leaving: [3], joining };
     const { reshareId } = await federation.at(1).post('/admin/v1/reshares', request);
@@ -87,7 +87,7 @@ describe('when two guardians come and one goes', () => {
     expect(await queryNode(federation.at(3), 'SELECT manifest_id FROM payloads', [])).toEqual([]);
   }, 90_000);
 
-  it('lets the newcomers alone give the backup back', async () => {
+  it('recovers the backup with the two new guardians and one old one', async () => {
     await federation.killAll([1, 3]);
     const claim = await claimAs(federation, person.identity, { approvedBy: [2] });
     await approveOn(newcomers, claim, person.identity);

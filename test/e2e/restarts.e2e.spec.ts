@@ -53,7 +53,7 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
     transport = new KillingTransport(federation, moment);
   });
 
-  it('enrols, and every guardian holds its parts', async () => {
+  it('enrols, and every guardian holds its shares', async () => {
     person = await enrolPerson(federation, {
       identity,
       device: await joinedDevice(federation, { transport, patience }),
@@ -97,7 +97,7 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
     expect((await claimStatus(laptop)).backups).toMatchObject([{ guessesLeft: 9 }]);
   });
 
-  it('gives the seed back byte for byte, makes a new owner and new shards', async () => {
+  it('recovers the seed byte for byte, and rotates the owner key and the shards', async () => {
     const { secrets, ownership, culprits } = await recover(laptop, { memorable: person.memorable });
     expect(textOf(secrets)).toBe(person.seed);
     expect(culprits).toEqual([]);
@@ -110,7 +110,7 @@ describe.each(MOMENTS)('when every node is killed with each request, %s', (momen
     }
   });
 
-  it('killed nodes at every stage, and none has forgotten what it said', () => {
+  it('killed nodes at every stage, and no node changed a response after its restart', () => {
     expect(transport.stages).toEqual(expect.arrayContaining(STAGES));
     expect(transport.killed.length).toBeGreaterThanOrEqual(QUORUM.length * STAGES.length);
     expect(transport.forgotten).toEqual([]);

@@ -7,7 +7,7 @@ import { restoreElsewhere } from './wardkeep.js';
 
 const MINUTE = 60_000;
 
-describe('when a guardian is restored from its share file while the others have stopped for a reshare', () => {
+describe('when a guardian is restored from its share file during the freeze of a reshare', () => {
   let federation: RunningFederation;
   let person: Person;
   let others: readonly GuardianNode[];
@@ -29,7 +29,7 @@ describe('when a guardian is restored from its share file while the others have 
   afterAll(() => federation?.close(), MINUTE);
 
   it(
-    'has the others go over, and does nothing in their epoch, of which it has no keys',
+    'lets the others commit, and stays inactive in the new epoch, for which it has no keys',
     async () => {
       const [conductor] = others as [GuardianNode];
       conductor.dieAfter('reshare-course self');
@@ -64,7 +64,7 @@ describe('when a guardian is restored from its share file while the others have 
   );
 
   it(
-    'is replaced by the next reshare',
+    'is removed by the next reshare',
     async () => {
       const reshareId = await agreeAll(others, { reason: 'loss', leaving: [5] });
       await untilStage(others, reshareId, 'done');

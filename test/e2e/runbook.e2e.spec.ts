@@ -90,67 +90,64 @@ mv /var/lib/wardkeep/made.wkshare guardian.wkshare
 const reason = await obstacle();
 if (reason !== null) process.stderr.write(`not run (${reason}): the walk through deploy/runbook.md\n`);
 
-(reason === null ? describe : describe.skip)(
-  'when somebody follows the runbook to the letter on a fresh machine',
-  () => {
-    let folder = '';
-    let registry: LocalRegistry;
+(reason === null ? describe : describe.skip)('when the runbook is run exactly as written on a fresh machine', () => {
+  let folder = '';
+  let registry: LocalRegistry;
 
-    beforeAll(async () => {
-      folder = await mkdtemp(join(tmpdir(), 'wardkeep-runbook-'));
-      await chmod(folder, 0o755);
-      registry = await startLocalRegistry(folder);
-      await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
-      await mkdir(join(folder, 'bin'));
-      await copyFile(join(ROOT, 'test/e2e/runbook/systemctl'), join(folder, 'bin/systemctl'));
-      await chmod(join(folder, 'bin/systemctl'), 0o755);
-    });
-    afterAll(async () => {
-      registry.close();
-      await rm(folder, { recursive: true, force: true });
-    });
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'wardkeep-runbook-'));
+    await chmod(folder, 0o755);
+    registry = await startLocalRegistry(folder);
+    await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
+    await mkdir(join(folder, 'bin'));
+    await copyFile(join(ROOT, 'test/e2e/runbook/systemctl'), join(folder, 'bin/systemctl'));
+    await chmod(join(folder, 'bin/systemctl'), 0o755);
+  });
+  afterAll(async () => {
+    registry.close();
+    await rm(folder, { recursive: true, force: true });
+  });
 
-    /** Each walk begins on a fresh machine, of which only the folder is left afterwards. */
-    async function walk(steps: readonly Step[]): Promise<string> {
-      for (const name of await readdir(folder)) if (name.endsWith('.sh')) await rm(join(folder, name));
-      for (const [at, { who, commands }] of steps.entries()) {
-        await writeFile(join(folder, `${String(at)}.${who}.sh`), commands);
-      }
-      const walker = ['bash', join(ROOT, 'test/e2e/runbook/walk.sh'), folder];
-      const env = { ...process.env, ...registry.env };
-      return (await execute('unshare', [...NAMESPACES, ...walker], { env })).stdout;
+  /** Each walk begins on a fresh machine, of which only the folder is left afterwards. */
+  async function walk(steps: readonly Step[]): Promise<string> {
+    for (const name of await readdir(folder)) if (name.endsWith('.sh')) await rm(join(folder, name));
+    for (const [at, { who, commands }] of steps.entries()) {
+      await writeFile(join(folder, `${String(at)}.${who}.sh`), commands);
     }
+    const walker = ['bash', join(ROOT, 'test/e2e/runbook/walk.sh'), folder];
+    const env = { ...process.env, ...registry.env };
+    return (await execute('unshare', [...NAMESPACES, ...walker], { env })).stdout;
+  }
 
-    it('has a node that runs as its own user, behind the ports that the examples name', async () => {
-      const steps = await stepsOfRunbook('walked');
-      expect(steps.map(({ who }) => who)).toEqual(['root', 'wardkeep', 'root', 'wardkeep']);
-      const stdout = await walk([
-        ...steps,
-        { who: 'root', commands: BACKUP },
-        { who: 'root', commands: lookAt('root.key') },
-      ]);
-      expect(stdout).toMatch(/Setup code for the first operator, in the admin app: ([0-9A-Z]{4}-){3}[0-9A-Z]{4}/);
-      expect(stdout).toContain('Running; not part of a federation yet');
-      expect(stdout.trim().split('\n').slice(-5)).toEqual(seenOf('root.key'));
-    });
+  it('starts a node that runs as its own user, on the ports that the examples name', async () => {
+    const steps = await stepsOfRunbook('walked');
+    expect(steps.map(({ who }) => who)).toEqual(['root', 'wardkeep', 'root', 'wardkeep']);
+    const stdout = await walk([
+      ...steps,
+      { who: 'root', commands: BACKUP },
+      { who: 'root', commands: lookAt('root.key') },
+    ]);
+    expect(stdout).toMatch(/Setup code for the first operator, in the admin app: ([0-9A-Z]{4}-){3}[0-9A-Z]{4}/);
+    expect(stdout).toContain('Running; not part of a federation yet');
+    expect(stdout.trim().split('\n').slice(-5)).toEqual(seenOf('root.key'));
+  });
 
-    it('has the same guardian again on an empty machine, from its share file', async () => {
-      const [install] = await stepsOfRunbook('walked');
-      const restore = (await stepsOfRunbook('restored')).map(({ who, commands }) => ({
-        who,
-        // Nobody sits here who could be asked for a passphrase.
-        commands: commands
-          .replaceAll('guardian restore', 'guardian restore --unencrypted')
-          .replace(/set passphrase .*/, "$& --passphrase-file - <<< 'nine herons over the old mill'"),
-      }));
-      const stdout = await walk([install!, ...restore, { who: 'root', commands: lookAt('key-source.json') }]);
-      expect(stdout).toContain('Notary Ada, not in a federation yet');
-      expect(stdout).toContain('Nothing was changed.');
-      expect(stdout).toContain('Key source: a passphrase.');
-      expect(stdout.trim().split('\n').slice(-5)).toEqual(seenOf('key-source.json'));
-    });
-  },
-);
+  it('restores the same guardian on an empty machine from its share file', async () => {
+    const [install] = await stepsOfRunbook('walked');
+    const restore = (await stepsOfRunbook('restored')).map(({ who, commands }) => ({
+      who,
+      // Nobody sits here who could be asked for a passphrase.
+      commands: commands
+        .replaceAll('guardian restore', 'guardian restore --unencrypted')
+        .replace(/set passphrase .*/, "$& --passphrase-file - <<< 'nine herons over the old mill'"),
+    }));
+    const stdout = await walk([install!, ...restore, { who: 'root', commands: lookAt('key-source.json') }]);
+    expect(stdout).toContain('Notary Ada, not in a federation yet');
+    expect(stdout).toContain('Nothing was changed.');
+    expect(stdout).toContain('Key source: a passphrase.');
+    expect(stdout.trim().split('\n').slice(-5)).toEqual(seenOf('key-source.json'));
+  });
+});
 
 describe('when the examples of deploy/ are read', () => {
   it.each(['Caddyfile', 'nginx.conf', 'compose.yaml', 'runbook.md'])('%s names the port of the node', async (name) => {

@@ -23,7 +23,7 @@ const mayBe = ({ name }: { readonly name: string }, place: Place): boolean => {
   return ['lookup id', 'identity', 'contact'].includes(name) && place.name.includes('/laptop/');
 };
 
-describe('when nodes that log everything see a whole life', () => {
+describe("when nodes log at debug level through a backup's whole lifecycle", () => {
   let life: Life;
   let federation: RunningFederation;
   let problems: Place[];
@@ -46,7 +46,7 @@ describe('when nodes that log everything see a whole life', () => {
   }, 240_000);
   afterAll(() => federation?.close());
 
-  it('has seen enough to be worth looking at', () => {
+  it('has captured enough errors, traffic and secrets for the search to be meaningful', () => {
     const codes = new Set(problems.map(({ bytes }) => /"code":"(\w+)"/.exec(bytes.toString())?.[1]));
     expect([...codes]).toEqual(
       expect.arrayContaining([
@@ -70,7 +70,7 @@ describe('when nodes that log everything see a whole life', () => {
     expect(life.secrets.length).toBeGreaterThan(50);
   });
 
-  it('puts none of its secrets into logs, files, answers, URLs, arguments or environments', async () => {
+  it('leaks no secret into logs, files, responses, URLs, arguments or environments', async () => {
     const places = [...(await readFiles()), ...life.traffic, ...problems, ...shown];
     expect(places.some(({ name }) => name.endsWith('guardian.db-wal'))).toBe(true);
     expect(hunt(places, life.secrets, mayBe)).toEqual([]);
@@ -82,7 +82,7 @@ describe('when nodes that log everything see a whole life', () => {
     expect(found).toEqual(federation.nodes.map(({ folder }, at) => `root key ${String(at + 1)} ${folder}/root.key`));
   });
 
-  it('puts none of them there when every node is killed, starts again and stops', async () => {
+  it('leaks no secret into files when every node is killed, restarted and stopped', async () => {
     await federation.killAll([1, 2, 3]);
     expect(hunt(await readFiles(), life.secrets, mayBe)).toEqual([]);
     await federation.startAll([1, 2, 3]);
@@ -91,7 +91,7 @@ describe('when nodes that log everything see a whole life', () => {
     await federation.startAll([1, 2, 3]);
   });
 
-  it('finds each secret where it belongs, so it would find it elsewhere', async () => {
+  it('finds keys in the files where they belong (control for the search)', async () => {
     const found = hunt(await readFiles(), life.secrets);
     const names = new Set(found.map(({ secret }) => secret));
     for (const name of ['root key 1', 'owner key of phone', 'session key of laptop', 'blind of laptop', 'lookup id']) {
@@ -102,7 +102,7 @@ describe('when nodes that log everything see a whole life', () => {
     );
   });
 
-  it('finds a secret that was planted in a log, a database or its journal, in whatever form', async () => {
+  it('finds a secret planted in a log, a database or its journal, in every encoding', async () => {
     const copy = federation.world.path('planted');
     await federation.at(2).stop();
     await cp(federation.at(2).folder, copy, { recursive: true });
@@ -142,7 +142,7 @@ describe('when nodes that log everything see a whole life', () => {
     expect([count('socket'), count('folder') >= folders().length, count('file') > 12]).toEqual([3, true, true]);
   });
 
-  it('shows nothing in the arguments and the environment of the command line either', async () => {
+  it("leaks no secret into the CLI's arguments, environment, state or output", async () => {
     const folder = federation.world.path('cli');
     mkdirSync(folder, { mode: 0o700 });
     const file = (name: string, content: string): string => {
@@ -177,7 +177,7 @@ describe('when nodes that log everything see a whole life', () => {
     ).toEqual([]);
   });
 
-  it('answers on the console only to its own user', async () => {
+  it('restricts the console socket to its own user (mode 0600)', async () => {
     const socket = `${federation.at(1).folder}/node.sock`;
     expect(await callConsole(socket, 'GET', '/admin/v1/me')).toMatchObject({ name: 'console', role: 'admin' });
     const [own] = (await listFiles(federation.at(1).folder)).filter(({ kind }) => kind === 'socket');

@@ -43,13 +43,13 @@ const filled = (byte: number): Uint8Array => new Uint8Array(32).fill(byte);
 const PRIME = Uint8Array.of(0xed, ...filled(0xff).subarray(2), 0x7f);
 const NEGATIVE = Uint8Array.of(1, ...filled(0).subarray(1));
 const NO_POINTS: readonly [string, Uint8Array, string][] = [
-  ['no field element', filled(0xff), 'POINT_INVALID'],
-  ['the prime itself', PRIME, 'POINT_INVALID'],
+  ['not a field element', filled(0xff), 'POINT_INVALID'],
+  ['the field prime', PRIME, 'POINT_INVALID'],
   ['a negative element', NEGATIVE, 'POINT_INVALID'],
-  ['the identity', filled(0), 'POINT_IDENTITY'],
+  ['the identity element', filled(0), 'POINT_IDENTITY'],
 ];
 
-describe('when rubbish is signed with the right keys', () => {
+describe('when invalid content has a valid signature', () => {
   let federation: RunningFederation;
   let person: Person;
   let good: StageRequest;
@@ -87,18 +87,18 @@ describe('when rubbish is signed with the right keys', () => {
     return signStatement({ ...body, paths } as Body<'epoch-part'>, ownerKey).text;
   };
 
-  it('would take what is signed again as it was', async () => {
+  it('accepts unchanged content that is signed again (control)', async () => {
     const again = { manifest: manifestWith({}), epochPart: epochPartWith(() => ({})) };
     expect(await stage(again)).toBe('200 undefined');
   });
 
-  it.each(NO_POINTS)('refuses an owner whose public keys are %s', async (_, bytes, code) => {
+  it.each(NO_POINTS)('rejects a manifest whose public key is %s', async (_, bytes, code) => {
     for (const name of ['oprfKey', 'releaseKey']) {
       expect(await stage({ manifest: manifestWith({ [name]: text(bytes) }) })).toBe(`422 ${code}`);
     }
   });
 
-  it.each(NO_POINTS)('refuses an owner among whose commitments is %s', async (_, bytes, code) => {
+  it.each(NO_POINTS)('rejects an epoch part with a commitment that is %s', async (_, bytes, code) => {
     const bad = (points: readonly string[]): string[] => [...points.slice(0, -1), text(bytes)];
     const spoilt = [
       epochPartWith(({ oprfCommitments }) => ({ oprfCommitments: bad(oprfCommitments) })),
@@ -107,7 +107,7 @@ describe('when rubbish is signed with the right keys', () => {
     for (const epochPart of spoilt) expect(await stage({ epochPart })).toBe(`422 ${code}`);
   });
 
-  it('refuses an owner whose parcel holds what are no scalars, or not the right ones', async () => {
+  it('rejects a parcel with invalid scalars, mismatched shares or the wrong epoch', async () => {
     const { config } = await openFederation(person.device);
     const guardian = await CorruptGuardian.of(federation.at(1), 1);
     const { id: subject } = parseEnvelopeOf(good.manifest, 'manifest');
@@ -139,7 +139,7 @@ describe('when rubbish is signed with the right keys', () => {
     expect(await stage({ manifest: manifestWith({ kdf: { name: 'argon2id', ...costs } }) })).toBe(`422 ${code}`);
   });
 
-  it('refuses payloads over size, by the federation, by the protocol, and by the door', async () => {
+  it("rejects payloads above the federation's, the protocol's and the HTTP size limit", async () => {
     const secrets = [{ label: 'film', kind: 'file', bytes: SecretBytes.from(systemRng.bytes(PAYLOAD_BYTES + 1)) }];
     const device = await joinedDevice(federation);
     const enrolling = enrol(device, { identity: newIdentity(), memorable: 'the blue boat at Arosa', secrets });
@@ -149,7 +149,7 @@ describe('when rubbish is signed with the right keys', () => {
     expect(await stage({ payload: new Uint8Array(LIMITS.payloadBytes + 2 ** 20) })).toBe('413 BODY_TOO_LARGE');
   });
 
-  it('refuses statements over size, by the protocol and by the door', async () => {
+  it("rejects statements above the protocol's and the HTTP size limit", async () => {
     const { body } = parseEnvelopeOf(good.policy, 'policy');
     const long = JSON.stringify({ body: { ...body, padding: 'x'.repeat(LIMITS.statementBytes) }, signatures: [] });
     expect(await post(CARRY, { statements: [long] })).toBe('400 BODY_INVALID');
@@ -163,7 +163,7 @@ describe('when rubbish is signed with the right keys', () => {
     expect(await post(CARRY, { statements: Array(1000).fill(long) })).toBe('413 BODY_TOO_LARGE');
   });
 
-  it('evaluates no point but the one that has the tickets', async () => {
+  it('evaluates neither an invalid point nor a point other than the ticketed one', async () => {
     const claim = await claimAs(federation, person.identity, { approvedBy: [1, 2] });
     await untilApproved(federation, claim, [1, 2, 3], 2);
     const raw = await RawClaimant.of(claim.device);

@@ -12,7 +12,7 @@ const MEMORABLE = 'the blue boat at Arosa';
 const BITS_PER_SECOND = 2_000_000;
 const patience = { timeoutMs: 3500, hedgeAfterMs: 300 };
 
-describe('when a large backup crosses a slow line', () => {
+describe('when a large backup is transferred over a slow connection', () => {
   const identity = newIdentity();
   const secret = randomBytes(SIZE);
   const line = new SlowLine(BITS_PER_SECOND);

@@ -24,7 +24,7 @@ const ALL = [1, 2, 3, 4, 5];
 const HOUR = 3_600_000;
 const WEEK = 7 * 24 * HOUR;
 
-describe('when a thief has the phone', () => {
+describe('when a thief has the owner key', () => {
   let federation: RunningFederation;
   let time: SharedTime;
   beforeAll(async () => {
@@ -69,7 +69,7 @@ describe('when a thief has the phone', () => {
   const holdingOf = async (device: ClientContext, index: number) =>
     (await checkUp(device)).backups[0]?.guardians.get(index);
 
-  it('overrides its veto, its stricter policy and its deletion by q guardians who met the claimant again', async () => {
+  it("overrides the thief's veto, policy and deletion 7 days after q approvers sign", async () => {
     const person = await enrolled();
     const { backupId, identity } = person;
     const key = await StolenKey.of(person.device);
@@ -121,7 +121,7 @@ describe('when a thief has the phone', () => {
     expect(await raw.carry(2, key.veto(claimId), key.deletion(), key.policy({}, 2))).not.toContain('ok');
   });
 
-  it('may be overridden for a policy alone, which no veto shows', async () => {
+  it('allows an override against a stricter policy alone, without a veto', async () => {
     const person = await enrolled();
     const { backupId, identity } = person;
     const key = await StolenKey.of(person.device);
@@ -138,7 +138,7 @@ describe('when a thief has the phone', () => {
     expect(textOf((await recover(claim.device, { ...person, afterwards: 'install' })).secrets)).toBe(person.seed);
   });
 
-  it('loosens no policy under a claim, nor within 7 days before it', async () => {
+  it('does not apply a loosened policy to a claim opened within 7 days of the change', async () => {
     const person = await enrolled({ policy: { approvals: 4, delaySeconds: 7200 } });
     const key = await StolenKey.of(person.device);
     const claim = await claimAs(federation, person.identity, { device: await time.device() });

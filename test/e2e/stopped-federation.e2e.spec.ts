@@ -40,7 +40,7 @@ const PATIENCE: RetryPolicy = { timeoutMs: 10_000, retries: 1, backoffMs: 100, h
 /** Guardians are held up by the test, and not gone. */
 const PATIENT: RetryPolicy = { ...PATIENCE, timeoutMs: 2 * MINUTE };
 
-describe('when people come while all guardians have stopped for a reshare', () => {
+describe('when clients arrive while all guardians are frozen for a reshare', () => {
   let federation: RunningFederation;
   let [known, guessed]: Person[] = [];
   let late: TestClaim;
@@ -85,7 +85,7 @@ describe('when people come while all guardians have stopped for a reshare', () =
   afterAll(() => federation?.close(), MINUTE);
 
   it(
-    'has every device wait by itself and go on with the new keys',
+    'makes each client wait automatically and continue in the new epoch',
     async () => {
       const honest = fetchTransport();
       let stopping: Promise<string> | undefined;
@@ -130,7 +130,7 @@ describe('when people come while all guardians have stopped for a reshare', () =
   );
 
   it(
-    'enrols again what one guardian alone had committed, which no other knew of when they stopped',
+    'enrols again when only one partitioned guardian had committed before the freeze',
     async () => {
       const [conductor, alone] = [federation.at(1), federation.at(4)];
       const honest = fetchTransport();
@@ -186,7 +186,7 @@ describe('when people come while all guardians have stopped for a reshare', () =
   );
 
   it(
-    'keeps what owners and operators say meanwhile, also for a guardian that only comes',
+    'keeps vetoes, policies, check-ins and unlocks from the freeze, also on a new guardian',
     async () => {
       const { backupId, manifestId, device, identity } = await enrolPerson(federation);
       const claim = () => claimAs(federation, identity, { approvedBy: [1, 2, 3] });

@@ -11,7 +11,7 @@ import { RunningFederation } from './harness/index.js';
 
 const KEPT_SECRET = 'root.key';
 
-describe('when a thief copies what lies on the disks of guardians', () => {
+describe("when a thief copies the guardians' disks", () => {
   let federation: RunningFederation;
   let person: Person;
   let stolen: StolenNode[];
@@ -38,7 +38,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
         ),
       }));
 
-  it('gets nothing from any two nodes with their root keys, who knows the memorable information', async () => {
+  it('opens nothing from any two nodes, even with root keys and the memorable information', async () => {
     const pairs = [1, 2, 3, 4, 5].flatMap((one, at, all) => all.slice(at + 1).map((other) => [one, other] as const));
     expect(pairs).toHaveLength(10);
     for (const pair of pairs) {
@@ -47,7 +47,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
     }
   });
 
-  it('gets it from any three, who knows the memorable information: the theft was real', async () => {
+  it('opens the secret from three nodes with the memorable information (control)', async () => {
     for (const three of [
       [1, 2, 3],
       [3, 4, 5],
@@ -59,7 +59,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
     }
   });
 
-  it('gets nothing from three, or all, without the memorable information', async () => {
+  it('opens nothing from three or all nodes without the memorable information', async () => {
     for (const indexes of [
       [1, 2, 3],
       [1, 2, 3, 4, 5],
@@ -69,7 +69,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
     }
   });
 
-  describe('but no root key', () => {
+  describe('but not their root keys', () => {
     let secrets: Secret[];
     let id: Uint8Array;
 
@@ -96,7 +96,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
       ];
     });
 
-    it('cannot even see who is enrolled', async () => {
+    it('finds no identity, lookup id, share or secret in the files', async () => {
       expect(secrets.length).toBe(7 + 2 * 5 * 3);
       for (const [at, { folder }] of federation.nodes.entries()) {
         const copy = path('disk', at + 1);
@@ -110,7 +110,7 @@ describe('when a thief copies what lies on the disks of guardians', () => {
       }
     });
 
-    it('finds another tag for the same identity on every node, and cannot make either', async () => {
+    it("finds a different lookup tag on every node, each an HMAC under that node's key", async () => {
       const tags = new Map<string, string>();
       for (const [at, { folder }] of federation.nodes.entries()) {
         const { keystore, database } = await openNode(folder);

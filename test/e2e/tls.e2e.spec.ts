@@ -11,7 +11,7 @@ import { replicatedInvite } from './claims/index.js';
 import { RunningFederation, World } from './harness/index.js';
 import { WARDKEEP, type Json } from './wardkeep.js';
 
-describe('when guardians speak TLS with certificates of their own', () => {
+describe('when guardians serve TLS with self-signed certificates', () => {
   let world: World;
   let federation: RunningFederation;
   let tls: CertificateFiles;
@@ -77,7 +77,7 @@ describe('when guardians speak TLS with certificates of their own', () => {
     expect(await versionOf('TLSv1.1')).toBeNull();
   });
 
-  it('speaks no plain HTTP on that port', async () => {
+  it('rejects plain HTTP on that port, and fails for a client that distrusts the certificate', async () => {
     const url = federation.at(1).directUrl.replace('https', 'http');
     const outcome = await new Promise<string>((resolve) => {
       httpGet(`${url}/health/live`, ({ statusCode }) => resolve(String(statusCode))).on('error', () =>
@@ -89,7 +89,7 @@ describe('when guardians speak TLS with certificates of their own', () => {
     await expect(refused).rejects.toMatchObject({ cause: { code: expect.stringMatching(/SELF_SIGNED|UNABLE/) } });
   });
 
-  it('lets a device join and enrol that trusts the certificate', async () => {
+  it('lets a device that trusts the certificate join and enrol', async () => {
     const { code: invite } = await replicatedInvite(federation);
     const state = ['--state', file('state')];
     expect(await wardkeep(true, 'join', invite, ...state)).toMatchObject({ code: 0, json: { ok: true } });
@@ -98,7 +98,7 @@ describe('when guardians speak TLS with certificates of their own', () => {
     expect(enrolled).toMatchObject({ code: 0, json: { ok: true } });
   });
 
-  it('throws TOO_FEW_GUARDIANS for a device that does not', async () => {
+  it('throws TOO_FEW_GUARDIANS for a device that does not trust the certificate', async () => {
     const { code: invite } = await federation.createInvite();
     const joined = await wardkeep(false, 'join', invite, '--state', file('other'));
     expect(joined).toMatchObject({ code: 6, json: { ok: false, code: 'TOO_FEW_GUARDIANS' } });

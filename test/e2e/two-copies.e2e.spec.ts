@@ -9,10 +9,10 @@ const SIZES = process.env.WARDKEEP_KILLS === 'all' ? [3, 4, 5] : [3];
 const ifRefused = ignoreCodes('GUARDIAN_BUSY', 'TICKETS_TOO_FEW', 'BODY_INVALID');
 
 /**
- * The former machine and the restored one run at the same time, and never hear of each other. No word goes from one side to the other, so
- * it makes no difference that the sides run one after the other here.
+ * The original and the restored instance run at the same time, in separate partitions. No message crosses the
+ * partition, so running the two sides one after the other is equivalent.
  */
-describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided between the two', (guardians) => {
+describe.each(SIZES)('when guardian 1 of %d runs as two instances, with the others split between them', (guardians) => {
   const others = Array.from({ length: guardians - 1 }, (_, at) => at + 2);
   const all = [1, ...others];
   let federation: RunningFederation;
@@ -57,7 +57,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
     return answers.some((evaluation) => evaluation !== undefined);
   }
 
-  it('goes on with the guess that was under way when it was restored, and counts no number twice', async () => {
+  it('evaluates a guess ticketed before the restore, and rejects another under its number', async () => {
     for (const index of all) await federation.at(index).restoreData(kept(index));
     await federation.startAll(all);
     const guess = RawClaimant.guess('under way');
@@ -73,7 +73,7 @@ describe.each(SIZES)('when guardian 1 of %d runs twice, with the others divided 
   });
 
   it.each(all.map((_, size) => [size, guardians - 1 - size]))(
-    'evaluates one guess under one number: %d others with the former machine, %d with the restored one',
+    'never evaluates two guesses under one number: %d peers with the original, %d with the restored',
     async (size) => {
       for (const index of others) await federation.at(index).restoreData(kept(index));
       const former = await evaluatedBy(others.slice(0, size), kept(1));

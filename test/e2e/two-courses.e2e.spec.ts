@@ -11,7 +11,7 @@ const ALL = [1, 2, 3, 4, 5];
 /** Who conducts, and lies. */
 const LIAR = 1;
 
-describe('when a conductor sets one course for some guardians and another for the others', () => {
+describe('when a coordinator sends two conflicting commit plans to different guardians', () => {
   let federation: RunningFederation;
   let person: Person;
   let liar: CorruptGuardian;
@@ -77,7 +77,7 @@ describe('when a conductor sets one course for some guardians and another for th
     });
 
   it(
-    'goes on in the old epoch by itself where too few are ready for either',
+    'proves the equivocation, and aborts when too few are prepared for either plan',
     async () => {
       const reshareId = await mislead([4, 5]);
       await untilNamed(reshareId);
@@ -90,7 +90,7 @@ describe('when a conductor sets one course for some guardians and another for th
   );
 
   it(
-    'follows the one that enough are ready for, and whoever was ready for the other has its parts too',
+    'commits the plan that enough guardians prepared, and gives the misled guardian its shares too',
     async () => {
       const reshareId = await mislead([5]);
       await untilNamed(reshareId);

@@ -1,4 +1,4 @@
-/** A Vultisig vault share goes to guardians and comes back, by the command line and with real files. */
+/** Enrols and recovers a real Vultisig vault share on the command line. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,20 +37,20 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
   });
   afterAll(() => federation?.close());
 
-  it('says whose share it is', async () => {
+  it('names the device that the share belongs to', async () => {
     const { code, stdout } = await wardkeepForPeople(enrol('GG20_1of2.vult'));
     expect(stdout).toContain('the share of Pixel 5a-a9b, which signs together with iPhone-EC4.');
     expect(code).toBe(0);
   });
 
-  it('ends with 1 and VAULT_SHARES_TOGETHER for that of another device, and says what to do', async () => {
+  it('exits 1 with VAULT_SHARES_TOGETHER and advice for another share of the same vault', async () => {
     const refused = await wardkeep(enrol('GG20_2of2.vult'));
     expect(refused).toMatchObject({ code: 1, json: { code: 'VAULT_SHARES_TOGETHER' } });
     expect(refused.json.message).toContain('Pixel 5a-a9b');
     expect((await wardkeepForPeople(enrol('GG20_2of2.vult'))).stderr).toContain('--vault-shares-together');
   });
 
-  it('gives it back byte for byte, under the name that Vultisig gave it', async () => {
+  it('recovers the share byte for byte, under its Vultisig file name', async () => {
     const at = ['--identity-file', file('me'), ...state('laptop')];
     const { json } = await wardkeep(['claim', 'open', invite, ...at]);
     await untilKnown(federation, json.claimId, [1, 2]);

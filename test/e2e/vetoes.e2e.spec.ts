@@ -90,7 +90,7 @@ describe('when an owner vetoes', () => {
     }
   });
 
-  it('does nothing after the release, and the claimant still becomes the owner', async () => {
+  it('rejects a veto after the release with CLAIM_RELEASED, and the claimant becomes owner', async () => {
     const person = await enrolled();
     const claim = await approvedClaim(person);
     await time.pass(HOUR + 1000);
@@ -103,7 +103,7 @@ describe('when an owner vetoes', () => {
     expect(ownership.status).toBe('installed');
   });
 
-  it('is heard on one’s own backup only: who plants one under another’s name cannot stop the true one', async () => {
+  it("applies a veto only to the signer's backup, so a planted one cannot block the real one", async () => {
     const person = await enrolled();
     const mallory = await enrolled({ identity: person.identity, memorable: 'planted', seed: 'nothing worth having' });
     const claim = await approvedClaim(person);
@@ -125,7 +125,7 @@ describe('when an owner vetoes', () => {
     expect([backupId, textOf(secrets)]).toEqual([person.backupId, person.seed]);
   });
 
-  it('is not heard from somebody who owns nothing there, nor for a claim on somebody else', async () => {
+  it("rejects a veto for somebody else's backup, or for a backup that is not claimed", async () => {
     const person = await enrolled();
     const stranger = await enrolled({ identity: newIdentity() });
     const { claimId } = await approvedClaim(person);
@@ -142,7 +142,7 @@ describe('when an owner vetoes', () => {
     }
   });
 
-  it('needs none where a guardian takes its approval back during the delay: that begins anew with another one', async () => {
+  it('restarts the delay when an approval is revoked and another guardian approves', async () => {
     const person = await enrolled();
     const claim = await approvedClaim(person);
     const { device, claimId } = claim;

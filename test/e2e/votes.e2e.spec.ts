@@ -48,7 +48,7 @@ describe('when guardians vote on a claim', () => {
   const resigned = (text: string, change: Partial<Body<'vote'>>): string =>
     liar.resign(text, 'vote', (body) => ({ ...body, ...change }));
 
-  it('does nothing for q − 1 approvals, of whom one approves twice', async () => {
+  it('does not reach a quorum with q − 1 approvers when one of them approves twice', async () => {
     const claim = await open([1, 2]);
     await approve(federation, 2, claim.claimId, person.identity);
     const raw = await RawClaimant.of(claim.device);
@@ -118,7 +118,7 @@ describe('when guardians vote on a claim', () => {
       expect(await failureOf(raw.ticket(index, fields))).toBe('RefusedError NOT_APPROVED');
   });
 
-  it('takes an approval back by a rejection, and never an approval after that', async () => {
+  it('revokes an approval by a rejection, and throws VOTE_AFTER_REJECT for a later approval', async () => {
     const claim = await open([1, 2, 3]);
     await untilReleasable(claim);
     await reject(federation, 3, claim.claimId);
@@ -160,7 +160,7 @@ describe('when guardians vote on a claim', () => {
     await expect(approve(federation, 3, claim.claimId, person.identity)).rejects.toThrowCode('CLAIM_CLOSED');
   });
 
-  it('refuses a guardian whose papers name somebody else, with IDENTITY_MISMATCH', async () => {
+  it('throws IDENTITY_MISMATCH when the checked documents show another person', async () => {
     const claim = await open();
     const other = { ...(person.identity as { surname: string; givenNames: string; dateOfBirth: string }) };
     const papers = [

@@ -1,4 +1,4 @@
-/** One backup's warning address through everything that can happen to a backup. */
+/** One backup's warning address across renewals, a restore, recoveries and a reshare. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { changeOwnerContact, checkUp, readPolicy, recover, rotate } from '@wardkeep/client';
 import type { BackupId } from '@wardkeep/protocol';
@@ -44,7 +44,7 @@ afterAll(async () => {
   await inbox?.close();
 });
 
-it('is added to a backup that has none, with the truth about who can send to it', async () => {
+it('adds a warning address to a backup, and reports which guardians can send to it', async () => {
   expect(await said('enrol', ...backup())).toContain('No email will warn you');
   expect(await wardkeep(['mail', 'set', '--mail', 'anna@', ...state()])).toMatchObject({ json: { code: 'USAGE' } });
   await mustDo('mail', 'set', '--mail', 'first@example.org', ...state());
@@ -56,13 +56,13 @@ it('is added to a backup that has none, with the truth about who can send to it'
   ({ backupId } = found);
 });
 
-it('survives a renewal that adds heirs, and a policy file with only a telephone number', async () => {
+it('keeps the address across a renewal that adds heirs, and a policy with only a phone number', async () => {
   await mustDo('rotate', '--contact', '+41 44', '--path', 'both', ...file('phrase', 'under the old oak'), ...backup());
   const { policy } = await mustDo('policy', 'set', ...file('policy', { owner: { contact: '+41 55' } }), ...state());
   expect(policy.owner).toEqual({ contact: '+41 55', mail: 'first@example.org', language: 'en' });
 });
 
-it('is warned by a restored guardian, whose failures the command line shows', async () => {
+it('warns the address from a restored guardian, and shows mail failures on the command line', async () => {
   const node = federation.at(3);
   await restoreElsewhere(node, federation.world.path('restored'));
   await node.stop();
@@ -79,7 +79,7 @@ it('is warned by a restored guardian, whose failures the command line shows', as
   expect(inbox.warned()).toEqual(['first@example.org']);
 });
 
-it('survives a recovery on a new device, even if the renewal comes later', async () => {
+it('keeps the address across a recovery on a new device and a later renewal', async () => {
   const { device } = recovery;
   const mail = async () => (await readPolicy(device, backupId)).plan?.owner.mail;
   await approveOn([federation.at(2)], recovery, identity);
@@ -90,7 +90,7 @@ it('survives a recovery on a new device, even if the renewal comes later', async
   expect(await mail()).toBe('first@example.org');
 });
 
-it('survives a change between two recoveries without a renewal', async () => {
+it('keeps the address when the contact changes between two recoveries without a renewal', async () => {
   const recoverOnNewDevice = async (afterwards: 'install' | 'rotate') => {
     recovery = await claimAs(federation, identity, { approvedBy: [1, 2] });
     await untilReleasable(recovery);
@@ -103,7 +103,7 @@ it('survives a change between two recoveries without a renewal', async () => {
   expect(plan?.owner).toEqual({ contact: '+41 66', mail: 'first@example.org', language: 'en' });
 });
 
-it('is warned, beside the address that has just replaced it, by a guardian that joined in a reshare', async () => {
+it('warns both the old and the new address from a guardian that joined in a reshare', async () => {
   const { device } = recovery;
   await changeOwnerContact(device, { backupId, mail: 'second@example.org' });
   const { nodes, cards } = await startNewcomers(federation.world, ['Dora']);

@@ -31,23 +31,23 @@ describe('when the clock of an owner is a day behind', () => {
   });
   afterAll(() => federation?.close());
 
-  it('ends with 1 and CLOCK_WRONG, and does not say that nobody claims', async () => {
+  it('exits 1 with CLOCK_WRONG, and reports the claims as unknown', async () => {
     const { code, json } = await wardkeep(['check-up', ...state()]);
     expect([code, json.ok, json.code, json.claimsKnown]).toEqual([1, false, 'CLOCK_WRONG', false]);
     expect(Math.abs(Number(json.clockAheadMs) + DAY)).toBeLessThan(60_000);
   });
 
-  it('says what is wrong and what to do', async () => {
+  it('explains the wrong clock and how to fix it', async () => {
     const { code, stdout, stderr } = await wardkeepForPeople(['check-up', ...state()]);
     expect([code, stdout]).toEqual([1, 'UNKNOWN whether there are claims.\n']);
     expect(stderr).toMatch(/this machine's clock is wrong: .*\nSet this machine's date and time to automatic/);
   });
 
-  it('does not deny a claim that is to be vetoed either', async () => {
+  it('exits 1 with CLOCK_WRONG for a veto too', async () => {
     expect(await wardkeep(['veto', ...state()])).toMatchObject({ code: 1, json: { code: 'CLOCK_WRONG' } });
   });
 
-  it('ends with 6 and CLAIMS_UNKNOWN when too few guardians are there', async () => {
+  it('exits 6 with CLAIMS_UNKNOWN when too few guardians are reachable', async () => {
     for (const index of [1, 2]) await federation.at(index).stop();
     expect(await wardkeep(['check-up', ...state()])).toMatchObject({ code: 1, json: { code: 'CLOCK_WRONG' } });
     federation.at(3).shiftClock(0);

@@ -43,7 +43,7 @@ const countRows = async (node: GuardianNode, types: readonly string[]): Promise<
   return (await queryNode(node, `SELECT id FROM statements WHERE type IN (${marks})`, types)).length;
 };
 
-describe('when the database of a guardian is put back to yesterday', () => {
+describe("when a guardian's whole data folder is rolled back", () => {
   let federation: RunningFederation;
   let person: Person;
   let claim: TestClaim;
@@ -84,12 +84,12 @@ describe('when the database of a guardian is put back to yesterday', () => {
   }, 240_000);
   afterAll(() => federation?.close());
 
-  it('has forgotten its votes and tickets', async () => {
+  it('has lost its votes and tickets (precondition)', async () => {
     expect(await countRows(federation.at(1), ['vote', 'ticket', 'claim'])).toBe(0);
     expect(await countRows(federation.at(2), ['ticket'])).toBeGreaterThanOrEqual(2);
   });
 
-  it('throws NOT_ACTING while it is alone, however long', async () => {
+  it('throws NOT_ACTING while it reaches no peer, even after an hour', async () => {
     const node = federation.at(1);
     await node.start();
     const attempt = claimant.attempt(manifestId, 1, guesses[2].alpha);
@@ -112,7 +112,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
     expect(await answer.json()).toMatchObject({ code: 'NOT_ACTING' });
   });
 
-  it('throws NOT_ACTING with q - 2 peers, though it has all that they know', async () => {
+  it('throws NOT_ACTING with q - 2 peers, even after catching up with them', async () => {
     await federation.at(2).start();
     await waitFor('guardian 1 to hear of the claim', () => findCase(federation, 1, claim.claimId));
     await waitFor('guardian 1 to hear of its own vote', async () => {
@@ -142,7 +142,7 @@ describe('when the database of a guardian is put back to yesterday', () => {
     expect((await caseOn(federation, 1, claim.claimId)).backups).toMatchObject([{ guesses: { spent: 2, left: 8 } }]);
   });
 
-  it('gives the very ticket again that it gave before it forgot', async () => {
+  it('returns the identical ticket that it issued before the rollback', async () => {
     expect(await claimant.ticket(1, claimant.attempt(manifestId, 2, guesses[1].alpha))).toBe(tickets[0]);
   });
 
@@ -161,14 +161,14 @@ describe('when the database of a guardian is put back to yesterday', () => {
     expect(equivocations).toEqual([]);
   });
 
-  it('helps to recover as before', async () => {
+  it('takes part in a recovery as before', async () => {
     const { secrets } = await recover(claim.device, { memorable: person.memorable, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
     expect(await queryNode(federation.at(1), 'SELECT last FROM attempts')).toEqual([{ last: 3 }]);
   });
 });
 
-describe('when a guardian was down all the while', () => {
+describe('when a guardian was down during an enrolment and a claim', () => {
   let federation: RunningFederation;
   let person: Person;
   let claim: TestClaim;
@@ -187,7 +187,7 @@ describe('when a guardian was down all the while', () => {
   }, 180_000);
   afterAll(() => federation?.close());
 
-  it('gets its parts, the claim and the votes once it is back', async () => {
+  it('receives its shares, the claim and the votes once it is back', async () => {
     expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 4 }]);
     await federation.startAll([5]);
     await untilApproved(federation, claim, [5]);
@@ -203,7 +203,7 @@ describe('when a guardian was down all the while', () => {
     expect(identity).toMatchObject({ surname: person.identity.surname });
   });
 
-  it('is needed, and good enough, for the recovery', async () => {
+  it('completes a recovery that needs its shares', async () => {
     await federation.stopAll([1, 2]);
     const { secrets } = await recover(claim.device, { memorable: person.memorable, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);

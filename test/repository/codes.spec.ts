@@ -20,14 +20,14 @@ describe('when a source declares codes', () => {
     expect(declaredCodes('a.ts', source).codes).toEqual(['ONE', 'TWO', 'THREE', 'FOUR', 'FIVE', 'SIX']);
   });
 
-  it('tells a code that is raised from one that is only declared', () => {
+  it('distinguishes a raised code from one that is only declared', () => {
     const { codes, rest } = declaredCodes('a.ts', source);
     expect(codesNotNamed(codes, [rest])).toEqual(['FIVE', 'FOUR', 'ONE', 'SIX', 'THREE']);
   });
 });
 
-describe('when a source gives codes to somebody', () => {
-  it('reads members of objects and first arguments of errors, and nothing else', () => {
+describe('when a source uses error codes', () => {
+  it('reads code properties and the first arguments of errors, and nothing else', () => {
     const source = `
       throw new ApiError('ONE', 0); send({ code: 'TWO' }); text.normalize('NFC'); new Map(['THREE']);
       if (error.code === 'ENOENT') show({ code: 'not-ours', name: 'FOUR' });`;
@@ -36,14 +36,14 @@ describe('when a source gives codes to somebody', () => {
 });
 
 describe('when tests are searched for codes', () => {
-  it('takes only whole strings', () => {
+  it('matches only whole string literals', () => {
     const tests = [`it('throws ONE', () => refuses("TWO")) // THREE`];
     expect(codesNotNamed(['ONE', 'TWO', 'THREE'], tests)).toEqual(['ONE', 'THREE']);
   });
 });
 
-describe('when what tests reached is judged', () => {
-  it('lists what is missing, but for what is returned and not thrown', () => {
+describe('when the codes that tests reached are evaluated', () => {
+  it('lists unreached codes, except those that are returned instead of thrown', () => {
     const codes = new Map([
       ['ONE', 'a.ts'],
       ['TWO', 'a.ts'],
@@ -78,22 +78,22 @@ describe('when a process runs under the recorder', () => {
     class ${kind} extends Error { constructor(code) { super('no'); this.code = code; } }
     for (const each of [1, 2]) try { throw new ${kind}('${code}'); } catch (error) { if (!(error instanceof Error)) throw error; }`;
 
-  it('writes down what is raised, once', () => {
+  it('records each raised code once', () => {
     expect(recordOf('product.mjs', refuse('Refusal', 'SOME_CODE'))).toEqual(['SOME_CODE']);
   });
 
-  it('writes it down although the process is killed at once', () => {
+  it('records a code even if the process is killed right afterwards', () => {
     const killed = `${refuse('Refusal', 'SOME_CODE')} setImmediate(() => process.kill(process.pid, 'SIGKILL'));`;
     expect(() => recordOf('product.mjs', killed)).toThrow(expect.objectContaining({ signal: 'SIGKILL' }));
     expect(readFileSync(join(folder, 'record'), 'utf8')).toBe('SOME_CODE\n');
   });
 
   it.each([
-    ['what a test makes itself', 'made.spec.ts.mjs', refuse('Refusal', 'SOME_CODE')],
-    ['what another process said', 'product.mjs', refuse('RefusedError', 'SOME_CODE')],
-    ['what has no code of ours', 'product.mjs', refuse('Refusal', 'some-code')],
-    ['an error that is only named', 'product.mjs', `const known = ['SOME_CODE'];`],
-  ])('leaves out %s', (_, name, text) => {
+    ['an error thrown by a spec file', 'made.spec.ts.mjs', refuse('Refusal', 'SOME_CODE')],
+    ['a code relayed from another process', 'product.mjs', refuse('RefusedError', 'SOME_CODE')],
+    ['an error without a Wardkeep code', 'product.mjs', refuse('Refusal', 'some-code')],
+    ['a code that is named but not thrown', 'product.mjs', `const known = ['SOME_CODE'];`],
+  ])('does not record %s', (_, name, text) => {
     expect(recordOf(name, text)).toEqual([]);
   });
 });
@@ -101,7 +101,7 @@ describe('when a process runs under the recorder', () => {
 describe('when this checkout is surveyed', () => {
   const survey = surveyCodes();
 
-  it('finds codes of every package that refuses', () => {
+  it('finds codes in the crypto, protocol and guardian packages', () => {
     const folders = new Set([...survey.codes.values()].map((path) => path.split('/').slice(0, 2).join('/')));
     expect([...folders]).toEqual(expect.arrayContaining(['libs/crypto', 'libs/protocol', 'apps/guardian']));
   });
@@ -110,7 +110,7 @@ describe('when this checkout is surveyed', () => {
     expect(survey.unexpected).toEqual([]);
   });
 
-  it('finds each code that is given to somebody in a list', () => {
+  it('finds every used code in a declared list', () => {
     expect(survey.unlisted).toEqual([]);
   });
 

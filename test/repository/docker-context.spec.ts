@@ -18,7 +18,7 @@ const rules = readFileSync(join(ROOT, '.dockerignore'), 'utf8')
 const isSent = (path: string): boolean => rules.findLast((rule) => rule.path.test(path))?.allows ?? true;
 
 describe('when Docker collects the build context', () => {
-  it('has every source of the archive', () => {
+  it('includes every source file needed to build the archive', () => {
     const folders = ['apps', 'deploy', 'docs', 'libs', 'prisma', 'scripts', 'package*.json', 'tsconfig*.json'];
     const sources = execFileSync('git', ['ls-files', ...folders], { cwd: ROOT, encoding: 'utf8' })
       .trim()
@@ -27,14 +27,14 @@ describe('when Docker collects the build context', () => {
   });
 
   it.each(['', 'deploy/', 'deploy/monitoring/', 'backups/', 'docs/', 'apps/guardian/'])(
-    'has no share file, key or database from ./%s',
+    'excludes share files, keys and databases in ./%s',
     (folder) => {
       const names = ['a.wkshare', 'a.wkshare.age', 'a.txt', '.env', 'root.key', 'privkey.pem', 'guardian.db'];
       expect(names.filter((name) => isSent(folder + name))).toEqual([]);
     },
   );
 
-  it('has no unlisted file from the folders where operators work', () => {
+  it('excludes unlisted files in the folders where operators work', () => {
     const paths = ['share', 'deploy/share', 'node/key-source.json', '.git/config', 'libs/ui/node_modules/a/index.js'];
     expect(paths.filter(isSent)).toEqual([]);
   });

@@ -75,8 +75,8 @@ it('names only identifiers that exist in the architecture, protocol, security an
   expect([...new Set(named)].filter((name) => !name.split('.').every((word) => words.has(word)))).toEqual([]);
 });
 
-describe('when a file of a library is opened', () => {
-  it('says in its first line what it is for', () => {
+describe('the source files of the libraries', () => {
+  it('begin with a header comment', () => {
     const sources = execFileSync('git', ['ls-files', 'libs/*.ts', 'libs/*.tsx'], { cwd: ROOT, encoding: 'utf8' });
     const product = sources
       .trim()
@@ -87,7 +87,7 @@ describe('when a file of a library is opened', () => {
   });
 });
 
-describe('when the decisions are listed', () => {
+describe('the architecture decision records', () => {
   it('each has context, options, outcome and both kinds of consequence', () => {
     const headings = ['Context', 'Options', 'Outcome', 'Good consequences', 'Bad consequences'];
     const decisions = pages.filter((page) => page.startsWith('docs/adr/'));

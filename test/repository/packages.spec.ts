@@ -14,7 +14,7 @@ interface Manifest {
 const read = (folder: string): Manifest =>
   JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8')) as Manifest;
 
-describe.each(Object.entries(PACKAGES))('when %s is installed', (folder, { may }) => {
+describe.each(Object.entries(PACKAGES))('the package %s', (folder, { may }) => {
   const dependencies = Object.entries(read(folder).dependencies ?? {});
 
   it('depends only on packages below it', () => {
@@ -35,8 +35,8 @@ describe.each(Object.entries(PACKAGES))('when %s is installed', (folder, { may }
   });
 });
 
-describe('when the rules of imports are read', () => {
-  it('have every package of the workspace', () => {
+describe('the import rules', () => {
+  it('cover every package of the workspace', () => {
     const folders = ['libs', 'apps'].flatMap((top) =>
       readdirSync(join(ROOT, top))
         .filter((name) => !name.startsWith('.'))
@@ -45,7 +45,7 @@ describe('when the rules of imports are read', () => {
     expect(Object.keys(PACKAGES).sort()).toEqual(folders.sort());
   });
 
-  it('go one way: each package names only packages that stand before it', () => {
+  it('let each package import only packages listed before it', () => {
     const upwards = Object.values(PACKAGES).flatMap(({ may, tests }, at) =>
       [...may, ...tests].filter((name) => PACKAGE_NAMES.indexOf(name) >= at),
     );
@@ -53,7 +53,7 @@ describe('when the rules of imports are read', () => {
   });
 });
 
-describe('when the root is installed', () => {
+describe('the root package', () => {
   it('pins every version', () => {
     const versions = Object.entries(read('.').devDependencies ?? {});
     expect(versions.filter(([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);

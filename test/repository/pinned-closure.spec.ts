@@ -11,15 +11,15 @@ const lockOf = (wanted: string) => ({
   'node_modules/unrelated': { version: '9.0.0' },
 });
 
-describe('when what a package needs is pinned', () => {
-  it('names all of it in the versions of the lock file, and apart what only some platforms have', () => {
+describe("when a package's transitive dependencies are pinned", () => {
+  it("lists them in the lock file's versions, with optional ones separate", () => {
     expect(pinnedClosure(lockOf('5.0.1'), ['a'])).toEqual({
       dependencies: { a: '1.0.0', b: '2.3.0', c: '1.1.0' },
       optionalDependencies: { d: '4.0.0', e: '6.0.0' },
     });
   });
 
-  it('throws when a second version of a package is left to chance', () => {
+  it('throws when a second version of a package is not pinned exactly', () => {
     expect(() => pinnedClosure(lockOf('^5.0.0'), ['a'])).toThrow('c is needed as 1.1.0 and as 5.0.1');
   });
 

@@ -9,8 +9,8 @@ import { ROOT, run } from '#scripts/processes.mjs';
 const script = (name: string, ...args: string[]) =>
   spawnSync(process.execPath, [join(ROOT, 'scripts', name), ...args], { encoding: 'utf8' });
 
-describe('when a script is called without what it needs', () => {
-  it.each([['start.mjs'], ['test/main.mjs']])('%s explains itself and exits 2', (name) => {
+describe('when a script gets missing or invalid arguments', () => {
+  it.each([['start.mjs'], ['test/main.mjs']])('%s prints its usage and exits 2', (name) => {
     const { status, stderr } = script(name);
     expect({ status, usage: stderr.startsWith(`usage: node scripts/${name}`) }).toEqual({ status: 2, usage: true });
   });
@@ -34,7 +34,7 @@ function loadedFirst(script: string, seen = new Set<string>()): Set<string> {
 
 describe('when a command is the first one in a fresh clone', () => {
   it.each(['start.mjs', 'test/main.mjs', 'build.mjs', 'pages.mjs', 'pack.mjs', 'pack-libs.mjs', 'test/mutation.mjs'])(
-    '%s needs no package to begin',
+    '%s starts without any installed package',
     (name) => {
       const loaded = [...loadedFirst(name)];
       expect(loaded).toEqual(expect.arrayContaining([name, 'node:path', 'processes.mjs']));
@@ -43,12 +43,12 @@ describe('when a command is the first one in a fresh clone', () => {
   );
 });
 
-describe('when a program is run to its end', () => {
-  it('gives its exit code', async () => {
+describe('when run() executes a program', () => {
+  it('resolves to its exit code', async () => {
     await expect(run(process.execPath, ['-e', 'process.exit(7)'])).resolves.toBe(7);
   });
 
-  it('gives 143 when a signal ended it', async () => {
+  it('resolves to 143 when SIGTERM ended it', async () => {
     await expect(run(process.execPath, ['-e', 'process.kill(process.pid, "SIGTERM")'])).resolves.toBe(143);
   });
 
@@ -57,7 +57,7 @@ describe('when a program is run to its end', () => {
   });
 });
 
-describe('when a Chromium is looked for', () => {
+describe('when the Chromium binary is located', () => {
   it('finds an executable on the path, and none on an empty one', () => {
     const folder = mkdtempSync(join(tmpdir(), 'wardkeep-chromium-'));
     try {
@@ -73,7 +73,7 @@ describe('when a Chromium is looked for', () => {
   });
 });
 
-describe('when a PostgreSQL is looked for', () => {
+describe('when the PostgreSQL binaries are located', () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'wardkeep-postgres-'));
@@ -90,13 +90,13 @@ describe('when a PostgreSQL is looked for', () => {
     return bin;
   };
 
-  it('takes the folder that is named, and no other', () => {
+  it('uses only WARDKEEP_POSTGRES_BIN when it is set', () => {
     const [named, onPath] = [place(17, 'named'), place(18, 'path')];
     expect(findPostgres({ WARDKEEP_POSTGRES_BIN: named, PATH: onPath })).toBe(named);
     expect(findPostgres({ WARDKEEP_POSTGRES_BIN: folder, PATH: onPath })).toBeNull();
   });
 
-  it('takes the first on the path that is new enough, then the newest of Debian', () => {
+  it("prefers the first recent enough version on PATH, then Debian's newest", () => {
     const [old, onPath] = [place(14, 'old'), place(15, 'path')];
     const newest = place(16, 'debian', '16', 'bin');
     place(9, 'debian', '9.6', 'bin');
@@ -106,8 +106,8 @@ describe('when a PostgreSQL is looked for', () => {
   });
 });
 
-describe('when the commands of the README are looked up', () => {
-  it('has every one as a script', () => {
+describe('the npm commands in the README', () => {
+  it('all exist as scripts in package.json', () => {
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
       scripts: Record<string, string>;
     };

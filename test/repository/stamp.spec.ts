@@ -28,7 +28,7 @@ describe('when sources are listed', () => {
     expect(listFiles(folder, ['src'], /\.ts$/)).toEqual(['src/a.ts', 'src/deep/b.ts']);
   });
 
-  it('takes a missing folder as empty', () => {
+  it('treats a missing folder as empty', () => {
     expect(listFiles(folder, ['absent', 'src/c.json'])).toEqual(['src/c.json']);
   });
 });
@@ -37,14 +37,14 @@ describe('when sources are fingerprinted', () => {
   const times = () => fingerprintTimes(folder, listFiles(folder, ['src']));
   const content = () => fingerprintContent(folder, listFiles(folder, ['src']));
 
-  it('sees a touched file by time but not by content', () => {
+  it('detects a touched file by time but not by content', () => {
     const before = { times: times(), content: content() };
     utimesSync(join(folder, 'src/a.ts'), 2_000_000, 2_000_000);
     expect(times()).not.toBe(before.times);
     expect(content()).toBe(before.content);
   });
 
-  it('sees an edited, a removed and an added file', () => {
+  it('detects an edited, a removed and an added file', () => {
     const seen = new Set([content()]);
     put('src/a.ts', 'x');
     seen.add(content());
@@ -56,8 +56,8 @@ describe('when sources are fingerprinted', () => {
   });
 });
 
-describe('when a stamp is kept', () => {
-  it('is read back, and is null before', () => {
+describe('when a build stamp is stored', () => {
+  it('reads null before it is written, and its value afterwards', () => {
     const path = join(folder, 'stamps/one');
     expect(readStamp(path)).toBeNull();
     writeStamp(path, 'abc');

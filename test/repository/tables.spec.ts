@@ -45,7 +45,7 @@ const JOINS = new Map([
 const named = (text: string, forms: readonly string[]): string[] =>
   forms.flatMap((form) => [...text.matchAll(new RegExp(form, 'g'))].map(([, table]) => table!));
 
-describe('when the tables of a guardian are looked for', () => {
+describe("when the guardian's sources are searched for table access", () => {
   const files = execFileSync('git', ['ls-files', GUARDIAN], { cwd: ROOT, encoding: 'utf8' }).trim().split('\n');
   const product = files
     .filter((path) => path.endsWith('.ts') && !/\.(spec|fixture)\.ts$|\/testing\//.test(path))
@@ -64,7 +64,7 @@ describe('when the tables of a guardian are looked for', () => {
     ...new Set(product.filter(({ writes }) => writes.has(table)).map(({ name }) => name)),
   ];
 
-  it.each(TABLES)('finds one file that writes %s', (table) => {
+  it.each(TABLES)('finds exactly one file that writes %s', (table) => {
     expect(ownersOf(table)).toHaveLength(1);
   });
 
@@ -73,7 +73,7 @@ describe('when the tables of a guardian are looked for', () => {
     expect(outside.map(({ name }) => name)).toEqual([]);
   });
 
-  it('finds nobody else that reads them, but for joins that are listed', () => {
+  it("finds no read outside a table's repository, except for the listed joins", () => {
     const strangers = product.flatMap(({ name, reads }) =>
       [...reads]
         .filter((table) => !ownersOf(table).includes(name))

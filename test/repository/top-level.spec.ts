@@ -35,7 +35,7 @@ const ALLOWED = new Set([
 const tracked = execFileSync('git', ['ls-files'], { cwd: ROOT, encoding: 'utf8' }).trim().split('\n');
 
 describe('when the checkout is listed', () => {
-  it('has at its top only the listed entries', () => {
+  it('has only the allowed top-level entries', () => {
     const top = new Set(tracked.map((path) => path.split('/')[0]!));
     expect([...top].filter((name) => !ALLOWED.has(name))).toEqual([]);
   });
@@ -52,7 +52,7 @@ describe('when the checkout is listed', () => {
     expect(tracked).toEqual(expect.arrayContaining([...pages, 'docs/glossary.md', '.ci/run', 'nest-cli.json']));
   });
 
-  it('has no file whose name says nothing', () => {
+  it('has no path named util, helper or manager', () => {
     expect(tracked.filter((path) => /(^|[/.-])(utils?|helpers?|managers?)([/.-]|$)/i.test(path))).toEqual([]);
   });
 
@@ -62,7 +62,7 @@ describe('when the checkout is listed', () => {
     expect(models).toEqual(['prisma/model.prisma']);
   });
 
-  it('keeps nothing that is built, installed or generated', () => {
+  it('tracks no built, installed or generated file', () => {
     expect(tracked.filter((path) => /(^|\/)(node_modules|dist|generated|coverage)\//.test(path))).toEqual([]);
   });
 });

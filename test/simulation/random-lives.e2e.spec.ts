@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { simulate, TIMEOUT_MS } from './simulate.js';
 
-describe('when a federation lives for 30 years', () => {
+describe('when a federation is simulated for 30 years', () => {
   it.each([
     ['2-of-3', 3],
     ['3-of-4', 6],

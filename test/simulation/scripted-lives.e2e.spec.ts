@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { simulate, TIMEOUT_MS } from './simulate.js';
 
-describe('when the scripted lives run', () => {
+describe('when the scripted regression scenarios run', () => {
   it(
-    'finds none of the faults that they reproduce',
+    'passes every scenario',
     () => {
       const { status, output } = simulate('--script', 'all');
       expect(status === 0 ? output.trimEnd().split('\n').at(-1) : output).toMatch(/^(\d+) of \1 lives passed$/);
@@ -18,7 +18,7 @@ describe('when the simulation gets a wrong option', () => {
     [['--lives', '0'], 'there is nothing to run'],
     [['--ignore', 'toString'], 'there is no invariant "toString"'],
     [['--live', '3'], "Unknown option '--live'"],
-  ])('%j explains itself and exits 2', (args, problem) => {
+  ])('%j prints the problem and exits 2', (args, problem) => {
     expect(simulate(...args)).toEqual({ status: 2, output: expect.stringContaining(problem) });
   });
 });

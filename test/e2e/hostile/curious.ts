@@ -1,4 +1,4 @@
-// Answers that tell: what can be learnt by asking.
+// Information leaks: what an attacker can learn from responses.
 import { expect, it } from '@jest/globals';
 import { checkUp, claimStatus } from '@wardkeep/client';
 import { decodeBase64url, generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
@@ -18,7 +18,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     return lookupId(canonical, decodeBase64url(siege().config.federationId));
   };
 
-  it('takes as many backups under the name of somebody who is enrolled as under any', async () => {
+  it('does not reveal an enrolled identity through the per-identity backup limit', async () => {
     const { federation } = siege();
     const { identity } = await enrolPerson(federation);
     const key = generateSigningKeyPair(systemRng);
@@ -32,7 +32,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     expect(codes).toEqual([...Array<string>(LIMITS.backupsPerIdentity).fill('ok'), 'BACKUPS_TOO_MANY']);
   });
 
-  it('shows whoever plants a backup no claim under the name before a guardian has approved it', async () => {
+  it('hides a claim from the owner of a planted backup until a guardian approves it', async () => {
     const { federation } = siege();
     const { identity } = await enrolPerson(federation);
     const planter = await enrolPerson(federation, { identity, memorable: 'planted' });
@@ -46,7 +46,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     });
   });
 
-  it('tells a claimant nothing of whether there is a backup before the certificate and the delay', async () => {
+  it('does not reveal whether a backup exists to a claimant without a quorum', async () => {
     const { federation } = siege();
     const { identity } = await enrolPerson(federation);
     const tellingOf = async (claimed: IdentityInput): Promise<unknown[]> => {
@@ -70,7 +70,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     });
   });
 
-  it('locks names of operators alike, whether or not anybody has them', async () => {
+  it('locks existing and unknown usernames alike', async () => {
     const node = siege().federation.at(2);
     const password = 'correct horse battery staple';
     await node.post('/admin/v1/operators', { name: 'olga', role: 'admin', password });
@@ -89,7 +89,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     });
   });
 
-  it('answers nobody who calls the admin pages by another name', async () => {
+  it('throws HOST_REFUSED for a foreign Host header on the admin listener', async () => {
     const { port } = new URL(siege().federation.at(1).adminUrl);
     const answer = await new Promise<string>((resolve, reject) => {
       let text = '';
@@ -104,7 +104,7 @@ export function attacksByAsking(siege: () => Besieged): void {
     expect(answer).toContain('HOST_REFUSED');
   });
 
-  it('sends a node that the world reaches to nothing on its own machine, whatever a card says', async () => {
+  it('throws ADDRESS_REFUSED when a card points a public node at a loopback address', async () => {
     const { federation } = siege();
     const folder = federation.world.path('abroad');
     const address = ['--url', 'https://guardian.example', '--behind-proxy'];

@@ -1,4 +1,4 @@
-// Floods by those who may sign: somebody who is enrolled, and one corrupt guardian.
+// Floods of validly signed statements, from an enrolled owner and from one corrupt guardian.
 import { expect, it } from '@jest/globals';
 import { recover, veto } from '@wardkeep/client';
 import { parseEnvelope, type PeerStatement } from '@wardkeep/protocol';
@@ -32,7 +32,7 @@ export function attacksByMembers(siege: () => Besieged): void {
   const countOn = async (index: number, sql: string, ...values: unknown[]): Promise<number> =>
     Number((await queryNode(siege().federation.at(index), `SELECT COUNT(*) AS n FROM ${sql}`, values))[0]?.n);
 
-  it('takes few policies, check-ins and vetoes of somebody who is enrolled', async () => {
+  it("rate-limits an owner's policies and check-ins, and rejects vetoes of unrelated claims", async () => {
     const { federation } = siege();
     const mallory = await enrolPerson(federation);
     const { identity } = await enrolPerson(federation);
@@ -58,7 +58,7 @@ export function attacksByMembers(siege: () => Besieged): void {
     expect(await caseOn(federation, 1, claim.claimId)).toMatchObject({ status: 'approved' });
   });
 
-  it('keeps two of a thousand votes that contradict each other, and one row of the proof', async () => {
+  it('stores two of 1,024 conflicting votes, and one equivocation proof', async () => {
     const { federation, config, corrupt } = siege();
     const { identity } = await enrolPerson(federation);
     const { claimId } = await claimAs(federation, identity, { approvedBy: HONEST });
@@ -78,7 +78,7 @@ export function attacksByMembers(siege: () => Besieged): void {
     expect(await caseOn(federation, 1, claimId)).toMatchObject({ approvals: 3 });
   });
 
-  it('keeps what a guardian says of claims and backups that are not there apart, and little of it', async () => {
+  it("parks and bounds one guardian's statements about unknown claims and backups", async () => {
     const { config, corrupt } = siege();
     const ticketOf = (): PeerStatement => {
       const ids = { claimId: madeUpId(), manifestId: madeUpId(), alphaDigest: madeUpId() };
@@ -94,7 +94,7 @@ export function attacksByMembers(siege: () => Besieged): void {
     expect(await countOn(1, 'parked_statements WHERE signer_key = ?', corrupt.key)).toBe(64);
   });
 
-  it('lets no guardian hold up a recovery by releasing the backup to claims that it made up', async () => {
+  it('recovers despite a guardian that floods releases for fabricated claims', async () => {
     const { federation, config, corrupt } = siege();
     const victim = await enrolPerson(federation);
     const claims = Array.from({ length: 4 }, () => madeUpClaim(config));

@@ -1,4 +1,4 @@
-// What is refused for now must not be refused for good: attacks on the owner's no.
+// Attacks on the owner's veto: a temporary rejection must not become permanent.
 import { expect, it } from '@jest/globals';
 import { fetchTransport, openClaim, recover, rotate, veto, type GuardianTransport } from '@wardkeep/client';
 import { encodeBase64url, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
@@ -21,7 +21,7 @@ import { sealAs, stageOn } from './planted-backup.js';
 
 /** @param siege - the federation, once it is there */
 export function attacksOnVetoes(siege: () => Besieged): void {
-  it('loses no veto where a corrupt guardian has filled its share with claims before', async () => {
+  it('keeps a veto when a corrupt guardian has filled its claim quota beforehand', async () => {
     const { federation, config } = siege();
     const flood = async (): Promise<void> => {
       for (const index of HONEST) {
@@ -56,7 +56,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     expect(await failureOf(recover(thief, victim))).toBe('ClaimClosedError CLAIM_CLOSED');
   });
 
-  it('gives nothing to a thief who had tickets for a guess before the veto was done', async () => {
+  it('gives fewer than t evaluations to a thief who got tickets before the veto', async () => {
     const { federation, config } = siege();
     const victim = await enrolPerson(federation);
     const claim = await claimAs(federation, victim.identity, { approvedBy: EVERYBODY });
@@ -73,7 +73,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     });
   });
 
-  it('lets a guardian that was away hear the veto before it helps the thief', async () => {
+  it('issues no ticket from a guardian that was offline during the veto', async () => {
     const { federation } = siege();
     const victim = await enrolPerson(federation);
     await federation.stopAll([CORRUPT]);
@@ -95,7 +95,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     await siege().use();
   });
 
-  it('gives no guesses at a version that the owner has replaced', async () => {
+  it('throws BACKUP_SUPERSEDED for guesses at a replaced version', async () => {
     const { federation } = siege();
     const { device, identity, memorable, backupId, manifestId } = await enrolPerson(federation);
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('the second seed')) }];
@@ -110,7 +110,7 @@ export function attacksOnVetoes(siege: () => Besieged): void {
     });
   });
 
-  it('keeps the place of a backup that a guardian has not heard of yet', async () => {
+  it("throws OWNER_NOT_SHOWN for a backup id derived from another owner's key", async () => {
     const nonce = encodeBase64url(systemRng.bytes(16));
     await siege().during(async () => {
       const { federation } = siege();

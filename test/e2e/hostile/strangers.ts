@@ -1,4 +1,4 @@
-// What a stranger can make a node do: floods from the internet.
+// Unauthenticated floods from the internet.
 import { afterAll, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto';
 import { buildClaim, buildEvidenceList, PUBLIC_ROUTES, sealEvidence, signInviteUse } from '@wardkeep/protocol';
@@ -20,7 +20,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
   const sockets: Socket[] = [];
   afterAll(() => sockets.forEach((socket) => socket.destroy()));
 
-  it('refuses bodies that are too large before it has them, and those that are too deep before it reads them', async () => {
+  it('rejects oversized, deeply nested and invalid bodies, with short error responses', async () => {
     const large = `{"a":"${'x'.repeat(22 * MIB)}"}`;
     const deep = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
     const wrong = JSON.stringify({ statements: Array(9000).fill(7), more: 'x'.repeat(100 * KIB) });
@@ -40,7 +40,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
     });
   });
 
-  it('goes on while connections with unfinished bodies are held open', async () => {
+  it('keeps serving while connections with unfinished bodies are held open', async () => {
     await siege().during(async () => {
       for (const index of EVERYBODY) {
         for (let many = 0; many < 40; many += 1) sockets.push(holdOpen(siege().federation.at(index).url));
@@ -49,7 +49,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
     });
   });
 
-  it('takes two lists of documents and no byte of one for a claim that nobody has spoken for', async () => {
+  it('accepts two evidence lists but no upload for a claim without admission', async () => {
     const { config } = siege();
     const bytes = new Uint8Array(3 * MIB);
     bytes.set(utf8('%PDF-1.7 '));
@@ -74,7 +74,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
     });
   });
 
-  it('looks at the invite before it receives a payload or verifies anything', async () => {
+  it('rejects an unknown invite before receiving the payload', async () => {
     const { federation, config } = siege();
     const sealed = await sealAs(await joinedDevice(federation));
     const invite = signInviteUse(systemRng.bytes(16), config.federationId, sealed.manifest.body.header.ownerKey);
@@ -92,7 +92,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
     });
   });
 
-  it('counts a caller once, however a proxy writes the address, and nobody else with it', async () => {
+  it('rate-limits all spellings of one IP address together, and no other address', async () => {
     const url = siege().urlOf(2, PUBLIC_ROUTES.federation.path);
     const ask = async (address: string): Promise<number> =>
       (await new Outsider(address).send(url, { method: 'GET', contentType: null })).status;
@@ -116,7 +116,7 @@ export function attacksByStrangers(siege: () => Besieged): void {
  * @param siege - the federation, once it is there
  */
 export function floodOfClaims(siege: () => Besieged): void {
-  it('lets those in whom a guardian gave a code while strangers open as many claims as they can', async () => {
+  it('accepts a claim with an admission code while strangers exhaust the claim limit', async () => {
     const { config, federation } = siege();
     const url = siege().urlOf(1, PUBLIC_ROUTES.openClaim.path);
     const open = async (address: string, code?: string): Promise<unknown> => {

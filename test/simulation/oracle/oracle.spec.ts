@@ -47,7 +47,7 @@ function stolenWill(claimant: string, isOverridden: boolean): (today: number) =>
 }
 
 describe('when a thief changes a will after the death', () => {
-  it('lets him wait once or twice, and then gives him 90 days', () => {
+  it('releases to the thief after the single or doubled wait, for 90 days', () => {
     expect([229, 231, 261, 349, 351].map(stolenWill('Thief', false))).toEqual([
       'never',
       'may',
@@ -121,8 +121,8 @@ describe('when a backup with a delay of 20 days is deleted on day 100', () => {
   });
 });
 
-describe('when the sources of the oracle are read', () => {
-  it('imports nothing from outside its folder', () => {
+describe('the sources of the oracle', () => {
+  it('import nothing from outside their folder', () => {
     const folder = join(ROOT, 'test/simulation/oracle');
     const sources = readdirSync(folder).filter((name) => !name.endsWith('.spec.ts'));
     const imported = sources.flatMap(
