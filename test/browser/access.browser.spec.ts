@@ -5,7 +5,7 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,
   fillApproval,
-  goOn,
+  clickContinue,
   hold,
   launchChromium,
   PASSWORD,
@@ -19,7 +19,7 @@ import {
 
 const SCRIPT = '<img src=x onerror="document.title=1">';
 /** Files that would run or lie if a page took them for what they say. */
-const FALSE_EVIDENCE = [
+const MALICIOUS_EVIDENCE = [
   ['passport.svg', '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'],
   ['passport.html', '<!doctype html><script>alert(1)</script>'],
   ['passport.pdf', '<html>%PDF-1.7</html>'],
@@ -177,19 +177,19 @@ describe('when a page gets invalid or hostile input', () => {
     page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     const invite = page.getByLabel('Invite code');
     await invite.fill('https://example.org/');
-    await goOn(page);
+    await clickContinue(page);
     expect(await page.getByRole('alert').innerText()).toMatch(/invite/);
     await invite.fill(federation.plainInvite().slice(0, 40));
-    await goOn(page);
+    await clickContinue(page);
     expect(await page.getByRole('alert').innerText()).toMatch(/invite/);
   });
 
   it('rejects evidence whose content is not the declared file type', async () => {
     await page.goto(`${federation.at(1).url}/#/recover`);
     await page.getByRole('textbox').fill(federation.plainInvite());
-    await goOn(page);
+    await clickContinue(page);
     await page.getByText('Documents or admission code').click();
-    for (const [name, text] of FALSE_EVIDENCE) {
+    for (const [name, text] of MALICIOUS_EVIDENCE) {
       await page
         .locator('input[type=file]')
         .setInputFiles({ name, mimeType: 'application/pdf', buffer: Buffer.from(text) });
@@ -207,6 +207,6 @@ describe('when a page gets invalid or hostile input', () => {
   });
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

@@ -18,7 +18,7 @@ import {
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   BrowserTime,
-  englishOn,
+  findUntranslated,
   goHome,
   goToPath,
   hold,
@@ -27,7 +27,7 @@ import {
   Person,
   Reviewer,
   SIZES,
-  takeOver,
+  importDeviceState,
   textOfDownload,
 } from './harness/index.js';
 
@@ -52,7 +52,7 @@ async function browserOf(context: ClientContext): Promise<Person> {
   const person = await Person.with(browser);
   people.push(person);
   await time.follow(person);
-  page = await takeOver(person, federation.at(1).url, context);
+  page = await importDeviceState(person, federation.at(1).url, context);
   return person;
 }
 
@@ -61,7 +61,7 @@ const claim = async (person: Pick<Enrolled, 'identity'>, choices: ClaimChoices =
 const enrolled = async (): Promise<Enrolled> => enrolPerson(federation, { device: await time.device(), seed: SEED });
 
 const look = (name: string): Promise<void> => reviewer.look(page, name);
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 /** Goes to a claim in the claimant's tab. */
@@ -72,7 +72,7 @@ async function show(claimId: string): Promise<void> {
 }
 
 /** Opens a claim in a new tab, which has the present time and remembers no earlier answer. */
-async function showAnew(claimId: string): Promise<void> {
+async function showInNewTab(claimId: string): Promise<void> {
   claimantPage = await claimant.replace(claimantPage, `${federation.at(1).url}/#/claims/${claimId}`);
   page = claimantPage;
 }
@@ -125,19 +125,19 @@ describe('when a claimant follows a claim in the portal', () => {
     claimant = await browserOf(device);
     claimantPage = page;
     await show(open);
-    await says('1 of 2 approvals');
-    await says('Never tell anyone your memorable information');
+    await expectText('1 of 2 approvals');
+    await expectText('Never tell anyone your memorable information');
     await look('claim-votes');
     await show(rejected);
     await heading('Your guardians declined this recovery');
-    await says('Ask them why.');
-    await says('Your documents did not match the claim: “The photo is of somebody else”');
-    await says('No decision');
+    await expectText('Ask them why.');
+    await expectText('Your documents did not match the claim: “The photo is of somebody else”');
+    await expectText('No decision');
     expect(await page.getByText('Pending').count()).toBe(0);
     await expect(page.getByRole('link', { name: 'Open a new claim' })).toBeVisible();
     await page.getByText('History').click();
-    await says(/^You sent the claim\. Verification words: \w+( \w+){5}$/);
-    await says('The claim was declined');
+    await expectText(/^You sent the claim\. Verification words: \w+( \w+){5}$/);
+    await expectText('The claim was declined');
     await look('claim-rejected');
     await page.getByRole('link', { name: 'Wardkeep' }).click();
     await page.getByRole('link', { name: /^Your recovery was declined/ }).click();
@@ -146,7 +146,7 @@ describe('when a claimant follows a claim in the portal', () => {
 
   it('removes a claim from the device on request', async () => {
     await page.getByText('Remove from this device').first().click();
-    await says('or use its approvals.');
+    await expectText('or use its approvals.');
     await look('claim-forget');
     await hold(page, 'Remove from this device');
     await heading('What do you want to do?');
@@ -156,7 +156,7 @@ describe('when a claimant follows a claim in the portal', () => {
   it('shows the submitted details, and allows a correction only before the first vote', async () => {
     await show(open);
     await page.getByText('Details you sent').click();
-    await says('A guardian has already decided.');
+    await expectText('A guardian has already decided.');
     await show(slip);
     await page.getByText('Details you sent').click();
     await look('claim-sent');
@@ -181,9 +181,9 @@ describe('when a claimant follows a claim in the portal', () => {
     await claimant.context.route('**/v1/statements', (route) => route.abort());
     await page.getByRole('button', { name: 'Send corrected claim' }).click();
     await page.getByText('Details you sent').click();
-    await says(/BEATRIX/);
+    await expectText(/BEATRIX/);
     await heading('Call your guardians');
-    await says('Your first claim could not be withdrawn');
+    await expectText('Your first claim could not be withdrawn');
     await look('claim-corrected');
     await claimant.context.unroute('**/v1/statements');
     const first = page.getByRole('link', { name: 'Open the first claim' });
@@ -199,7 +199,7 @@ describe('when a claimant follows a claim in the portal', () => {
   it('withdraws a claim at every guardian', async () => {
     await show(wrong);
     await page.getByText('Withdraw claim').first().click();
-    await says('remaining attempts are not affected');
+    await expectText('remaining attempts are not affected');
     await look('claim-withdraw');
     await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
@@ -209,7 +209,7 @@ describe('when a claimant follows a claim in the portal', () => {
   it('uploads a document that is added after a guardian has approved the claim', async () => {
     await show(open);
     await page.getByText('Documents: none added').click();
-    await says('The guardians can now receive documents.');
+    await expectText('The guardians can now receive documents.');
     const buffer = Buffer.from('%PDF-1.7 a passport');
     await page.locator('input[type=file]').setInputFiles({ name: 'passport.pdf', mimeType: 'application/pdf', buffer });
     await page.getByRole('link', { name: 'Wardkeep' }).click();
@@ -221,11 +221,11 @@ describe('when a claimant follows a claim in the portal', () => {
       times: 1,
     });
     await page.getByRole('button', { name: 'Add to the claim' }).click();
-    await says('Sending your documents…');
+    await expectText('Sending your documents…');
     await look('claim-documents-sending');
     release();
-    await says('Received by 3 of 3 guardians');
-    await says('Documents: delivered');
+    await expectText('Received by 3 of 3 guardians');
+    await expectText('Documents: delivered');
     await look('claim-documents');
   });
 
@@ -239,13 +239,13 @@ describe('when a claimant follows a claim in the portal', () => {
     await browserOf(victim.device);
     await goToPath(page, '/backups');
     await hold(page.getByRole('alert', { name: 'Someone is claiming to be you' }), 'Stop this claim');
-    await says('Claim stopped');
+    await expectText('Claim stopped');
     for (const index of others) await approve(federation, index, claimId, victim.identity);
     await page.close();
     await browserOf(thief);
     await goToPath(page, `/claims/${claimId}`);
     await heading('This recovery was stopped');
-    await says('they can block that device');
+    await expectText('they can block that device');
     await look('claim-vetoed');
     await page.close();
   });
@@ -254,37 +254,37 @@ describe('when a claimant follows a claim in the portal', () => {
     await show(approved);
     await heading('Waiting period');
     expect(await page.getByRole('timer').innerText()).toMatch(/^23:\d\d:\d\d$/);
-    await says(/^[A-Z][a-z]+day, .*\d:\d\d.*, your time$/);
-    await says('You can close this page and return later.');
+    await expectText(/^[A-Z][a-z]+day, .*\d:\d\d.*, your time$/);
+    await expectText('You can close this page and return later.');
     await look('claim-delay');
   });
 
   it('says when no backup was found', async () => {
     await time.pass(25 * HOUR);
-    await showAnew(unknown);
+    await showInNewTab(unknown);
     await heading('No backup was found');
-    await says('start again with that name.');
+    await expectText('start again with that name.');
     await look('claim-nothing-found');
   });
 
   it('counts wrong guesses, and gives advice when no attempt is left', async () => {
     await show(guessed);
     await heading('Open your backup');
-    await says('10 attempts left');
+    await expectText('10 attempts left');
     await look('claim-guess');
     await guess('the red boat');
-    await says('That does not match');
-    await says('9 attempts left');
+    await expectText('That does not match');
+    await expectText('9 attempts left');
     await look('claim-wrong-guess');
     const raw = await RawClaimant.of(device, guessed);
     for (let attempt = 2; attempt < 10; attempt++) {
       await raw.ticketsOf(QUORUM, raw.attempt(other.manifestId, attempt, RawClaimant.guess().alpha));
     }
-    await showAnew(guessed);
-    await says('1 attempt left');
+    await showInNewTab(guessed);
+    await expectText('1 attempt left');
     await guess('the green boat');
-    await says('No attempts left');
-    await says('Ask to meet them again');
+    await expectText('No attempts left');
+    await expectText('Ask to meet them again');
     expect(await page.getByRole('button', { name: 'Open backup' }).count()).toBe(0);
     await look('claim-locked');
   });
@@ -295,48 +295,48 @@ describe('when a claimant follows a claim in the portal', () => {
     await page.getByRole('checkbox', { name: /^Renew the backup/ }).uncheck();
     await guess(person.memorable);
     await heading('Backup recovered');
-    await says('The backup was not renewed');
+    await expectText('The backup was not renewed');
     const words = page.getByRole('list', { name: 'wallet' }).getByRole('listitem');
     expect(await words.count()).toBe(0);
     await look('claim-recovered');
     await page.getByRole('button', { name: 'Show' }).click();
     expect(await words.allTextContents()).toEqual(person.seed.split(' '));
-    await says('Hides after one minute.');
+    await expectText('Hides after one minute.');
     await look('claim-shown');
     await page.getByRole('button', { name: 'Hide' }).click();
     expect(await words.count()).toBe(0);
     await claimant.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.getByRole('button', { name: 'Copy' }).click();
-    await says('tries to clear the clipboard in a minute');
+    await expectText('tries to clear the clipboard in a minute');
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(person.seed);
     expect(await textOfDownload(page, 'Save as file')).toBe(person.seed);
   });
 
   it('shows the claim as expired after 30 days', async () => {
     await time.pass(31 * 24 * HOUR);
-    await showAnew(open);
+    await showInNewTab(open);
     await heading('This recovery has expired');
-    await says('It was not completed in time.');
+    await expectText('It was not completed in time.');
     await look('claim-expired');
   });
 
   it('shows the claim pages in Spanish with no English left', async () => {
     await page.getByLabel('Language').selectOption('es');
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
     for (const [claimId, title] of [
       [approved, 'Abra su copia'],
       [guessed, 'Esta recuperación ha caducado'],
     ] as const) {
-      await showAnew(claimId);
+      await showInNewTab(claimId);
       await heading(title);
-      expect(await englishOn(page)).toEqual([]);
+      expect(await findUntranslated(page)).toEqual([]);
     }
     await look('claim-expired-spanish');
     await page.getByRole('link', { name: 'Abrir una nueva solicitud' }).click();
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await heading('Recupere su propia copia');
     await page.getByText('Documentos o c\u00f3digo').click();
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
     await look('claim-identity-spanish');
   });
 });
@@ -354,22 +354,22 @@ describe('when an owner recovers with a recovery kit', () => {
     await page.getByRole('checkbox', { name: /matches/ }).check();
     await page.getByLabel('How guardians can reach you').fill('ada@example.org');
     await page.getByRole('button', { name: 'Start recovery' }).click();
-    await says('0 of 2 approvals');
-    await says('This browser may erase your key');
+    await expectText('0 of 2 approvals');
+    await expectText('This browser may erase your key');
     await journey.read(page);
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, QUORUM);
     for (const index of QUORUM) await approve(federation, index, claimId, identity);
     await page.reload();
     await expect(page.getByRole('timer')).toBeVisible();
-    await says('This browser may erase your key');
+    await expectText('This browser may erase your key');
     await journey.read(page);
     await time.pass(25 * HOUR);
     page = await owner.reopen(page);
     await page.setViewportSize(SIZES.phone);
     await guess(memorable);
     await page.getByRole('button', { name: 'Show', exact: true }).click();
-    await says('This browser may erase your key');
+    await expectText('This browser may erase your key');
     expect(await page.getByRole('list', { name: 'wallet' }).getByRole('listitem').allTextContents()).toEqual(
       seed.split(' '),
     );
@@ -387,6 +387,6 @@ describe('after all screens were shown', () => {
   });
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

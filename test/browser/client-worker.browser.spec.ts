@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { decodeBase64url } from '@wardkeep/crypto';
 import { decodeFrame, encodeBodyWhole, encodeInvite, FRAME_TYPE, PUBLIC_ROUTES } from '@wardkeep/protocol';
-import { buildFederation, guardianAt, holdingNodes } from '@wardkeep/testing';
+import { buildFederation, guardianAt, inMemoryNodes } from '@wardkeep/testing';
 import type { DeviceState } from '@wardkeep/client';
 import type { BrowserClient, browserSupport, isModernBrowser, requestPersistence } from '@wardkeep/client/browser';
 import type { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto';
@@ -51,7 +51,7 @@ afterAll(async () => {
 beforeEach(async () => {
   await context?.close();
   context = await browser.newContext();
-  const { transport } = holdingNodes(federation);
+  const { transport } = inMemoryNodes(federation);
   await context.route(/^https:/, async (route) => {
     const request = route.request();
     const path = Object.values(PUBLIC_ROUTES).find((each) => request.url().endsWith(each.path))?.path ?? '';

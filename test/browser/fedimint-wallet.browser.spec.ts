@@ -11,7 +11,7 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import { ROOT, runTool } from '#scripts/processes.mjs';
 import { launchFullChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
-import { qrFilm } from './harness/qr-film.js';
+import { qrVideo } from './harness/qr-video.js';
 import { useRealArgon2 } from './harness/real-argon2.js';
 import { serveFolder, type ServedFolder } from './harness/serve-folder.js';
 import { Person, SIZES } from './harness/tab.js';
@@ -47,7 +47,7 @@ beforeAll(async () => {
   ({ code } = await federation.createInvite({ uses: 100 }));
   const agreed = { ...founded, 'wardkeep:invite': code };
   filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
-  await writeFile(film, qrFilm(filmed.invite));
+  await writeFile(film, qrVideo(filmed.invite));
   browser = await launchFullChromium([
     '--use-fake-device-for-media-stream',
     `--use-file-for-fake-video-capture=${film}`,
@@ -81,7 +81,7 @@ describe('when a new user scans a Fedimint invite with the camera', () => {
     await page.getByLabel('Memorable information').fill('the boat we called Margit');
     await page.getByRole('button', { name: 'Protect' }).click();
     await expect(result().getByText('3 guardians hold their parts.')).toBeVisible();
-    expect(person.complaints).toEqual([]);
+    expect(person.pageErrors).toEqual([]);
   });
 
   it('backs up the Fedimint invite with the seed', async () => {

@@ -150,6 +150,6 @@ describe('when five operators found a federation in their browsers', () => {
   });
 
   it('logged no browser error and contacted no external host', () => {
-    expect([...person.complaints, ...person.strangers]).toEqual([]);
+    expect([...person.pageErrors, ...person.externalRequests]).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { caseOn, findCase, type TestClaim } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { addOperator, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
-import { claimEstate, DEAD, enrolEstate, HEIR, joinEstate, MARRIED, sendPapers } from './harness/estate.js';
+import { claimEstate, DEAD, enrolEstate, HEIR, joinEstate, MARRIED, sendEstateEvidence } from './harness/estate.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -14,7 +14,7 @@ const reviewer = new Reviewer();
 let page: Page;
 let claim: TestClaim;
 
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string | RegExp): Locator =>
   page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
 const group = (name: string): Locator => page.getByRole('group', { name, exact: true });
@@ -65,11 +65,11 @@ afterAll(async () => {
 describe('when heirs open a claim', () => {
   it('lists it as not yet admitted, and offers admission at the top of the case', async () => {
     await expect(section('Inheritance claims not yet admitted').getByRole('table')).toBeVisible();
-    await says('Needs my action (1)');
-    await says('Waiting for others (0)');
+    await expectText('Needs my action (1)');
+    await expectText('Waiting for others (0)');
     await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
     await expectAtTop(page.getByRole('button', { name: 'Admit claim' }));
-    await says('Never ask for the secret phrase');
+    await expectText('Never ask for the secret phrase');
     await expect(section('Deceased').getByText(DEAD.givenNames, { exact: true })).toBeVisible();
     await expect(section('Claimant').getByText(HEIR.givenNames, { exact: true })).toBeVisible();
     await expect(section('Claimant').getByText('+41 44 111 11 11')).toBeVisible();
@@ -77,9 +77,9 @@ describe('when heirs open a claim', () => {
 
   it('asks for a vote after admission, and shows the documents by kind', async () => {
     await page.getByRole('button', { name: 'Admit claim' }).click();
-    await says('needs your vote');
+    await expectText('needs your vote');
     await expectAtTop(page.locator('label').filter({ hasText: /^Approve$/ }));
-    await sendPapers(claim);
+    await sendEstateEvidence(claim);
     await expect(page.getByRole('button', { name: 'View' }).nth(1)).toBeVisible();
     const kinds = section('Documents')
       .locator('li')
@@ -109,7 +109,7 @@ describe('when guardians vote on a death', () => {
     await page.getByLabel('Met in person').check();
     await page.getByLabel('Passport').check();
     for (const point of await group('4. Confirm').getByRole('checkbox').all()) await point.check();
-    await says('enter who died and when, and confirm how you verified it');
+    await expectText('enter who died and when, and confirm how you verified it');
     await typeIdentity(group('Name on the certificate'), DEAD);
     await page.getByLabel('Date of death').fill('2026-01-05');
     await page.getByLabel('I checked the register').check();
@@ -133,8 +133,8 @@ describe('when a quorum has approved', () => {
     const death = { names: [DEAD], date: '2026-01-05', check: 'copy', independent: true };
     await other('vote', { decision: 'approve', identity: HEIR, method: 'video', documents: ['passport'], death });
     await page.getByRole('link', { name: 'All cases' }).click();
-    await says('needs your match');
-    await says('In waiting period (0)');
+    await expectText('needs your match');
+    await expectText('In waiting period (0)');
     await expect(page.getByRole('navigation').getByLabel('1 case needs your action')).toBeVisible();
     await reviewer.look(page, 'inbox-match');
     await page.goto(`${federation.at(1).adminUrl}/#/waiting`);
@@ -142,11 +142,11 @@ describe('when a quorum has approved', () => {
   });
 
   it("shows the owner's plan, preselects the executor of the same name, and signs the match", async () => {
-    await says('Anyone can enrol under any name');
-    await says('Call my sister first');
-    await says('Dora, her sister: +41 44 000 00 03');
-    await says('none (open enrolment)');
-    await says('More guardians must match this backup to the deceased.');
+    await expectText('Anyone can enrol under any name');
+    await expectText('Call my sister first');
+    await expectText('Dora, her sister: +41 44 000 00 03');
+    await expectText('none (open enrolment)');
+    await expectText('More guardians must match this backup to the deceased.');
     await page.getByLabel('This backup belonged to the deceased').check();
     const chosen = page.getByLabel('Who is SAMPLE, BRUNO').locator('option:checked');
     expect(await chosen.innerText()).toMatch(/^SAMPLE, BRUNO/);
@@ -155,12 +155,12 @@ describe('when a quorum has approved', () => {
     await page.getByLabel('Document 2: proof of death').check();
     await reviewer.look(page, 'heirs-match');
     await signed('match', () => hold(page, 'Hold to sign match'));
-    await says('Guardian 1 matched 1 backup');
+    await expectText('Guardian 1 matched 1 backup');
   });
 
   it('leaves the page without a prompt once the match is signed', async () => {
     await page.getByRole('link', { name: 'All cases' }).click();
-    await says('documents to check');
+    await expectText('documents to check');
     await page.goBack();
   });
 
@@ -169,13 +169,13 @@ describe('when a quorum has approved', () => {
     const [{ seen, backups }] = (heirs as { matches: [{ seen: { kind: string; digest: null }[]; backups: object[] }] })
       .matches;
     await other('match', { seen: [...seen, { kind: 'appointment', digest: null }], backups });
-    await says('More guardians must see all required documents.');
+    await expectText('More guardians must see all required documents.');
     expect(await page.getByLabel('On paper: proof of identity').isChecked()).toBe(true);
     await page.getByLabel('On paper: proof of appointment').check();
     await signed('match', () => hold(page, 'Hold to sign again'));
-    await says('All conditions are met. The waiting period is running.');
-    await says(/^Until /);
-    await says('no notification has reached the owner');
+    await expectText('All conditions are met. The waiting period is running.');
+    await expectText(/^Until /);
+    await expectText('no notification has reached the owner');
     await expect(page.getByRole('navigation').getByLabel(/your action/)).toBeDetached();
     await reviewer.look(page, 'heirs-waiting');
   });
@@ -184,15 +184,15 @@ describe('when a quorum has approved', () => {
     await page.getByRole('button', { name: 'Record a bounce' }).click();
     await reviewer.look(page, 'heirs-bounce');
     await hold(page, 'Hold to record the bounce');
-    await says('An email to the owner bounced.');
-    await says('This affects only your node');
+    await expectText('An email to the owner bounced.');
+    await expectText('This affects only your node');
   });
 
   it('puts the claim on hold for two weeks, once, with a reason', async () => {
     await page.getByLabel('Reason for the hold').fill('The sister is away until Monday');
     await signed('hold', () => hold(page, 'Hold to pause for two weeks'));
-    await says('A guardian has put the claim on hold.');
-    await says(/^Guardian 1, until .*: The sister is away until Monday$/);
+    await expectText('A guardian has put the claim on hold.');
+    await expectText(/^Guardian 1, until .*: The sister is away until Monday$/);
     await expect(page.getByRole('button', { name: 'Hold to pause for two weeks' })).toBeDetached();
     await waitFor('guardian 2 to know', async () => {
       return (await findCase(federation, 2, claim.claimId))?.heirs.holds.length === 1;
@@ -220,6 +220,6 @@ describe('after all screens were shown', () => {
   it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
   it('logged no browser error and contacted no external host', () => {
-    expect([...person.complaints, ...person.strangers]).toEqual([]);
+    expect([...person.pageErrors, ...person.externalRequests]).toEqual([]);
   });
 });

@@ -7,9 +7,9 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   approveHeirs,
   BrowserTime,
-  englishOn,
+  findUntranslated,
   findGuardians,
-  goOn,
+  clickContinue,
   goToPath,
   hold,
   Journey,
@@ -21,7 +21,7 @@ import {
   Reviewer,
   SIZES,
   skipPollingWaits,
-  takeOver,
+  importDeviceState,
   textOfDownload,
   typeHeir,
   typeIdentity,
@@ -91,7 +91,7 @@ afterAll(async () => {
 
 let page: Page;
 const url = (): string => federation.at(1).url;
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 const look = (name: string): Promise<void> => reviewer.look(page, `heirs-${name}`);
@@ -108,19 +108,19 @@ describe('when two beneficiaries without a letter claim items with different phr
     await page.getByRole('link', { name: /^Claim an inheritance/ }).click();
     await findGuardians(page, url());
     await heading('Who has died?');
-    await says('The name must match their passport in full');
+    await expectText('The name must match their passport in full');
     await typeIdentity(page, { ...DEAD, givenNames: 'Ada Mario' });
     await press('Add another name');
     await page.getByRole('group', { name: 'Other name 1' }).getByLabel('Their surname').fill('Meier');
     await look('deceased');
-    await goOn(page);
+    await clickContinue(page);
     await typeHeir(page, HEIR);
     await page.getByLabel('Your email address').fill('bruno at example.org');
     await press('Send claim');
-    await says('Enter one address');
+    await expectText('Enter one address');
     await page.getByLabel('Your email address').fill('bruno@example.org');
     await press('Send claim');
-    await says('Call one guardian by');
+    await expectText('Call one guardian by');
   });
 
   it('corrects a typo with another claim, and withdraws the first', async () => {
@@ -129,11 +129,11 @@ describe('when two beneficiaries without a letter claim items with different phr
     await page.getByRole('link', { name: 'Correct these details' }).click();
     expect(await page.getByRole('group', { name: 'Other name 1' }).getByLabel('Surname').inputValue()).toBe('Meier');
     await page.getByLabel('Their given names').first().fill(DEAD.givenNames);
-    await goOn(page);
+    await clickContinue(page);
     expect(await page.getByLabel('Your email address').inputValue()).toBe('bruno@example.org');
     await press('Send corrected claim');
     await page.waitForURL((now) => !now.hash.includes(first));
-    await says('Call one guardian by');
+    await expectText('Call one guardian by');
     claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, QUORUM);
     await waitFor(
@@ -146,7 +146,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await federation.at(1).post(`/admin/v1/cases/${claimId}/admission`, {});
     page = await heir.replace(page, url());
     await page.getByRole('link', { name: /^Continue your inheritance claim/ }).click();
-    await says('You need 2 approvals by');
+    await expectText('You need 2 approvals by');
   });
 
   it('strips the location metadata from an uploaded photo', async () => {
@@ -155,7 +155,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     const file = { name: 'certificate.jpg', mimeType: 'image/jpeg', buffer: PHOTO };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByRole('button', { name: 'Add to the claim' }).click();
-    await says('Received by 3 of 3 guardians');
+    await expectText('Received by 3 of 3 guardians');
     const [document] = (await caseOn(federation, 1, claimId)).evidence;
     expect(document).toMatchObject({ kind: 'death', mediaType: 'image/jpeg' });
     const { content } = await federation.at(1).get(`/admin/v1/cases/${claimId}/evidence/${document.digest}`);
@@ -175,17 +175,17 @@ describe('when two beneficiaries without a letter claim items with different phr
     const words = await joining.getByRole('list', { name: 'Verification words' }).getByRole('listitem').allInnerTexts();
     expect(words).toHaveLength(6);
     await reviewer.look(joining, 'heirs-joined');
-    await skipPollingWaits(page, says('Other beneficiaries (1 joined)'));
+    await skipPollingWaits(page, expectText('Other beneficiaries (1 joined)'));
     await page.getByText('Other beneficiaries (1 joined)').click();
-    await says(`Joined with the verification words: ${words.map((word) => word.trim()).join(' ')}`);
+    await expectText(`Joined with the verification words: ${words.map((word) => word.trim()).join(' ')}`);
   });
 
   it('says what each item still needs', async () => {
     for (const index of QUORUM) await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR });
-    await skipPollingWaits(page, says('The waiting period starts when the guardians confirm'));
+    await skipPollingWaits(page, expectText('The waiting period starts when the guardians confirm'));
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, [both], [claimId]);
     const tooFew = '2 beneficiaries must take part, and the guardians have confirmed 1.';
-    await skipPollingWaits(page, says(tooFew));
+    await skipPollingWaits(page, expectText(tooFew));
     await heading('Your claim needs something more');
     await look('missing');
     await skipPollingWaits(joining, expect(joining.getByText(tooFew)).toBeVisible());
@@ -195,40 +195,40 @@ describe('when two beneficiaries without a letter claim items with different phr
     const view = await caseOn(federation, 1, claimId);
     const persons = [claimId, view.heirs.joins[0].joinId as string];
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, [alone, both, older], persons);
-    await skipPollingWaits(page, says('Open 3 items'));
+    await skipPollingWaits(page, expectText('Open 3 items'));
     await skipPollingWaits(joining, expect(joining.getByText('can now open the items')).toBeVisible());
     await typePhrase('the new mill');
     await press('Open 3 items');
-    await says('That doesn’t open item 2');
-    await says('One attempt was used.');
+    await expectText('That doesn’t open item 2');
+    await expectText('One attempt was used.');
     // The first item needs no phrase.
-    await says('1 of 3 opened');
-    await says(MESSAGE);
+    await expectText('1 of 3 opened');
+    await expectText(MESSAGE);
     await look('wrong');
     page = await heir.reopen(page);
     await typePhrase('The new mill.');
     await press('Open 3 items');
-    await says('No attempt was used.');
-    await says('At least 9 attempts left for each item');
-    await says('Try it on item 3');
+    await expectText('No attempt was used.');
+    await expectText('At least 9 attempts left for each item');
+    await expectText('Try it on item 3');
   });
 
   it('opens each item with its own phrase, and gives a receipt', async () => {
     await typePhrase(PHRASE.toUpperCase());
     await press('Open 2 items');
-    await says('That doesn’t open item 3');
+    await expectText('That doesn’t open item 3');
     await press('Try it on item 2');
-    await says('2 of 3 opened');
+    await expectText('2 of 3 opened');
     expect(await textOfDownload(page, 'Save as file')).toBe(NOTE);
     await typePhrase(OLDER_PHRASE);
     await press('Open the item');
-    await says('3 of 3 opened');
+    await expectText('3 of 3 opened');
     await heading('shed');
     expect(await page.getByLabel('Secret phrase').count()).toBe(0);
     expect(await page.getByText(/wallet seed|renewed/).count()).toBe(0);
     await page.getByText('Receipt', { exact: true }).click();
-    await says('KELLER');
-    await says('Guardian 1 and Guardian 2');
+    await expectText('KELLER');
+    await expectText('Guardian 1 and Guardian 2');
     await page.getByRole('link', { name: 'Finish' }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
   });
@@ -237,25 +237,25 @@ describe('when two beneficiaries without a letter claim items with different phr
     const spaniard = await newPerson({ locale: 'es-ES' });
     const claimed = await spaniard.open(`${url()}/#/heirs`);
     await expect(claimed.getByRole('heading', { name: 'Solicitar una herencia' })).toBeVisible();
-    expect(await englishOn(claimed)).toEqual([]);
+    expect(await findUntranslated(claimed)).toEqual([]);
     page = await heir.replace(page, `${url()}/#/heirs`);
-    await says('This device already has a claim for the inheritance of Ada Maria Keller.');
+    await expectText('This device already has a claim for the inheritance of Ada Maria Keller.');
     await press('Valley mint');
     await typeIdentity(page, DEAD);
-    await goOn(page);
+    await clickContinue(page);
     await typeHeir(page, HEIR);
     await page.getByText('I have a code').click();
     const earlier = page.getByLabel('Code of your earlier claim');
     await earlier.fill('wc1 something');
-    await says('This isn’t a complete claim code.');
+    await expectText('This isn’t a complete claim code.');
     await earlier.fill(`See ${encodeClaimCode(claimId)}`);
     await press('Send claim');
-    await says('Call one guardian by');
+    await expectText('Call one guardian by');
     const second = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, second, QUORUM);
     expect((await caseOn(federation, 1, second)).heirs.continues).toBe(claimId);
     await page.getByText('Withdraw claim').first().click();
-    await says('The items stay with the guardians');
+    await expectText('The items stay with the guardians');
     await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
     await waitFor('it to be withdrawn', async () => (await caseOn(federation, 1, second)).status === 'withdrawn');
@@ -273,7 +273,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
   /** Prints the owner's letter in the portal, and returns the link in its QR code. */
   async function scanLetter(device: ClientContext): Promise<string> {
     const owner = await Person.with(browser);
-    const printing = await takeOver(owner, url(), device);
+    const printing = await importDeviceState(owner, url(), device);
     await goToPath(printing, '/inheritance/letters');
     await printing.getByLabel('Your given names').fill(dead.givenNames);
     await printing.getByLabel('Your surname').fill(dead.surname);
@@ -301,12 +301,12 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     page = await heir.open(letter);
     const journey = await Journey.start(page);
     const read = async (name: string): Promise<void> => {
-      await says('call Guardian 3');
+      await expectText('call Guardian 3');
       await journey.read(page);
       await look(name);
       await setDisplay(page, 'phone', 'light');
     };
-    const comeBackUntil = (text: string): Promise<unknown> =>
+    const reopenUntil = (text: string): Promise<unknown> =>
       waitFor(
         text,
         async () => {
@@ -321,43 +321,43 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await heading('Check the guardians');
     await page.getByRole('checkbox').check();
     await read('check');
-    await goOn(page);
-    await says('Grace Ngozi Okafor, born');
+    await clickContinue(page);
+    await expectText('Grace Ngozi Okafor, born');
     // The letter fills in the beneficiary's name too. It is typed here so that the count holds for any letter.
     expect(await page.getByLabel('Your surname').inputValue()).toBe(HEIR.surname);
     await typeHeir(page, HEIR);
     await read('details');
     await press('Send claim');
-    await says('Call one guardian by');
-    await says('Never tell anyone the secret phrase, not even a guardian.');
+    await expectText('Call one guardian by');
+    await expectText('Never tell anyone the secret phrase, not even a guardian.');
     await read('talk');
 
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, QUORUM);
     await approveHeirs(federation, 1, claimId, { dead, heir: HEIR });
-    await comeBackUntil('1 of 2 approvals');
+    await reopenUntil('1 of 2 approvals');
     await journey.read(page);
     await approveHeirs(federation, 2, claimId, { dead, heir: HEIR });
     await untilReplicated(federation);
-    await comeBackUntil('Item 2');
+    await reopenUntil('Item 2');
     await journey.read(page);
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, items, [claimId]);
-    await comeBackUntil('Waiting until');
+    await reopenUntil('Waiting until');
     await read('waiting');
 
     // The wait is doubled, because no warning reached the owner.
     await time.pass((2 * DAY_SECONDS + 600) * 1000);
-    await comeBackUntil('Open 2 items');
+    await reopenUntil('Open 2 items');
     await page.getByLabel('Secret phrase').fill(phrase);
     await read('open');
     await press('Open 2 items');
-    await says('2 of 2 opened');
-    await says('What is a wallet seed?');
-    await says('A will stored here does not replace a legal will.');
+    await expectText('2 of 2 opened');
+    await expectText('What is a wallet seed?');
+    await expectText('A will stored here does not replace a legal will.');
     for (const name of ['Wallet seed', 'My will'])
       await page.getByRole('region', { name, exact: true }).getByRole('button', { name: 'Show' }).click();
-    await says('sausage');
-    await says('The house goes to Bruno.');
+    await expectText('sausage');
+    await expectText('The house goes to Bruno.');
     await read('left');
 
     const { screens, fields, words } = await journey.end(page);
@@ -370,17 +370,17 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
   it('finds a typo in the phrase without spending an attempt', async () => {
     await page.getByLabel('Secret phrase').fill(phrase.replace(/^\w+/, 'qqqq'));
     await press('Open 2 items');
-    await says('Check word 1. No attempt was used.');
+    await expectText('Check word 1. No attempt was used.');
     await look('typo');
     await press('Try it as typed');
-    await says('That doesn’t open items 1 and 2');
-    await says('10 attempts left');
+    await expectText('That doesn’t open items 1 and 2');
+    await expectText('10 attempts left');
   });
 });
 
 describe('when every screen has been seen', () => {
   it('fits a phone, passes axe and has logged no error', () => {
     expect(reviewer.faults).toEqual([]);
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

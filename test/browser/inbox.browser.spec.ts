@@ -16,7 +16,7 @@ const reviewer = new Reviewer();
 let page: Page;
 const claims: string[] = [];
 
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const rows = (): Locator => page.locator('.admin-cases tbody tr');
 const section = (name: string): Locator =>
   page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
@@ -61,13 +61,13 @@ afterAll(async () => {
 
 describe('when an operator opens the inbox', () => {
   it('counts cases by state, and searches by name and by verification words', async () => {
-    await says('Needs my action (2)');
-    await says('Waiting for others (0)');
+    await expectText('Needs my action (2)');
+    await expectText('Waiting for others (0)');
     await page.getByLabel('Search').fill('muñoz');
-    await says('1 case');
+    await expectText('1 case');
     const words = await rows().locator('[translate=no]').innerText();
     await page.getByLabel('Search').fill('nobody');
-    await says('No matching cases');
+    await expectText('No matching cases');
     await page.getByLabel('Search').fill(words);
     await expect(rows().getByRole('link', { name: /^MUNOZ/ })).toBeVisible();
     await page.getByLabel('Search').fill('');
@@ -99,7 +99,7 @@ describe('when operators share a case', () => {
     await page.getByLabel('Assigned to').selectOption('nora');
     await page.getByLabel('New note').fill('Calls again at noon');
     await page.getByRole('button', { name: 'Save note' }).click();
-    await says(/^paul · /);
+    await expectText(/^paul · /);
     await reviewer.look(page, 'case-columns');
     await page.getByRole('link', { name: 'All cases' }).click();
     const row = rows().filter({ hasText: 'YOUNG' });
@@ -136,10 +136,10 @@ describe('when an operator works on a case', () => {
 
   it("saves an appointment as a calendar file without the claimant's name", async () => {
     await page.getByRole('button', { name: 'Save calendar file' }).click();
-    await says('Enter a full date and time.');
+    await expectText('Enter a full date and time.');
     await page.getByLabel('Date and time (your time zone)').fill('2031-05-06T14:30');
     await page.getByLabel('Video link').fill('http://meet.example/room');
-    await says('Enter a full link that starts with https:// and has no user name or password.');
+    await expectText('Enter a full link that starts with https:// and has no user name or password.');
     await page.getByLabel('Video link').fill('https://call_room.example/a');
     await page.getByLabel('Note for the claimant').fill('Have your passport ready');
     const file = await textOfDownload(page, 'Save calendar file');
@@ -169,6 +169,6 @@ describe('after all screens were shown', () => {
   it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
   it('logged no browser error and contacted no external host', () => {
-    expect([...person.complaints, ...person.strangers]).toEqual([]);
+    expect([...person.pageErrors, ...person.externalRequests]).toEqual([]);
   });
 });

@@ -6,7 +6,15 @@ import { parsePaperCode } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { joinedDevice } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { goHome, goToPath, launchChromium, Person, Reviewer, takeOver, textOfDownload } from './harness/index.js';
+import {
+  goHome,
+  goToPath,
+  launchChromium,
+  Person,
+  Reviewer,
+  importDeviceState,
+  textOfDownload,
+} from './harness/index.js';
 import { addNameToSheet, leaveItem } from './harness/leave-item.js';
 import { scanCode } from './harness/scan.js';
 
@@ -92,7 +100,7 @@ beforeAll(async () => {
   });
   kitPath = `/kit/${encodeBase64url(parsePaperCode(federation.plainInvite()).invite.federationId)}`;
   person = await Person.with(browser, { deviceScaleFactor: 2 });
-  page = await takeOver(person, federation.at(1).url, device);
+  page = await importDeviceState(person, federation.at(1).url, device);
 }, 120_000);
 afterAll(async () => {
   await browser?.close();
@@ -175,6 +183,6 @@ describe('when a federation has 50 guardians with long names', () => {
 
 describe('after all screens were shown', () => {
   it('found no overflow, axe violation, browser error or external request', () => {
-    expect([...reviewer.faults, ...person.complaints, ...person.strangers]).toEqual([]);
+    expect([...reviewer.faults, ...person.pageErrors, ...person.externalRequests]).toEqual([]);
   });
 });

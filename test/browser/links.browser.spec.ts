@@ -6,7 +6,7 @@ import { RunningFederation, World } from '../e2e/harness/index.js';
 import { makeCertificate } from '../faults/self-signed.js';
 import {
   addOperator,
-  goOn,
+  clickContinue,
   launchChromium,
   Person,
   Reviewer,
@@ -38,7 +38,7 @@ const wordsOn = (page: Page, name: string): Promise<string[]> =>
   page.getByRole('list', { name }).getByRole('listitem').allInnerTexts();
 const codeOf = (link: string): string => new URL(link).hash.slice(1);
 
-async function somebody(): Promise<Person> {
+async function newPerson(): Promise<Person> {
   const person = await Person.with(browser);
   people.push(person);
   return person;
@@ -74,7 +74,7 @@ afterAll(async () => {
 
 describe('when an invite is scanned', () => {
   it('links to the portal of the guardian that created it', async () => {
-    const page = await signIn(await somebody(), federation.at(1), '/invites');
+    const page = await signIn(await newPerson(), federation.at(1), '/invites');
     await page.getByRole('button', { name: 'Create invite' }).click();
     invite = await scan(page, 'QR code of the invite');
     expect(invite).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
@@ -82,13 +82,13 @@ describe('when an invite is scanned', () => {
   });
 
   it('applies the invite at once, and removes it from the address bar and the history', async () => {
-    protecting = await (await somebody()).open(invite);
+    protecting = await (await newPerson()).open(invite);
     await heading(protecting, 'Check your guardians');
     expect(await historyOf(protecting)).not.toContain('wk1');
   });
 
   it('applies the invite in a tab that already shows the portal', async () => {
-    const page = await (await somebody()).open(`${federation.at(1).url}/#/backups`);
+    const page = await (await newPerson()).open(`${federation.at(1).url}/#/backups`);
     await heading(page, 'My backups');
     await page.evaluate((link) => void (window.location.href = link), invite);
     await heading(page, 'Check your guardians');
@@ -96,9 +96,9 @@ describe('when an invite is scanned', () => {
   });
 
   it('reads the invite from the fragment of a link to any host', async () => {
-    const page = await (await somebody()).open(`${federation.at(1).url}/#/protect`);
+    const page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     await field(page).fill(`https://wk1qqqqqqqqqqqqqqqqqqqqqqqqqqqq.example/?a=wk1qqqqqqqq#${codeOf(invite)}`);
-    await goOn(page);
+    await clickContinue(page);
     await heading(page, 'Check your guardians');
   });
 });
@@ -106,7 +106,7 @@ describe('when an invite is scanned', () => {
 describe("when an owner's kit is scanned", () => {
   it('links to the portal that created the kit', async () => {
     await protecting.getByRole('checkbox').check();
-    await goOn(protecting);
+    await clickContinue(protecting);
     await typeNote(protecting, 'the key of the boat is under the third stone');
     await typeIdentity(protecting, IDENTITY);
     await typeMemorable(protecting, 'the blue boat at Arosa sank in a dry winter');
@@ -117,7 +117,7 @@ describe("when an owner's kit is scanned", () => {
   });
 
   it("starts a recovery with the enrolled name filled in, and shows the claim's QR code", async () => {
-    const page = await (await somebody()).open(kit);
+    const page = await (await newPerson()).open(kit);
     await heading(page, 'Recover your own backup');
     expect(await page.getByLabel('Given names').inputValue()).toBe(IDENTITY.givenNames);
     await page.getByRole('checkbox', { name: /fingerprint|matches/ }).check();
@@ -144,7 +144,7 @@ describe('when a letter or an older code is scanned', () => {
   const choose = (name: RegExp): Promise<void> => page.getByRole('link', { name }).click();
 
   it("opens the beneficiary's flow from a letter, whose names reach neither the history nor a guardian", async () => {
-    const person = await somebody();
+    const person = await newPerson();
     const sent: string[] = [];
     person.context.on('request', (request) => void sent.push(JSON.stringify([request.url(), request.headers()])));
     page = await person.open(letter());
@@ -156,7 +156,7 @@ describe('when a letter or an older code is scanned', () => {
   it('asks which flow is meant if a letter is pasted into a recovery', async () => {
     await page.goto(`${federation.at(1).url}/#/recover`);
     await field(page).fill(letter());
-    await goOn(page);
+    await clickContinue(page);
     await expect(page.getByText('This code is from a letter to a beneficiary.')).toBeVisible();
   });
 
@@ -175,7 +175,7 @@ describe('when a letter or an older code is scanned', () => {
 
 describe("when a claim's QR code is scanned", () => {
   it("shows the claim's verification words, and removes the code from the history", async () => {
-    const page = await (await somebody()).open(claim);
+    const page = await (await newPerson()).open(claim);
     await heading(page, "Someone else's claim");
     expect(await wordsOn(page, 'Verification words')).toEqual(words);
     expect(await historyOf(page)).not.toContain('wc1');
@@ -187,7 +187,7 @@ describe("when a claim's QR code is scanned", () => {
   });
 
   it('opens the case in the admin app', async () => {
-    const page = await signIn(await somebody(), federation.at(1), '/find');
+    const page = await signIn(await newPerson(), federation.at(1), '/find');
     const code = page.getByLabel('Claim code or link');
     await code.fill('a wrong one');
     await page.getByRole('button', { name: 'Open case' }).click();
@@ -201,7 +201,7 @@ describe("when a claim's QR code is scanned", () => {
 
 describe('when an operator opens the link in a notification email', () => {
   it('leads to the case that needs a vote', async () => {
-    const page = await signIn(await somebody(), federation.at(1), '/waiting');
+    const page = await signIn(await newPerson(), federation.at(1), '/waiting');
     await expect(page.getByRole('heading', { name: /^SAMPLE, ADA MARIA/ })).toBeVisible();
     await page.getByRole('link', { name: 'All cases' }).first().click();
     await expect(page.getByRole('link', { name: 'Find by code' })).toBeVisible();
@@ -210,7 +210,7 @@ describe('when an operator opens the link in a notification email', () => {
 
 describe('after all screens were shown', () => {
   it('found no overflow, axe violation, browser error or external request', () => {
-    const said = people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers]);
+    const said = people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests]);
     expect([...reviewer.faults, ...said]).toEqual([]);
   });
 });

@@ -22,9 +22,9 @@ import { addOperator, fillApproval, hold, launchChromium, Person, Reviewer, sign
 
 /** Longer than the tests that look at the delay may take, and shorter than a login. */
 const DELAY_SECONDS = 600;
-const RUN = 'for (const each of [globalThis, parent, top, opener]) if (each) each.evidenceHasRun = true';
-const PAGE = `<!doctype html><script>${RUN}</script><h1>Passport</h1>`;
-const DRAWING = `<svg xmlns="http://www.w3.org/2000/svg"><script>${RUN}</script><text>Passport</text></svg>`;
+const XSS_SCRIPT = 'for (const each of [globalThis, parent, top, opener]) if (each) each.evidenceHasRun = true';
+const XSS_HTML = `<!doctype html><script>${XSS_SCRIPT}</script><h1>Passport</h1>`;
+const XSS_SVG = `<svg xmlns="http://www.w3.org/2000/svg"><script>${XSS_SCRIPT}</script><text>Passport</text></svg>`;
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -34,7 +34,7 @@ const reviewer = new Reviewer();
 /** Of a case officer of guardian 1. */
 let page: Page;
 
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string): Locator =>
   page.locator('section, .ward-card').filter({ has: page.getByRole('heading', { name, exact: true }) });
 
@@ -92,7 +92,7 @@ describe('when claims are approved', () => {
   });
 
   it('shows live that guardians approve, and counts the delay down', async () => {
-    await says('No guardian has voted.');
+    await expectText('No guardian has voted.');
     for (const index of [1, 2]) {
       await untilKnown(federation, claim.claimId, [index]);
       await approve(federation, index, claim.claimId, owner.identity);
@@ -101,8 +101,8 @@ describe('when claims are approved', () => {
     await expect(timer).toBeVisible();
     const first = await timer.innerText();
     await waitFor('a second to pass', async () => (await timer.innerText()) < first);
-    await says('2 of 2');
-    await says('shard stored here');
+    await expectText('2 of 2');
+    await expectText('shard stored here');
     await reviewer.look(page, 'case-delay');
   });
 
@@ -115,9 +115,9 @@ describe('when claims are approved', () => {
   it("updates live when the delay ends and on release, and verifies the timeline's signatures", async () => {
     await time.pass(DELAY_SECONDS * 1000);
     await page.clock.fastForward(DELAY_SECONDS * 1000);
-    await says('The claimant can collect a backup.');
+    await expectText('The claimant can collect a backup.');
     await recover(claim.device, { memorable: owner.memorable, afterwards: 'nothing' });
-    await says('A backup has been released to the claimant.');
+    await expectText('A backup has been released to the claimant.');
     expect(await page.getByRole('heading', { name: 'Your vote' }).count()).toBe(0);
     // A guardian that was not asked for its parts does not know that the guess was right.
     await expect(section('Backups').getByText(/^[01] of 10$/)).toBeVisible();
@@ -132,7 +132,7 @@ describe('when claims are approved', () => {
       (await timeline.allInnerTexts()).every((text) => text.toLowerCase().includes('signature verified')),
     );
     await timeline.first().getByRole('button', { name: 'Show statement' }).click();
-    await says('"type":"claim"');
+    await expectText('"type":"claim"');
     await reviewer.look(page, 'case-released');
   });
 
@@ -144,14 +144,14 @@ describe('when claims are approved', () => {
     }
     await show(lockedClaim.claimId);
     await expect(section('Backups').getByText('10 of 10')).toBeVisible();
-    await says('locked');
+    await expectText('locked');
     await reviewer.look(page, 'case-locked');
     await page.getByRole('button', { name: 'Allow more guesses' }).click();
     expect(await page.getByLabel('Total guesses').inputValue()).toBe('15');
     await reviewer.look(page, 'case-unlock');
     await hold(page, 'Hold to allow');
     await stepUp(page);
-    await says(/Guardian 1 allowed up to 15 guesses/);
+    await expectText(/Guardian 1 allowed up to 15 guesses/);
     await federation.at(2).post(`/admin/v1/cases/${lockedClaim.claimId}/unlock`, {
       manifestId: locked.manifestId,
       limit: 15,
@@ -168,9 +168,9 @@ describe('when a claim comes with evidence', () => {
     const picture = await page.screenshot({ clip: { x: 0, y: 0, width: 600, height: 400 } });
     const documents = [
       { mediaType: 'image/png', bytes: picture },
-      { mediaType: 'application/pdf', bytes: utf8(`%PDF-1.7\n${PAGE}`) },
-      { mediaType: 'application/pdf', bytes: utf8(PAGE) },
-      { mediaType: 'image/png', bytes: utf8(DRAWING) },
+      { mediaType: 'application/pdf', bytes: utf8(`%PDF-1.7\n${XSS_HTML}`) },
+      { mediaType: 'application/pdf', bytes: utf8(XSS_HTML) },
+      { mediaType: 'image/png', bytes: utf8(XSS_SVG) },
     ] as const;
     const device = await time.device();
     const { claimId } = await openClaim(device, { identity: newIdentity(), evidence: documents });
@@ -212,7 +212,7 @@ describe('when guardians disagree with a claim', () => {
     await show(claimId);
     await fillApproval(page, { ...identity, surname: 'Somebody' });
     await hold(page, 'Hold to approve');
-    await says('The document does not match the claim');
+    await expectText('The document does not match the claim');
     await reviewer.look(page, 'case-papers-differ');
     await page.getByRole('link', { name: 'All cases' }).click();
     await expect(page.getByRole('dialog', { name: 'Leave this page?' })).toBeVisible();
@@ -231,10 +231,10 @@ describe('when guardians disagree with a claim', () => {
     await page.getByLabel('Comment (optional)').fill('they read <b>five</b> words');
     await reviewer.look(page, 'case-reject');
     await hold(page, 'Hold to reject');
-    await says('You rejected this claim.');
+    await expectText('You rejected this claim.');
     await untilKnown(federation, claimId, [2]);
     await reject(federation, 2, claimId);
-    await says('Too many guardians rejected this claim.');
+    await expectText('Too many guardians rejected this claim.');
     await expect(
       section('Votes').getByText('The verification words do not match: they read <b>five</b> words'),
     ).toBeVisible();
@@ -246,12 +246,12 @@ describe('when guardians disagree with a claim', () => {
     const { claimId } = await claimOf(person.identity);
     await show(claimId);
     await veto(person.device, { claimId, backupId: person.backupId });
-    await says('An owner has vetoed this claim');
+    await expectText('An owner has vetoed this claim');
     await reviewer.look(page, 'case-vetoed');
     expect(await page.getByRole('button', { name: 'Override the owner key' }).count()).toBe(0);
     await fillApproval(page, person.identity);
     await hold(page, 'Hold to approve');
-    await says('You approved this claim.');
+    await expectText('You approved this claim.');
     await page.getByRole('button', { name: 'Override the owner key' }).click();
     const part = section('Backups');
     await part.getByLabel('Surname').fill(person.identity.surname);
@@ -261,7 +261,7 @@ describe('when guardians disagree with a claim', () => {
     await part.getByLabel('Passport').check();
     await reviewer.look(page, 'case-override');
     await hold(part, 'Hold to sign');
-    await says(/Guardian 1 signed an override of the owner key on/);
+    await expectText(/Guardian 1 signed an override of the owner key on/);
     await reviewer.look(page, 'case-overridden');
   });
 
@@ -276,7 +276,7 @@ describe('when guardians disagree with a claim', () => {
     const again = liar.resign(yes.text, 'vote', (body) => ({ ...body, method: 'video' }));
     const no = liar.resign(yes.text, 'vote', (body) => ({ ...body, decision: 'reject', documents: [] }));
     expect(await (await RawClaimant.of(claim.device, claim.claimId)).carry(1, again, no)).toEqual(['ok', 'ok']);
-    await says('Conflicting statements');
+    await expectText('Conflicting statements');
     const taken = section('Votes').getByText('does not count');
     await waitFor('no approval to count', async () => (await taken.count()) === 2);
     await reviewer.look(page, 'case-equivocation');
@@ -297,12 +297,12 @@ describe('when the inbox has many cases', () => {
     };
     for (const [name, count] of Object.entries(expected)) {
       await page.getByText(new RegExp(`^${name}( \\(\\d+\\))?$`)).click();
-      await says(new RegExp(`^${String(count)} cases?$`));
+      await expectText(new RegExp(`^${String(count)} cases?$`));
       expect(await page.locator('.admin-cases tbody tr').count()).toBe(count);
     }
     await reviewer.look(page, 'inbox');
     await page.getByText(/^Closed \(2\)$/).click();
-    await says(/^2 cases$/);
+    await expectText(/^2 cases$/);
     await reviewer.look(page, 'inbox-closed');
   });
 
@@ -321,6 +321,6 @@ describe('after all screens were shown', () => {
   it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

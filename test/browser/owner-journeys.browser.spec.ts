@@ -3,16 +3,16 @@ import { generateSecretPhrase } from '@wardkeep/client';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
-  englishOn,
+  findUntranslated,
   goHome,
-  goOn,
+  clickContinue,
   goToPath,
   Journey,
   launchChromium,
   Person,
   Reviewer,
   SIZES,
-  takeInvite,
+  enterInvite,
   typeIdentity,
   typeMemorable,
   typeNote,
@@ -37,7 +37,7 @@ async function look(name: string): Promise<void> {
   await reviewer.look(page, name);
   await page.setViewportSize(SIZES.phone);
 }
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string | RegExp): Promise<void> =>
   expect(page.getByRole('heading', { name }).first()).toBeVisible();
 const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
@@ -86,25 +86,25 @@ describe('when an owner leaves a seed and a will to one person', () => {
     await heading('Who is your beneficiary?');
     await typeIdentity(page, BEN);
     await look('beneficiary');
-    await goOn(page);
-    await takeInvite(page, code);
+    await clickContinue(page);
+    await enterInvite(page, code);
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
-    await goOn(page);
+    await clickContinue(page);
     await heading('About you');
     await typeIdentity(page, OWNER);
     await typeMemorable(page, MEMORABLE);
-    await says('SAMPLE, ADA MARIA, 1984-02-29');
-    await says('SAMPLE, BEN, 1990-01-02');
+    await expectText('SAMPLE, ADA MARIA, 1984-02-29');
+    await expectText('SAMPLE, BEN, 1990-01-02');
     phrase = (await page.getByRole('list', { name: 'Secret phrase' }).getByRole('listitem').allTextContents()).join(
       ' ',
     );
     await look('review-with-phrase');
     await press('Protect it now');
-    await says('Write the secret phrase down, then tick the box.');
+    await expectText('Write the secret phrase down, then tick the box.');
     await page.getByLabel('I have written it down').check();
     await protect(/inheritance\/letters/);
     await expect(page.getByRole('button', { name: /^Print/ })).toBeVisible();
-    await says(/Ben Sample/);
+    await expectText(/Ben Sample/);
     const { screens, fields, words } = await journey.end(page);
     expect(screens).toBeLessThanOrEqual(8);
     expect(fields).toBeLessThanOrEqual(12);
@@ -119,13 +119,13 @@ describe('when an owner leaves a seed and a will to one person', () => {
     const journey = await Journey.start(page);
     await follow(/^Plan your inheritance/);
     await follow('Add a will');
-    await says('It does not replace a legal will.');
+    await expectText('It does not replace a legal will.');
     await page.locator('input[type=file]').setInputFiles(WILL);
-    await says(/^will\.pdf/);
+    await expectText(/^will\.pdf/);
     await typePhrase(phrase);
     await look('will');
     await press('Protect the will');
-    await says('“Will” is protected.');
+    await expectText('“Will” is protected.');
     const { fields } = await journey.end(page);
     // The journey ends back on the plan, which counts once, in its fuller state.
     const [start, plan, form, planAgain, ...more] = journey.screens;
@@ -139,14 +139,14 @@ describe('when an owner leaves a seed and a will to one person', () => {
   it('refuses a mistyped or different phrase, and keeps the file', async () => {
     await follow('Add a will');
     await page.locator('input[type=file]').setInputFiles(WILL);
-    await says(/^will\.pdf/);
+    await expectText(/^will\.pdf/);
     await typePhrase(phrase.replace(/^\w+/, 'xqzt'));
     await press('Protect the will');
-    await says('This secret phrase has a mistake.');
+    await expectText('This secret phrase has a mistake.');
     await typePhrase(generateSecretPhrase());
     await press('Protect the will');
-    await says('This is not the secret phrase of this plan.');
-    await says(/^will\.pdf/);
+    await expectText('This is not the secret phrase of this plan.');
+    await expectText(/^will\.pdf/);
     await look('will-wrong-phrase');
     await page.getByRole('link', { name: 'Wardkeep' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Leave' }).click();
@@ -161,7 +161,7 @@ describe('when the owner has further backups', () => {
     await typeNote(page, 'under the third stone');
     expect(await page.getByLabel('Your given names').inputValue()).toBe(OWNER.givenNames);
     await typeMemorable(page, MEMORABLE);
-    await says('Inheritance isn’t set up.');
+    await expectText('Inheritance isn’t set up.');
     await protect(/#\/kit\//);
   });
 
@@ -172,12 +172,12 @@ describe('when the owner has further backups', () => {
     noteId = page.url().split('/').at(-1) ?? '';
     expect(await page.getByLabel('Ben Sample').isChecked()).toBe(true);
     await look('include');
-    await goOn(page);
+    await clickContinue(page);
     await typeNote(page, 'under the third stone');
     await typeMemorable(page, MEMORABLE);
     await typePhrase(phrase.toUpperCase());
     await protect(/#\/inheritance$/);
-    await says('“Note” is protected.');
+    await expectText('“Note” is protected.');
     expect(await itemsOf('Ben Sample')).toEqual(['Wallet seed', 'Will', 'Note']);
   });
 
@@ -186,20 +186,20 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '60 days' });
     await page.getByLabel('Will', { exact: true }).uncheck();
     await press('Save changes');
-    await says('Plan saved.');
+    await expectText('Plan saved.');
     await openPlans();
-    await says('These items have different release conditions.');
+    await expectText('These items have different release conditions.');
     await follow('Release conditions');
-    await says('These items have different settings: Will.');
+    await expectText('These items have different settings: Will.');
     await look('conditions-differ');
     await press('Save changes');
-    await says('Plan saved.');
+    await expectText('Plan saved.');
     await openPlans();
-    await says('Waiting period: 60 days.');
+    await expectText('Waiting period: 60 days.');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     await heading('Plan de herencia');
     // A backup keeps the name that it was given in English.
-    expect(await englishOn(page)).toEqual(['Wallet seed']);
+    expect(await findUntranslated(page)).toEqual(['Wallet seed']);
     await page.getByLabel('Idioma', { exact: true }).selectOption('en');
   });
 
@@ -213,22 +213,22 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('I have written it down').check();
     await look('review-own-phrase');
     await protect(/#\/inheritance$/);
-    await says('These items may have a different secret phrase: Wallet seed and Will.');
+    await expectText('These items may have a different secret phrase: Wallet seed and Will.');
   });
 
   it('makes a backup a will for a second beneficiary, without a phrase', async () => {
     await renewNote();
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('Release only after my death').check();
-    await goOn(page);
-    await says('You cannot recover a will.');
+    await clickContinue(page);
+    await expectText('You cannot recover a will.');
     await press('Change beneficiary');
     await page.getByLabel('A new beneficiary').check();
     await typeIdentity(page, EVA);
-    await goOn(page);
+    await clickContinue(page);
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('Without a secret phrase').check();
-    await says('2 guardians acting together could open this while you are alive.');
+    await expectText('2 guardians acting together could open this while you are alive.');
     await protect(/letters/);
     await openPlans();
     expect([await itemsOf('Ben Sample'), await itemsOf('Eva Example')]).toEqual([['Wallet seed', 'Will'], ['Note']]);
@@ -242,19 +242,19 @@ describe('when the owner has further backups', () => {
     await typeMemorable(page, MEMORABLE);
     await press('Change beneficiary');
     await page.getByLabel('No beneficiary').check();
-    await goOn(page);
+    await clickContinue(page);
     await protect(/#\/kit\//);
     await goToPath(page, `/backups/${noteId}/family`);
     await press('Block all claims after my death');
-    await says('Nobody can claim this backup after your death.');
+    await expectText('Nobody can claim this backup after your death.');
     await look('no-inheritance');
     await press('Allow an appointed person to claim');
-    await says('Someone appointed by a court or registry can claim this backup');
+    await expectText('Someone appointed by a court or registry can claim this backup');
   });
 });
 
 describe('after all screens were shown', () => {
   it('found no overflow, axe violation, browser error or external request', () => {
-    expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
+    expect([...reviewer.faults, ...owner.pageErrors, ...owner.externalRequests]).toEqual([]);
   });
 });

@@ -6,9 +6,9 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
-  englishOn,
+  findUntranslated,
   goHome,
-  goOn,
+  clickContinue,
   goToPath,
   hold,
   holdSpaceOn,
@@ -17,7 +17,7 @@ import {
   pressBriefly,
   Reviewer,
   SIZES,
-  takeOver,
+  importDeviceState,
   textOfDownload,
   typeIdentity,
   typeMemorable,
@@ -46,7 +46,7 @@ async function newPerson(options: BrowserContextOptions = {}): Promise<Person> {
   return person;
 }
 
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 beforeAll(async () => {
@@ -64,7 +64,7 @@ afterAll(async () => {
 /** The tab of a new owner of a backup, at home in a browser of her own. */
 async function newOwner(identity = newIdentity()): Promise<Page> {
   const { device } = await enrolPerson(federation, { identity, memorable: MEMORABLE });
-  return takeOver(await newPerson(), federation.at(1).url, device);
+  return importDeviceState(await newPerson(), federation.at(1).url, device);
 }
 
 async function openBackups(owner: Page): Promise<void> {
@@ -72,7 +72,7 @@ async function openBackups(owner: Page): Promise<void> {
   await goHome(page);
   await goToPath(page, '/backups');
   // Until then what stands below still moves.
-  await says('3 of 3 guardians confirmed that they hold their part');
+  await expectText('3 of 3 guardians confirmed that they hold their part');
 }
 
 /** What the device of an owner remembers, saved under {@link PASSPHRASE}. */
@@ -82,14 +82,14 @@ async function savedBy(owner: Page): Promise<string> {
   await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
   await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
   const text = await textOfDownload(page, 'Save file');
-  await says('The key file is ready.');
+  await expectText('The key file is ready.');
   return text;
 }
 
 describe('when an owner manages a backup', () => {
   it('shows the status of every guardian', async () => {
     await openBackups(resident);
-    for (const { name } of federation.nodes) await says(name);
+    for (const { name } of federation.nodes) await expectText(name);
     await look('backups');
   });
 
@@ -113,11 +113,11 @@ describe('when an owner manages a backup', () => {
     await look('start-alarm');
     await warning.click();
     await expect(page.getByRole('alert', { name: 'Someone is claiming to be you' })).toBeVisible();
-    await says('If this was not you, stop it now, then call your guardians.');
-    await says('Your own claim is open');
+    await expectText('If this was not you, stop it now, then call your guardians.');
+    await expectText('Your own claim is open');
     await look('alarms');
     await holdSpaceOn(page, 'Stop this claim');
-    await says('Claim stopped');
+    await expectText('Claim stopped');
     await look('alarm-stopped');
   });
 
@@ -125,7 +125,7 @@ describe('when an owner manages a backup', () => {
     const identity = newIdentity();
     await openBackups(await newOwner(identity));
     await page.getByRole('link', { name: 'Change or renew' }).click();
-    await says('You need the secret again');
+    await expectText('You need the secret again');
     await look('change');
     await page.getByRole('button', { name: 'Start' }).click();
     await typeNote(page, 'the new share');
@@ -135,7 +135,7 @@ describe('when an owner manages a backup', () => {
     await heading('Your backup is protected');
     await page.getByRole('link', { name: 'Go to my backups' }).click();
     await heading('wallet');
-    await says(/version 2/);
+    await expectText(/version 2/);
     expect(await page.getByText('Someone is claiming to be you').count()).toBe(0);
   });
 });
@@ -145,22 +145,22 @@ describe('when the owner moves to a new phone', () => {
     const text = await savedBy(resident);
     await look('move-saved');
     page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
-    await says('No backups on this device');
+    await expectText('No backups on this device');
     await look('backups-none');
     await page.getByRole('link', { name: 'Move your keys' }).click();
     const file = { name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByLabel('Passphrase of the file').fill('four words on papyrus');
     await page.getByRole('button', { name: 'Import keys' }).click();
-    await says('The passphrase is wrong');
+    await expectText('The passphrase is wrong');
     await look('move-wrong-passphrase');
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
     await page.getByRole('button', { name: 'Import keys' }).click();
-    await says('Keys imported');
+    await expectText('Keys imported');
     await look('moved');
     await page.getByRole('link', { name: 'Go to the start page' }).click();
     await page.getByRole('link', { name: /^My backups/ }).click();
-    await says('3 of 3 guardians confirmed that they hold their part');
+    await expectText('3 of 3 guardians confirmed that they hold their part');
   });
 
   it('asks for confirmation before an import replaces the keys on the new phone', async () => {
@@ -168,14 +168,14 @@ describe('when the owner moves to a new phone', () => {
     await page.getByLabel('Or paste its contents').fill(text);
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);
     await page.getByRole('button', { name: 'Import keys' }).click();
-    await says('This device already has Wardkeep data');
+    await expectText('This device already has Wardkeep data');
     await look('move-taken');
     await page.getByRole('checkbox', { name: /^Erase this device's keys/ }).check();
     await page.getByRole('button', { name: 'Import keys' }).click();
-    await says('Keys imported');
+    await expectText('Keys imported');
     await page.getByRole('link', { name: 'Go to the start page' }).click();
     await page.getByRole('link', { name: /^My backups/ }).click();
-    await says('3 of 3 guardians confirmed that they hold their part');
+    await expectText('3 of 3 guardians confirmed that they hold their part');
   });
 });
 
@@ -188,14 +188,14 @@ describe('when the browser may erase its storage', () => {
     await warning().getByText('Save a key file').click();
     await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
     await page.getByLabel('Repeat the passphrase').fill('four words on papyrus');
-    await says('The passphrases do not match.');
+    await expectText('The passphrases do not match.');
     expect(await page.getByRole('button', { name: 'Save file' }).isDisabled()).toBe(true);
     await look('storage-warning');
     await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
     expect(await textOfDownload(page, 'Save file')).toMatch(/^wardkeep/);
-    await says('The key file is ready.');
+    await expectText('The key file is ready.');
     await page.reload();
-    await says('has no claims to warn you about');
+    await expectText('has no claims to warn you about');
     expect(await warning().count()).toBe(0);
   });
 
@@ -206,7 +206,7 @@ describe('when the browser may erase its storage', () => {
       navigator.storage.persist = () => Promise.resolve(true);
     });
     await page.reload();
-    await says('has no claims to warn you about');
+    await expectText('has no claims to warn you about');
     await expect(warning()).toBeHidden();
   });
 
@@ -215,7 +215,7 @@ describe('when the browser may erase its storage', () => {
     const kit = encodePaperCode({ invite: parseInvite(federation.plainInvite()), kind: 'kit', owner: IDENTITY });
     page = await person.open(`${federation.at(1).url}/#${kit}`);
     await heading('Add Wardkeep to your Home Screen first');
-    await says('choose “Recover a backup”');
+    await expectText('choose “Recover a backup”');
     await look('install-first');
     await page.getByRole('button', { name: 'Copy code' }).click();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
@@ -233,7 +233,7 @@ describe('when the browser may erase its storage', () => {
     await look('start');
     await page.getByRole('link', { name: /^Recover a backup/ }).click();
     await page.getByRole('textbox').fill(copied);
-    await goOn(page);
+    await clickContinue(page);
     expect(await page.getByLabel('Your given names').inputValue()).toBe(IDENTITY.givenNames);
   });
 });
@@ -242,17 +242,17 @@ describe('when an owner deletes a backup', () => {
   it('schedules the deletion, and shows the backup as deleted afterwards', async () => {
     await openBackups(await newOwner());
     await page.getByRole('link', { name: 'Delete backup' }).click();
-    await says('After that, nobody can recover it');
+    await expectText('After that, nobody can recover it');
     await look('give-up');
     await hold(page, 'Delete this backup');
     await heading('Deletion scheduled');
     await look('given-up');
     await page.getByRole('link', { name: 'Continue' }).click();
-    await says(/^You deleted this backup/);
+    await expectText(/^You deleted this backup/);
     expect(await page.getByRole('link', { name: 'Delete backup' }).count()).toBe(0);
     await look('backups-given-up');
     await page.getByLabel('Language').selectOption('es');
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
   });
 
   it('measures how long the button was held, even while the page is busy', async () => {
@@ -275,7 +275,7 @@ describe('when an owner deletes a backup', () => {
     await page.getByRole('link', { name: 'Delete backup' }).click();
     await pressBriefly(page, 'Delete this backup', 700);
     await sleep(1500);
-    await says('After that, nobody can recover it');
+    await expectText('After that, nobody can recover it');
     expect(await page.getByRole('heading', { name: 'Deletion scheduled' }).count()).toBe(0);
   });
 });
@@ -285,18 +285,18 @@ describe('when a code is entered or photographed', () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
-    await says('Portal digest');
+    await expectText('Portal digest');
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
     await takePicture(code);
     await heading('Recover your own backup');
-    await says('Valley mint');
+    await expectText('Valley mint');
   });
 
   it('reports a photo that contains no QR code', async () => {
     page = await (await newPerson()).open(`${federation.at(3).url}/#/protect`);
     await takePicture(await page.screenshot());
-    await says('No QR code was found in this photo.');
+    await expectText('No QR code was found in this photo.');
     await look('picture-without-code');
   });
 
@@ -310,9 +310,9 @@ describe('when a code is entered or photographed', () => {
     await goHome(page);
     await goToPath(page, '/protect');
     await page.getByLabel('Invite code').fill(foreign);
-    await goOn(page);
-    await says('This code leads to the wrong guardians');
-    await says('Do not continue. Ask a guardian you know for a new invite or their current address.');
+    await clickContinue(page);
+    await expectText('This code leads to the wrong guardians');
+    await expectText('Do not continue. Ask a guardian you know for a new invite or their current address.');
     await look('invite-of-others');
   });
 
@@ -326,6 +326,6 @@ describe('after all screens were shown', () => {
   });
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
-  englishOn,
-  goOn,
+  findUntranslated,
+  clickContinue,
   hold,
   launchChromium,
   openClaim,
@@ -11,7 +11,7 @@ import {
   pressOn,
   pressTabTo,
   Reviewer,
-  seriousFaults,
+  findAxeViolations,
   typeIdentity,
   typeInto,
   typeMemorable,
@@ -35,7 +35,7 @@ async function newPerson(): Promise<Person> {
   return person;
 }
 
-const says = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
 
 beforeAll(async () => {
@@ -56,9 +56,9 @@ describe('when an owner protects a secret step by step', () => {
     owner = await newPerson();
     page = await owner.open(`${federation.at(1).url}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
-    await goOn(page);
+    await clickContinue(page);
     await heading('You need a new invite');
-    await says('Ask a guardian for a new invite.');
+    await expectText('Ask a guardian for a new invite.');
     await look('needs-invite');
   });
 
@@ -66,7 +66,7 @@ describe('when an owner protects a secret step by step', () => {
     const { code } = await federation.createInvite();
     await page.getByRole('button', { name: 'Use another invite' }).click();
     await page.getByLabel(/^Invite code/).fill(code);
-    await goOn(page);
+    await clickContinue(page);
     await heading('Check your guardians');
     expect(await page.getByRole('list', { name: 'Fingerprint' }).getByRole('listitem').count()).toBe(12);
     expect(await page.getByRole('button', { name: 'Continue' }).isDisabled()).toBe(true);
@@ -76,25 +76,25 @@ describe('when an owner protects a secret step by step', () => {
     await look('known-guardians');
     await page.getByRole('button', { name: 'Valley mint' }).click();
     await page.getByRole('checkbox').check();
-    await goOn(page);
+    await clickContinue(page);
   });
 
   it('rejects a name in an unsupported script, and previews the normalised name', async () => {
     await typeNote(page, 'under the third stone');
     await heading('About you');
     await typeIdentity(page, { ...IDENTITY, surname: '\u738b' });
-    await says('Type the name in Latin letters');
+    await expectText('Type the name in Latin letters');
     await look('identity-refused');
     await page.getByLabel('Surname').fill('L\u00f6we');
-    await says('Passports spell letters such as');
+    await expectText('Passports spell letters such as');
     await look('identity-warned');
     await typeIdentity(page, IDENTITY);
-    await says('SAMPLE, ADA MARIA, 1984-02-29');
+    await expectText('SAMPLE, ADA MARIA, 1984-02-29');
   });
 
   it('asks for the memorable information twice, and hides the first entry', async () => {
-    await goOn(page);
-    await says('Enter your memorable information');
+    await clickContinue(page);
+    await expectText('Enter your memorable information');
     const first = page.getByLabel('Memorable information', { exact: true });
     await first.fill(MEMORABLE);
     await page.getByRole('button', { name: 'Show or hide what you type' }).first().click();
@@ -102,13 +102,13 @@ describe('when an owner protects a secret step by step', () => {
     const field = page.getByLabel('Type it again, from memory');
     await field.fill('the red boat');
     expect(await first.getAttribute('type')).toBe('password');
-    await goOn(page);
-    await says('The two entries differ.');
+    await clickContinue(page);
+    await expectText('The two entries differ.');
     await look('rehearsal-wrong');
     await field.fill(MEMORABLE.toUpperCase());
-    await goOn(page);
+    await clickContinue(page);
     await heading('Review and protect');
-    await says('Guardians (2 of 3 must approve)');
+    await expectText('Guardians (2 of 3 must approve)');
     await look('review');
   });
 
@@ -116,16 +116,16 @@ describe('when an owner protects a secret step by step', () => {
     federation.at(2).pause();
     federation.at(3).pause();
     await page.getByRole('button', { name: 'Protect it now' }).click();
-    await says('Sending each guardian a part');
+    await expectText('Sending each guardian a part');
     await look('protecting');
     await waitFor('a guardian to have its part', () => page.getByText('done', { exact: true }).isVisible());
     await page.goto(`${federation.at(1).url}/#/`);
     page = await owner.reopen(page);
-    await says('Finish your backup');
+    await expectText('Finish your backup');
     await look('start-cut-off');
     await page.getByRole('link', { name: /Finish your backup/ }).click();
     await heading('Your backup isn’t finished');
-    await says('At least 3 guardians must confirm their part');
+    await expectText('At least 3 guardians must confirm their part');
     await look('cut-off');
     federation.at(2).resume();
     federation.at(3).resume();
@@ -136,7 +136,7 @@ describe('when an owner protects a secret step by step', () => {
 
   it('prints the kit legibly in dark mode', async () => {
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
     await page.emulateMedia({ media: null, colorScheme: null });
   });
 });
@@ -201,7 +201,7 @@ describe('when the federation winds down', () => {
     });
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await heading('Your backup isn’t finished');
-    await says('These guardians are closing down');
+    await expectText('These guardians are closing down');
     await look('refused-winding-down');
     await page.getByText('Discard this attempt').first().click();
     await hold(page, 'Discard this attempt');
@@ -212,30 +212,30 @@ describe('when the federation winds down', () => {
   it('advises existing owners to move their secrets to other guardians', async () => {
     await page.goto(`${federation.at(1).url}/#/backups`);
     page = await owner.reopen(page);
-    await says('These guardians are closing down');
-    await says('Protect your secrets with other guardians before these stop.');
+    await expectText('These guardians are closing down');
+    await expectText('Protect your secrets with other guardians before these stop.');
     await look('backups-winding-down');
   });
 
   it('turns away a new owner right after the invite is entered', async () => {
     page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
-    await goOn(page);
+    await clickContinue(page);
     await heading('These guardians accept no new backups');
-    await says('ask other guardians for an invite');
+    await expectText('ask other guardians for an invite');
     await look('join-winding-down');
     await page.getByLabel('Language').selectOption('es');
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
     await page.getByRole('link', { name: 'Ir al inicio' }).click();
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
     await page.getByRole('link', { name: /^Recuperar/ }).click();
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
   });
 
   it('still accepts a recovery claim', async () => {
     page = await (await newPerson()).open(federation.at(1).url);
     await openClaim(page, federation.at(1).url, { ...IDENTITY, surname: 'Example' });
-    await says('0 of 2 approvals');
+    await expectText('0 of 2 approvals');
   });
 });
 
@@ -245,6 +245,6 @@ describe('after all screens were shown', () => {
   });
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

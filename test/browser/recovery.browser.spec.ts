@@ -203,6 +203,6 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   });
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

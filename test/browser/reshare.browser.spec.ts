@@ -4,11 +4,11 @@ import { readFile } from 'node:fs/promises';
 import type { Browser, Locator, Page, Route } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { mustDo } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/wardkeep.js';
 import {
   addOperator,
   dismissNotifications,
-  englishOn,
+  findUntranslated,
   hold,
   launchChromium,
   Person,
@@ -40,23 +40,24 @@ async function pageOf(node: GuardianNode, path: string, name?: string): Promise<
   return signIn(person, node, path, name);
 }
 
-const says = (text: string | RegExp, on = page): Promise<void> => expect(on.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp, on = page): Promise<void> =>
+  expect(on.getByText(text).first()).toBeVisible();
 const section = (name: string, on = page): Locator => on.getByRole('region', { name, exact: true });
 const newest = async (index: number): Promise<ReshareView> =>
   (await federation.at(index).get('/admin/v1/reshares')).reshares[0];
 
 /** Looks at a page in both languages, and finds no English in Spanish. */
-async function lookTwice(name: string, on = page): Promise<void> {
+async function reviewInBothLanguages(name: string, on = page): Promise<void> {
   await dismissNotifications(on);
   await reviewer.look(on, name);
   await on.getByRole('banner').getByLabel('Language').selectOption('es');
-  expect(await englishOn(on, 'apps/admin')).toEqual([]);
+  expect(await findUntranslated(on, 'apps/admin')).toEqual([]);
   await reviewer.look(on, `${name}-es`);
   await on.getByRole('banner').getByLabel('Idioma').selectOption('en');
 }
 
 /** Has the page believe that the newest renewal stands elsewhere than it does. */
-async function pretend(changes: Partial<ReshareView>): Promise<void> {
+async function mockReshareView(changes: Partial<ReshareView>): Promise<void> {
   await page.unroute(RESHARES);
   await page.route(RESHARES, async (route: Route) => {
     const response = await route.fetch();
@@ -78,7 +79,7 @@ beforeAll(async () => {
   await addOperator(federation.at(1), 'vera', 'viewer');
   await enrolPerson(federation);
   const out = federation.world.path('before.wkshare');
-  await mustDo('guardian', 'backup', '--dir', federation.at(1).folder, '--out', out, '--unencrypted');
+  await mustSucceed('guardian', 'backup', '--dir', federation.at(1).folder, '--out', out, '--unencrypted');
 }, 240_000);
 afterAll(async () => {
   await browser?.close();
@@ -90,7 +91,7 @@ describe('when an administrator prepares a reshare', () => {
     page = await pageOf(federation.at(1), '/federation');
     await page.getByRole('link', { name: 'Prepare a reshare' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Reshare or change guardians' })).toBeVisible();
-    await lookTwice('reshare-prepare');
+    await reviewInBothLanguages('reshare-prepare');
   });
 
   it('shows who joins, leaves and stays, and the resulting fault tolerance', async () => {
@@ -99,7 +100,7 @@ describe('when an administrator prepares a reshare', () => {
     const field = page.getByLabel('Another guardian’s card');
     await field.fill(own.card);
     await page.getByRole('button', { name: 'Add card' }).click();
-    await says('This guardian is already in the federation');
+    await expectText('This guardian is already in the federation');
     await field.fill(card);
     await page.getByRole('button', { name: 'Add card' }).click();
     await page.getByRole('radio', { name: 'A guardian is retiring' }).check();
@@ -109,23 +110,23 @@ describe('when an administrator prepares a reshare', () => {
       /Joining Guardian 5 Leaving Guardian 4 Staying, with new keys Guardian 1, Guardian 2,? and Guardian 3/,
     );
     await expect(changes.getByText('Fault tolerance')).toBeVisible();
-    await lookTwice('reshare-changes');
+    await reviewInBothLanguages('reshare-changes');
     await page.getByRole('button', { name: 'Remove the card of Guardian 5' }).click();
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).check();
-    await says('A federation needs at least three guardians. Keep or add 1 more.');
+    await expectText('A federation needs at least three guardians. Keep or add 1 more.');
     await page.getByRole('checkbox', { name: '3. Guardian 3' }).uncheck();
   });
 
   it('proposes the reshare, and shows the new fingerprint', async () => {
     await page.getByRole('button', { name: 'Propose reshare' }).click();
     await stepUp(page);
-    await says('Reshare proposed by Guardian 1');
-    await says('Waiting for Guardian 2 and Guardian 3.');
+    await expectText('Reshare proposed by Guardian 1');
+    await expectText('Waiting for Guardian 2 and Guardian 3.');
     const { successor } = await newest(1);
     const words = page.getByRole('list', { name: 'Federation fingerprint' });
     expect(successor.fingerprint).toHaveLength(12);
     expect((await words.innerText()).replaceAll(/[\d\s]+/g, ' ').trim()).toBe(successor.fingerprint.join(' '));
-    await lookTwice('reshare-proposed');
+    await reviewInBothLanguages('reshare-proposed');
   });
 });
 
@@ -133,27 +134,27 @@ describe('when a quorum votes to abort a reshare', () => {
   it('aborts it, even with votes of guardians that had not agreed, and allows a new proposal', async () => {
     await page.getByRole('button', { name: 'Abort reshare' }).click();
     await page.getByRole('button', { name: 'Vote to abort' }).click();
-    await says('You have voted to abort.');
+    await expectText('You have voted to abort.');
     await reviewer.look(page, 'reshare-called-off');
     const { reshareId } = await newest(1);
     for (const index of [2, 3]) {
       await waitFor('the proposal', () => newest(index));
       await federation.at(index).post('/admin/v1/reshares/call-off', { reshareId });
     }
-    await says('The reshare was aborted');
+    await expectText('The reshare was aborted');
     await reviewer.look(page, 'reshare-aborted');
     await page.getByRole('button', { name: 'Prepare another reshare' }).click();
     await page.getByLabel('Another guardian’s card').fill((await newcomer.get('/admin/v1/card')).card);
     await page.getByRole('button', { name: 'Add card' }).click();
     await page.getByRole('checkbox', { name: '4. Guardian 4' }).check();
     await page.getByRole('button', { name: 'Propose reshare' }).click();
-    await says('Reshare proposed by Guardian 1');
+    await expectText('Reshare proposed by Guardian 1');
   }, 120_000);
 });
 
 describe('when a reshare is in progress', () => {
   it('shows the dealing rate, and names an equivocating guardian with a downloadable proof', async () => {
-    await pretend({
+    await mockReshareView({
       stage: 'dealing',
       dealt: 12_000,
       backups: 40_000,
@@ -164,10 +165,10 @@ describe('when a reshare is in progress', () => {
         { index: 3, what: 'promising', statements: ['{}', '{}'] },
       ],
     });
-    await says(/12,000 of 40,000 backups have new shares\. 1,\d{3} per minute, about 2[34] minutes left\./);
-    await says(/^Waiting for Guardian 4 to deal new shares\. This wait ends on .* at the latest\.$/);
-    await says('Guardian 3 cannot be trusted');
-    await says('Guardian 3 voted for two different outcomes.');
+    await expectText(/12,000 of 40,000 backups have new shares\. 1,\d{3} per minute, about 2[34] minutes left\./);
+    await expectText(/^Waiting for Guardian 4 to deal new shares\. This wait ends on .* at the latest\.$/);
+    await expectText('Guardian 3 cannot be trusted');
+    await expectText('Guardian 3 voted for two different outcomes.');
     const saving = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Download proof' }).click();
     const { proofs } = JSON.parse(await readFile(await (await saving).path(), 'utf8')) as { proofs: object[] };
@@ -175,11 +176,11 @@ describe('when a reshare is in progress', () => {
       { name: 'Guardian 3', what: 'voting', statements: ['{}', '{}'] },
       { name: 'Guardian 3', what: 'promising' },
     ]);
-    await lookTwice('reshare-dealing');
+    await reviewInBothLanguages('reshare-dealing');
   });
 
   it('asks whether to continue without a missing guardian and the backups left behind', async () => {
-    await pretend({
+    await mockReshareView({
       stage: 'preparing',
       stopped: [1, 2, 3],
       prepared: [1, 2],
@@ -198,11 +199,11 @@ describe('when a reshare is in progress', () => {
     await expect(question.getByText('Guardian 3 is not ready.')).toBeVisible();
     await expect(question.getByText('2 backups have too few intact shares')).toBeVisible();
     await expect(question.getByText('B'.repeat(43))).toBeVisible();
-    await says('Share missing or damaged at Guardian 1. No response from Guardian 4.');
-    await lookTwice('reshare-question');
+    await expectText('Share missing or damaged at Guardian 1. No response from Guardian 4.');
+    await reviewInBothLanguages('reshare-question');
     await question.getByRole('button', { name: 'Continue without them' }).click();
     await question.getByRole('button', { name: 'Continue without them' }).click();
-    await says('This decision is no longer needed');
+    await expectText('This decision is no longer needed');
     await page.unroute(RESHARES);
   });
 
@@ -218,41 +219,41 @@ describe('when a reshare is in progress', () => {
       settlements: said,
       maySettle: true,
     } as const;
-    await pretend(changes);
+    await mockReshareView(changes);
     await expect(page.getByRole('alert', { name: 'This reshare must be settled manually' })).toBeVisible();
-    await says('Guardians ready for this outcome: Guardian 2 and Guardian 3.');
+    await expectText('Guardians ready for this outcome: Guardian 2 and Guardian 3.');
     const settle = page.getByRole('button', { name: 'Hold to confirm your choice' });
     const compared = page.getByRole('checkbox', { name: /I have spoken to the other guardians/ });
     expect([await compared.isDisabled(), await settle.isDisabled()]).toEqual([true, true]);
     expect(await page.getByRole('button', { name: 'Abort reshare' }).count()).toBe(0);
-    await lookTwice('reshare-dispute');
+    await reviewInBothLanguages('reshare-dispute');
     await page.getByRole('radio', { name: `Complete the reshare: “${WORDS.slice(0, 3).join(' ')}…”` }).check();
     await compared.check();
     await page.getByRole('radio', { name: 'Abort the reshare' }).check();
     expect([await compared.isChecked(), await settle.isDisabled()]).toEqual([false, true]);
     await compared.check();
-    await says('Guardian 2 chose a different outcome');
+    await expectText('Guardian 2 chose a different outcome');
     expect(await settle.isDisabled()).toBe(true);
     await page.getByRole('checkbox', { name: 'I understand, and still choose a different outcome.' }).check();
-    await lookTwice('reshare-differs');
+    await reviewInBothLanguages('reshare-differs');
     const sent = page.waitForRequest('**/admin/v1/reshares/settle');
     await hold(page, 'Hold to confirm your choice');
     expect((await sent).postDataJSON()).toEqual({ reshareId: (await newest(1)).reshareId, outcome: null });
-    await says('This decision is no longer needed');
+    await expectText('This decision is no longer needed');
     const settlements = [
       { index: 1, words: null },
       { index: 2, words: WORDS },
     ];
-    await pretend({ ...changes, settlements, maySettle: false });
+    await mockReshareView({ ...changes, settlements, maySettle: false });
     await expect(section('Choices so far').getByText('2. Guardian 2')).toBeVisible();
     await expect(settle).toBeDetached();
-    await lookTwice('reshare-settled');
+    await reviewInBothLanguages('reshare-settled');
     await page.unroute(RESHARES);
   });
 
   it('shows a viewer the progress, without buttons', async () => {
     const viewer = await pageOf(federation.at(1), '/renewal', 'vera');
-    await says('Reshare proposed by Guardian 1', viewer);
+    await expectText('Reshare proposed by Guardian 1', viewer);
     const names = ['Abort reshare', 'Hold to agree'];
     for (const name of names) expect(await viewer.getByRole('button', { name }).count()).toBe(0);
     await viewer.close();
@@ -264,7 +265,7 @@ describe('when the other guardians agree to the reshare', () => {
     const other = await pageOf(federation.at(2), '/cases');
     const asked = other.getByRole('alert', { name: 'Guardian 1 asks you to agree to a reshare' });
     await expect(asked).toBeVisible();
-    await lookTwice('reshare-asked', other);
+    await reviewInBothLanguages('reshare-asked', other);
     await asked.getByRole('link', { name: 'View the reshare' }).click();
     const agree = other.getByRole('button', { name: 'Hold to agree' });
     await expect(agree).toBeVisible();
@@ -273,7 +274,7 @@ describe('when the other guardians agree to the reshare', () => {
     await reviewer.look(other, 'reshare-agree');
     await hold(other, 'Hold to agree');
     await stepUp(other);
-    await says('Waiting for Guardian 3 and Guardian 5.', other);
+    await expectText('Waiting for Guardian 3 and Guardian 5.', other);
     await other.close();
   });
 
@@ -284,12 +285,12 @@ describe('when the other guardians agree to the reshare', () => {
     await expect(invitation.getByText('2. Guardian 2')).toBeVisible();
     const words = invitation.getByRole('list', { name: 'Federation fingerprint' });
     expect((await words.innerText()).replaceAll(/[\d\s]+/g, ' ').trim()).toBe(successor.fingerprint.join(' '));
-    await lookTwice('invitation', invited);
+    await reviewInBothLanguages('invitation', invited);
     await invited.getByRole('checkbox', { name: /I have compared/ }).check();
     await hold(invited, 'Hold to join');
     await stepUp(invited);
-    await says('You have agreed to join', invited);
-    await lookTwice('invitation-accepted', invited);
+    await expectText('You have agreed to join', invited);
+    await reviewInBothLanguages('invitation-accepted', invited);
     await waitFor('the newcomer to be known', async () => (await newest(1)).joined.includes(5));
   });
 
@@ -304,10 +305,10 @@ describe('when the other guardians agree to the reshare', () => {
     await expect(section('Progress', invited)).toBeVisible();
     for (const name of ['Abort reshare', 'Hold to agree'])
       expect(await invited.getByRole('button', { name }).count()).toBe(0);
-    await lookTwice('invitation-joining', invited);
+    await reviewInBothLanguages('invitation-joining', invited);
     await invited.getByRole('link', { name: 'Cases' }).click();
     await expect(invited.getByRole('status').getByText('This node is becoming a guardian')).toBeVisible();
-    await lookTwice('invitation-elsewhere', invited);
+    await reviewInBothLanguages('invitation-elsewhere', invited);
     await invited.getByRole('link', { name: 'View the reshare' }).click();
     await federation.at(2).start();
   }, 120_000);
@@ -321,26 +322,26 @@ describe('when the other guardians agree to the reshare', () => {
     await waitFor('old keys to be destroyed', areDestroyed, 150_000);
     await expect(page.getByText('The reshare is complete')).toBeVisible();
     await expect(section('Progress').getByText('Erase the old keys · done')).toBeVisible();
-    await lookTwice('reshare-complete');
+    await reviewInBothLanguages('reshare-complete');
   }, 240_000);
 
   it('shows the joining node as ready and the reshare as complete', async () => {
     await newcomer.untilReady();
-    await says('The reshare is complete', invited);
-    await lookTwice('invitation-complete', invited);
+    await expectText('The reshare is complete', invited);
+    await reviewInBothLanguages('invitation-complete', invited);
     await invited.close();
   });
 
   it("tells the departed guardian's operator to destroy its share files", async () => {
     const former = await pageOf(federation.at(4), '/renewal');
-    await says('This guardian has left the federation', former);
-    await says('The node has erased its old keys.', former);
-    await says('Destroy yours and all copies', former);
-    await lookTwice('reshare-left', former);
+    await expectText('This guardian has left the federation', former);
+    await expectText('The node has erased its old keys.', former);
+    await expectText('Destroy yours and all copies', former);
+    await reviewInBothLanguages('reshare-left', former);
     await former.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
     await expect(former.getByText('This node is no longer a guardian')).toBeVisible();
     expect(await former.getByText('No share file yet').count()).toBe(0);
-    await lookTwice('federation-left', former);
+    await reviewInBothLanguages('federation-left', former);
     await former.close();
   });
 });
@@ -352,7 +353,7 @@ describe('when the share file predates the reshare', () => {
     await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
     await alert.getByRole('link', { name: 'Create a share file' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
-    await lookTwice('share-file-outdated');
+    await reviewInBothLanguages('share-file-outdated');
     await page.getByRole('button', { name: 'Generate one' }).first().click();
     await page.getByRole('button', { name: 'Download share file' }).first().click();
     await stepUpIfAsked(page, page.getByText('The share file is ready.'));
@@ -365,6 +366,6 @@ describe('after all screens were shown', () => {
   it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
 
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { World } from '../e2e/harness/index.js';
-import { addOperator, englishOn, launchChromium, Person, Reviewer, typeLogin } from './harness/index.js';
+import { addOperator, findUntranslated, launchChromium, Person, Reviewer, typeLogin } from './harness/index.js';
 
 let browser: Browser;
 let world: World;
@@ -60,7 +60,7 @@ describe('when a fresh node is restored on its setup page', () => {
     isCut = false;
     await expect(page.getByRole('heading', { name: 'Notary Ada is restored' })).toBeVisible();
     await page.getByRole('combobox', { name: 'Language' }).selectOption('es');
-    expect(await englishOn(page, 'apps/admin')).toEqual([]);
+    expect(await findUntranslated(page, 'apps/admin')).toEqual([]);
     await reviewer.look(page, 'restore-done-es');
     await page.getByRole('combobox', { name: 'Idioma' }).selectOption('en');
     await page.getByRole('button', { name: 'Continue' }).click();

@@ -2,7 +2,14 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { launchChromium, type Person } from './harness/index.js';
-import { overflowOf, prepareScreens, type Screen, seriousFaults, setDisplay, showScreen } from './harness/screens.js';
+import {
+  overflowOf,
+  prepareScreens,
+  type Screen,
+  findAxeViolations,
+  setDisplay,
+  showScreen,
+} from './harness/screens.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -34,7 +41,7 @@ describe.each([
       await showScreen(screen);
       const overflow = await overflowOf(screen.page);
       if (overflow > 0) faults.push(`${screen.name}: ${String(overflow)} px too wide`);
-      faults.push(...(await seriousFaults(screen.page)).map((fault) => `${screen.name}: ${fault}`));
+      faults.push(...(await findAxeViolations(screen.page)).map((fault) => `${screen.name}: ${fault}`));
     }
     expect(faults).toEqual([]);
   });
@@ -42,6 +49,6 @@ describe.each([
 
 describe('after all screens were shown', () => {
   it('logged no browser error and contacted no external host', () => {
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { ROOT, run } from '#scripts/processes.mjs';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { launchChromium } from './harness/chromium.js';
-import { prepareScreens, type Screen, setDisplay, showScreen, untilStill } from './harness/screens.js';
+import { prepareScreens, type Screen, setDisplay, showScreen, finishAnimations } from './harness/screens.js';
 
 const DOCS = join(ROOT, 'docs');
 const LOOKS = (['phone', 'desktop'] as const).flatMap((size) => [[size, 'light'] as const, [size, 'dark'] as const]);
@@ -23,7 +23,7 @@ async function usedPictures(): Promise<ReadonlySet<string>> {
 async function showSettled(screen: Screen): Promise<void> {
   await showScreen(screen);
   await screen.page.waitForFunction(() => document.querySelector('button[data-loading]') === null);
-  await untilStill(screen.page);
+  await finishAnimations(screen.page);
 }
 
 async function photographScreens(folder: string, isWanted: (file: string) => boolean): Promise<void> {

@@ -4,7 +4,7 @@ import { SharedTime } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,
-  englishOn,
+  findUntranslated,
   hold,
   launchChromium,
   Person,
@@ -21,22 +21,22 @@ const reviewer = new Reviewer();
 let page: Page;
 let keys: string[] = [];
 
-const personWith = async (): Promise<Person> => {
+const newPerson = async (): Promise<Person> => {
   const person = await Person.with(browser);
   people.push(person);
   return person;
 };
 
 /** Looks at the page in both languages, and finds no English in Spanish. */
-async function lookTwice(of: Page, name: string): Promise<void> {
+async function reviewInBothLanguages(of: Page, name: string): Promise<void> {
   await reviewer.look(of, name);
   await of.getByRole('combobox', { name: 'Language' }).selectOption('es');
-  expect(await englishOn(of, 'apps/admin')).toEqual([]);
+  expect(await findUntranslated(of, 'apps/admin')).toEqual([]);
   await reviewer.look(of, `${name}-es`);
   await of.getByRole('combobox', { name: 'Idioma' }).selectOption('en');
 }
 
-async function give(of: Page, key: string): Promise<void> {
+async function submitUnsealKey(of: Page, key: string): Promise<void> {
   await of.getByLabel('Your unseal key').fill(key);
   await of.getByRole('button', { name: 'Submit key' }).click();
 }
@@ -48,7 +48,7 @@ beforeAll(async () => {
   ]);
   await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
   // Not where a login begins: what is clicked there could be overtaken by the way to the cases.
-  page = await signIn(await personWith(), federation.at(1), '/cases');
+  page = await signIn(await newPerson(), federation.at(1), '/cases');
 });
 afterAll(async () => {
   await browser?.close();
@@ -62,7 +62,7 @@ describe("when a node's root key is split into unseal keys", () => {
     await page.getByRole('button', { name: 'Change key protection' }).click();
     await page.getByLabel('Keys needed to unseal').fill('3');
     await expect(page.getByText('If any key is lost')).toBeVisible();
-    await lookTwice(page, 'node-key-choose');
+    await reviewInBothLanguages(page, 'node-key-choose');
   });
 
   it('shows the new unseal keys, one sheet for each', async () => {
@@ -70,7 +70,7 @@ describe("when a node's root key is split into unseal keys", () => {
     await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'New unseal keys' }));
     keys = await page.locator('.admin-key-sheet .ward-mono').allInnerTexts();
     expect(keys).toEqual([1, 2, 3].map(() => expect.stringMatching(/^wu1[a-z0-9]{59}$/)));
-    await lookTwice(page, 'node-key-sheets');
+    await reviewInBothLanguages(page, 'node-key-sheets');
     await page.getByRole('button', { name: 'I have handed out all keys' }).click();
   });
 
@@ -97,22 +97,22 @@ describe('when the node is sealed from the admin app', () => {
     await hold(page, 'Hold to seal the node');
     await stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
     await expect(page.getByText('0 of 3 keys entered')).toBeVisible();
-    const other = await signIn(await personWith(), federation.at(2), '/federation');
+    const other = await signIn(await newPerson(), federation.at(2), '/federation');
     await expect(
       other.locator('.admin-row').filter({ hasText: '1. Guardian 1' }).getByText('sealed', { exact: true }),
     ).toBeVisible();
   });
 
   it('counts unseal keys entered in two browsers, but not the same key twice', async () => {
-    const elsewhere = await (await personWith()).open(federation.at(1).adminUrl);
-    await give(page, keys[0]!);
+    const elsewhere = await (await newPerson()).open(federation.at(1).adminUrl);
+    await submitUnsealKey(page, keys[0]!);
     await expect(page.getByText('1 of 3 keys entered')).toBeVisible();
-    await give(page, keys[0]!);
+    await submitUnsealKey(page, keys[0]!);
     await expect(page.getByText('That key did not count')).toBeVisible();
-    await lookTwice(page, 'sealed-not-counted');
-    await give(elsewhere, keys[2]!);
+    await reviewInBothLanguages(page, 'sealed-not-counted');
+    await submitUnsealKey(elsewhere, keys[2]!);
     for (const each of [page, elsewhere]) await expect(each.getByText('2 of 3 keys entered')).toBeVisible();
-    await give(elsewhere, keys[1]!);
+    await submitUnsealKey(elsewhere, keys[1]!);
     // Nobody has logged in there; the login on the first page still holds.
     await expect(elsewhere.getByRole('heading', { level: 1, name: 'Sign in' })).toBeVisible();
     await expect(page.getByText('Current: 3 of 3 unseal keys')).toBeVisible();
@@ -138,13 +138,13 @@ describe('when the unseal keys are being replaced by a passphrase', () => {
 describe('when a node with a key file is sealed', () => {
   it('says that it can be unsealed only on its machine', async () => {
     await federation.at(3).post('/admin/v1/seal', {});
-    const third = await (await personWith()).open(federation.at(3).adminUrl);
+    const third = await (await newPerson()).open(federation.at(3).adminUrl);
     await expect(third.getByText('it can only be unsealed there')).toBeVisible();
     await reviewer.look(third, 'sealed-by-hand');
     const opening = { kind: 'file', needed: 0, given: 0, nodeName: 'Guardian 3', opensAtStart: true };
     await third.route('**/admin/v1/seal', (route) => route.fulfill({ json: { opening } }));
     await expect(third.getByRole('alert', { name: 'Do not restart this node' })).toBeVisible();
-    await lookTwice(third, 'sealed-unmarked');
+    await reviewInBothLanguages(third, 'sealed-unmarked');
     await third.unroute('**/admin/v1/seal');
     await federation.at(3).post('/admin/v1/unseal', {});
     await expect(third.getByRole('heading', { level: 1, name: 'Welcome' })).toBeVisible();
@@ -152,7 +152,7 @@ describe('when a node with a key file is sealed', () => {
 
   it("opens another guardian's app on Node health after ten minutes, and links to the remedy", async () => {
     const node = federation.at(2);
-    const other = await signIn(await personWith(), node, '/conditions');
+    const other = await signIn(await newPerson(), node, '/conditions');
     for (const each of federation.nodes) await each.get('/admin/v1/federation');
     await expect(other.getByText('No problems found')).toBeVisible();
     await reviewer.look(other, 'conditions-none');
@@ -165,11 +165,11 @@ describe('when a node with a key file is sealed', () => {
       return pending.length > 0 && pending[0].since < checkedAt;
     });
     await new SharedTime(federation).pass(11 * 60_000);
-    const fresh = await signIn(await personWith(), node);
+    const fresh = await signIn(await newPerson(), node);
     await expect(fresh.getByRole('heading', { level: 1, name: 'Node health' })).toBeVisible();
     const card = fresh.getByRole('region', { name: 'Another guardian is unavailable' });
     await expect(card.getByText('Guardian 3')).toBeVisible();
-    await lookTwice(fresh, 'conditions-raised');
+    await reviewInBothLanguages(fresh, 'conditions-raised');
     await card.getByRole('link', { name: 'Federation' }).click();
     await expect(fresh.getByRole('heading', { level: 1, name: 'Node health' })).toBeHidden();
     expect(fresh.url()).toMatch(/#\/federation$/);
@@ -177,6 +177,6 @@ describe('when a node with a key file is sealed', () => {
 
   it('found no overflow, axe violation, browser error or external request', () => {
     expect(reviewer.faults).toEqual([]);
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

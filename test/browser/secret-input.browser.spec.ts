@@ -7,14 +7,14 @@ import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
-  englishOn,
+  findUntranslated,
   goHome,
-  goOn,
+  clickContinue,
   goToPath,
   launchChromium,
   Person,
   Reviewer,
-  takeOver,
+  importDeviceState,
   typeIdentity,
 } from './harness/index.js';
 
@@ -28,7 +28,7 @@ let page: Page;
 const reviewer = new Reviewer();
 const requested: string[] = [];
 
-const says = (text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const expectText = (text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const heading = (name: string): Promise<void> => expect(page.getByRole('heading', { name })).toBeVisible();
 const field = (name: string) => page.getByRole('textbox', { name, exact: true });
 const memorable = () => page.getByLabel('Memorable information', { exact: true });
@@ -50,7 +50,7 @@ async function roundTrip(): Promise<readonly (readonly string[])[]> {
   await typeIdentity(page, identity);
   await memorable().fill(MEMORABLE);
   await page.getByLabel(/again/).fill(MEMORABLE);
-  await goOn(page);
+  await clickContinue(page);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.waitForURL(/#\/kit\//);
   const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
@@ -91,7 +91,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
   ]);
   const { device } = await enrolPerson(federation);
-  page = await takeOver(await Person.with(browser), federation.at(1).url, device);
+  page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
   page.on('request', (request) => requested.push(request.url()));
 }, 120_000);
 afterAll(async () => {
@@ -105,41 +105,41 @@ describe('when a seed is typed', () => {
   it('names a misspelt word by its position, and does not continue', async () => {
     await start('Seed');
     await field('Wallet seed').fill(SEED.replace('sausage', 'sausge'));
-    await says('word 6 “sausge”');
-    await goOn(page);
-    await says('Correct the seed');
+    await expectText('word 6 “sausge”');
+    await clickContinue(page);
+    await expectText('Correct the seed');
   });
 
   it('accepts a Spanish BIP 39 seed, and shows the words as they will be saved', async () => {
     await field('Wallet seed').fill('1. lige vista talar yogur venta queso yacer trozo ligero vista talar zafiro');
-    await says('Valid seed.');
+    await expectText('Valid seed.');
     expect(await words().first().innerText()).toContain('ligero');
   });
 
   it('asks about extra text after the seed, and can save it as the seed passphrase', async () => {
     await field('Wallet seed').fill(`${SEED}\n73059184#!`);
-    await says('“73059184#!” isn’t part of it');
+    await expectText('“73059184#!” isn’t part of it');
     await reviewer.look(page, 'seed-extra');
     await page.getByRole('button', { name: 'Save as seed passphrase' }).click();
     expect(await field('Seed passphrase').inputValue()).toBe('73059184#!');
     await field('Seed passphrase').fill('73059184#! Ñu ');
-    await says('has an extra space');
+    await expectText('has an extra space');
     await reviewer.look(page, 'seed-passphrase');
   });
 
   it("loads the strength meter's word lists only when its field is shown", async () => {
     const lists = () => requested.filter((url) => /passwords|commonWords/.test(url));
     expect(lists()).toEqual([]);
-    await goOn(page);
+    await clickContinue(page);
     await memorable().fill(MEMORABLE);
-    await says('Strong');
+    await expectText('Strong');
     expect(lists()).toHaveLength(3);
     await memorable().fill('1qaz2wsx3edc4rfv');
-    await says('Weak');
+    await expectText('Weak');
     await page.getByText('What this means').click();
-    await says('they would need less than a minute');
-    await says('it can be up to 20');
-    await says('even old ones, could also guess without limit');
+    await expectText('they would need less than a minute');
+    await expectText('it can be up to 20');
+    await expectText('even old ones, could also guess without limit');
     await reviewer.look(page, 'strength');
   });
 
@@ -153,13 +153,13 @@ describe('when a seed is typed', () => {
   it('recognises an Electrum seed, and stores it as typed once the owner confirms', async () => {
     await start('Seed');
     await field('Wallet seed').fill(`${ELECTRUM}\n`);
-    await says('Other wallets use other kinds of seed');
+    await expectText('Other wallets use other kinds of seed');
     await page.getByLabel('Language').selectOption('es');
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
     await reviewer.look(page, 'seed-electrum-es');
     await page.getByLabel('Idioma').selectOption('en');
     await page.getByLabel('This seed is from Electrum').check();
-    await goOn(page);
+    await clickContinue(page);
     expect(await roundTrip()).toEqual([['seed', 'Electrum seed', `${ELECTRUM}\n`]]);
   });
 });
@@ -168,7 +168,7 @@ describe('when a file is chosen', () => {
   it('rejects an oversized file and a damaged vault share', async () => {
     await start('File');
     await choose('film.mp4', new Uint8Array(20 * 1024 * 1024));
-    await says('This file is too large');
+    await expectText('This file is too large');
     await choose('Savings.vult', Buffer.from('not a share'));
     await expect(page.getByRole('alert').filter({ hasText: /vault share/ })).toBeVisible();
   });
@@ -176,25 +176,25 @@ describe('when a file is chosen', () => {
   it('keeps the file extension when the backup is renamed', async () => {
     const archive = gzipSync(shareOf('Phone-1A2'));
     await choose('phone.vult.gz', archive);
-    await says('This archive contains a Vultisig vault share');
+    await expectText('This archive contains a Vultisig vault share');
     await page.getByText('Add a name').click();
     await field('Backup name').fill('My vault');
-    await goOn(page);
+    await clickContinue(page);
     expect(await roundTrip()).toEqual([['file', 'My vault.vult.gz', archive.toString()]]);
   });
 
   it('warns of a second share of the same vault, and continues only after confirmation', async () => {
     await start('File');
     await choose('Savings-sdk-1234-share2of2.vult', shareOf('Laptop-3B4', 'otter'));
-    await says('Another share may belong to the same vault');
+    await expectText('Another share may belong to the same vault');
     await reviewer.look(page, 'vault-locked');
     await page.getByLabel('Vault share password').fill('otter');
     await page.getByRole('button', { name: 'Check password' }).click();
-    await says('The other share is from Phone-1A2');
-    await goOn(page);
-    await says('tick the box to accept the warning');
+    await expectText('The other share is from Phone-1A2');
+    await clickContinue(page);
+    await expectText('tick the box to accept the warning');
     await page.getByLabel('I understand. Keep both').check();
-    await goOn(page);
+    await clickContinue(page);
     await heading('About you');
   });
 });

@@ -3,8 +3,8 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,
-  englishOn,
-  goOn,
+  findUntranslated,
+  clickContinue,
   hold,
   launchChromium,
   PASSWORD,
@@ -37,10 +37,10 @@ async function goTo(of: Page, name: string): Promise<void> {
 }
 
 /** Looks at the page in both languages, and finds no English in Spanish. */
-async function lookTwice(of: Page, name: string): Promise<void> {
+async function reviewInBothLanguages(of: Page, name: string): Promise<void> {
   await reviewer.look(of, name);
   await of.getByRole('combobox', { name: 'Language' }).selectOption('es');
-  expect(await englishOn(of, 'apps/admin')).toEqual([]);
+  expect(await findUntranslated(of, 'apps/admin')).toEqual([]);
   await reviewer.look(of, `${name}-es`);
   await of.getByRole('combobox', { name: 'Idioma' }).selectOption('en');
 }
@@ -66,7 +66,7 @@ describe('when an invite has a label', () => {
     expect(await page.getByText('for Anna').count()).toBe(0);
     await page.getByRole('button', { name: 'Done' }).click();
     await expect(page.locator('.admin-row').filter({ hasText: 'for Anna' }).getByText('0 of 1 used')).toBeVisible();
-    await lookTwice(page, 'invites-labelled');
+    await reviewInBothLanguages(page, 'invites-labelled');
   });
 });
 
@@ -86,7 +86,7 @@ describe('when operators change their own password', () => {
     await expect(page.getByText('The new passwords do not match.')).toBeVisible();
     await change('not the password');
     await expect(page.getByText('Your identity was not confirmed')).toBeVisible();
-    await lookTwice(page, 'own-password');
+    await reviewInBothLanguages(page, 'own-password');
   });
 
   it('ends the other sessions, and accepts only the new password afterwards', async () => {
@@ -117,7 +117,7 @@ describe("when guardians view and change the federation's settings", () => {
     await changes.getByRole('button', { name: 'Propose a change' }).click();
     await changes.getByLabel('Federation name').fill('Harbour mint');
     await changes.getByLabel('Recovery waiting period').fill('48');
-    await lookTwice(other, 'terms-propose');
+    await reviewInBothLanguages(other, 'terms-propose');
     await changes.getByRole('button', { name: 'Sign and propose' }).click();
     await stepUp(other);
     await expect(changes.getByText('Your guardian has signed.')).toBeVisible();
@@ -129,7 +129,7 @@ describe("when guardians view and change the federation's settings", () => {
       expect(text).toContain(part);
     }
     expect(text).not.toContain('Maximum backup size');
-    await lookTwice(page, 'terms-sign');
+    await reviewInBothLanguages(page, 'terms-sign');
     await hold(proposed, 'Hold to sign the change');
     await stepUp(page);
     for (const each of [page, other])
@@ -146,13 +146,13 @@ describe("when guardians view and change the federation's settings", () => {
     const portal = await owner.open(`${federation.at(1).url}/#/`);
     await portal.getByRole('link', { name: /^Protect a secret/ }).click();
     await portal.getByLabel(/^Invite code/).fill((await federation.createInvite()).code);
-    await goOn(portal);
+    await clickContinue(portal);
     await expect(portal.getByText('Harbour mint').first()).toBeVisible();
     await expect(portal.getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();
   });
 
   it('found no overflow, axe violation, browser error or external request', () => {
     expect(reviewer.faults).toEqual([]);
-    expect(people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers])).toEqual([]);
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
   });
 });

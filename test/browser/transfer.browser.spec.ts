@@ -3,7 +3,15 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { englishOn, goToPath, launchChromium, Person, Reviewer, SIZES, takeOver } from './harness/index.js';
+import {
+  findUntranslated,
+  goToPath,
+  launchChromium,
+  Person,
+  Reviewer,
+  SIZES,
+  importDeviceState,
+} from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -18,17 +26,17 @@ const code = () => old.getByRole('img', { name: /^Code \d+ of \d+$/ });
 const labelOfCode = async (): Promise<string> => (await code().getAttribute('aria-label')) ?? '';
 const wordsShown = (): Promise<string[]> =>
   old.getByRole('list', { name: 'One-time password' }).getByRole('listitem').allInnerTexts();
-const says = (text: string): Promise<void> => expect(fresh.getByText(text)).toBeVisible();
+const expectText = (text: string): Promise<void> => expect(fresh.getByText(text)).toBeVisible();
 const takePhoto = (buffer: Buffer | undefined): Promise<void> =>
   fresh
     .locator('input[type=file]')
     .setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer: buffer ?? Buffer.alloc(0) });
 
 /** Looks at a page in both languages, and finds no English in Spanish. */
-async function lookTwice(page: Page, name: string): Promise<void> {
+async function reviewInBothLanguages(page: Page, name: string): Promise<void> {
   await reviewer.look(page, name);
   await page.getByLabel('Language').selectOption('es');
-  expect(await englishOn(page)).toEqual([]);
+  expect(await findUntranslated(page)).toEqual([]);
   await reviewer.look(page, `${name}-es`);
   await page.getByLabel('Idioma').selectOption('en');
 }
@@ -45,7 +53,7 @@ beforeAll(async () => {
     Person.with(browser),
   ]);
   people = [owner, other];
-  [old, fresh] = await Promise.all([takeOver(owner, url, device), other.open(`${url}/#/move`)]);
+  [old, fresh] = await Promise.all([importDeviceState(owner, url, device), other.open(`${url}/#/move`)]);
   await goToPath(old, '/move');
 }, 120_000);
 afterAll(async () => {
@@ -83,28 +91,28 @@ describe('when the old device shows its state as QR codes', () => {
       photos.push(await code().screenshot());
       await old.getByRole('button', { name: 'Next code' }).click();
     }
-    await lookTwice(old, 'transfer-show');
+    await reviewInBothLanguages(old, 'transfer-show');
   });
 });
 
 describe('when the new device reads the codes', () => {
   it('counts the scanned codes in any order', async () => {
     await fresh.getByRole('link', { name: 'Scan the old device' }).click();
-    await says('No codes scanned yet.');
+    await expectText('No codes scanned yet.');
     for (const [at, photo] of photos.toReversed().entries()) {
       await takePhoto(photo);
       if (at === photos.length - 1) break;
-      await says(`${String(at + 1)} of ${String(photos.length)}`);
-      if (at === 0) await lookTwice(fresh, 'transfer-scan');
+      await expectText(`${String(at + 1)} of ${String(photos.length)}`);
+      if (at === 0) await reviewInBothLanguages(fresh, 'transfer-scan');
     }
-    await says('All codes are scanned. Now type the one-time password from the old device.');
+    await expectText('All codes are scanned. Now type the one-time password from the old device.');
   });
 
   it('rejects a wrong one-time password', async () => {
     await fresh.getByLabel('Words shown on the old device').fill('legal winner thank year wave sausage');
     await fresh.getByRole('button', { name: 'Import keys' }).click();
-    await says('The passphrase is wrong');
-    await lookTwice(fresh, 'transfer-words');
+    await expectText('The passphrase is wrong');
+    await reviewInBothLanguages(fresh, 'transfer-words');
   });
 
   it('imports the keys with the one-time password, ignoring numbering and case', async () => {
@@ -113,17 +121,17 @@ describe('when the new device reads the codes', () => {
     );
     await fresh.getByLabel('Words shown on the old device').fill(words.join(' '));
     await fresh.getByRole('button', { name: 'Import keys' }).click();
-    await says('Keys imported');
+    await expectText('Keys imported');
     await reviewer.look(fresh, 'transfer-done');
     await fresh.getByRole('link', { name: 'Go to the start page' }).click();
     await fresh.getByRole('link', { name: /^My backups/ }).click();
-    await says('3 of 3 guardians confirmed that they hold their part');
+    await expectText('3 of 3 guardians confirmed that they hold their part');
   });
 });
 
 describe('after all screens were shown', () => {
   it('found no overflow, axe violation, browser error or external request', () => {
-    const said = people.flatMap(({ complaints, strangers }) => [...complaints, ...strangers]);
+    const said = people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests]);
     expect([...reviewer.faults, ...said]).toEqual([]);
   });
 });

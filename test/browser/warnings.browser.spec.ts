@@ -6,8 +6,8 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { MailInbox } from '../e2e/mail-inbox.js';
 import {
   addOperator,
-  englishOn,
-  goOn,
+  findUntranslated,
+  clickContinue,
   launchChromium,
   Person,
   Reviewer,
@@ -24,7 +24,8 @@ let federation: RunningFederation;
 let inbox: MailInbox;
 let page: Page;
 
-const says = (text: string | RegExp, on = page): Promise<void> => expect(on.getByText(text).first()).toBeVisible();
+const expectText = (text: string | RegExp, on = page): Promise<void> =>
+  expect(on.getByText(text).first()).toBeVisible();
 const press = (name: string, on = page): Promise<void> => on.getByRole('button', { name }).first().click();
 const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
 
@@ -46,22 +47,22 @@ describe('when an owner types an e-mail address while protecting a secret', () =
   it('rejects a malformed address, and says that no guardian can send email yet', async () => {
     await follow(/Protect a secret/);
     await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
-    await goOn(page);
+    await clickContinue(page);
     await page.getByRole('checkbox').check();
-    await goOn(page);
+    await clickContinue(page);
     await typeNote(page, 'a note');
     await typeIdentity(page, identity);
     await page.getByLabel('Email for warnings').fill('ada@example');
     await page.keyboard.press('Tab');
-    await says('Enter an email address such as name@example.org.');
+    await expectText('Enter an email address such as name@example.org.');
     await reviewer.look(page, 'warnings-typed');
     await page.getByLabel('Email for warnings').fill('ada@example.org');
     await typeMemorable(page, 'the blue boat at Arosa');
-    await says('ada@example.org');
+    await expectText('ada@example.org');
     await press('Protect it now');
     await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
     await follow('Go to my backups');
-    await says('Your guardians cannot email you');
+    await expectText('Your guardians cannot email you');
   });
 
   it('shows operators the queued warning and the SMTP error, then delivers the warning', async () => {
@@ -69,15 +70,15 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await addOperator(node);
     await claimAs(federation, identity, { approvedBy: [2] });
     const admin = await signIn(await Person.with(browser), node, '/mail');
-    await says('1 message is waiting for a server.', admin);
+    await expectText('1 message is waiting for a server.', admin);
     inbox.rejection = '554 5.7.1 <b>Relay</b> access denied for ada@example.org';
     await inbox.serve(node);
     await admin.reload();
-    await says('RCPT TO: 554 5.7.1 <b>Relay</b> access denied for [recipient]', admin);
+    await expectText('RCPT TO: 554 5.7.1 <b>Relay</b> access denied for [recipient]', admin);
     await reviewer.look(admin, 'mail-failing');
     await page.reload();
     await press('Send me a code');
-    await says('No guardian could send a code.');
+    await expectText('No guardian could send a code.');
     inbox.rejection = null;
     await press('Save', admin);
     await waitFor('the warning', () => inbox.warned().length > 0);
@@ -92,22 +93,22 @@ describe('when an owner types an e-mail address while protecting a secret', () =
       await press('Save');
     };
     await save('Change the address', '');
-    await says('Email warnings are off');
+    await expectText('Email warnings are off');
     await save('Add an address', 'new@example.org');
-    await says('Confirm your email address');
+    await expectText('Confirm your email address');
     await press('Send me a code');
-    await says(/^Sent by Guardian 2/);
+    await expectText(/^Sent by Guardian 2/);
     await reviewer.look(page, 'mail-unconfirmed');
     const mail = inbox.mails.find(({ to }) => to === 'new@example.org');
     await page.getByLabel('Code from the email').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
     await press('Confirm');
-    await says('Email warnings are on');
-    await says('Cannot email you: Guardian 1, Guardian 3.');
+    await expectText('Email warnings are on');
+    await expectText('Cannot email you: Guardian 1, Guardian 3.');
     await follow('Change the address');
-    await says(/previous address keeps getting warnings for 30 days/);
+    await expectText(/previous address keeps getting warnings for 30 days/);
     await reviewer.look(page, 'warnings-change');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
-    expect(await englishOn(page)).toEqual([]);
+    expect(await findUntranslated(page)).toEqual([]);
     expect(reviewer.faults).toEqual([]);
   });
 });

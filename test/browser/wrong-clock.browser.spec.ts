@@ -2,7 +2,15 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { enrolPerson, newIdentity } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { BrowserTime, launchChromium, openClaim, Person, Reviewer, takeOver, typeIdentity } from './harness/index.js';
+import {
+  BrowserTime,
+  launchChromium,
+  openClaim,
+  Person,
+  Reviewer,
+  importDeviceState,
+  typeIdentity,
+} from './harness/index.js';
 
 const DAY = 86_400_000;
 
@@ -25,7 +33,7 @@ describe('when the clock of a phone is a day behind', () => {
   it('warns the owner of the wrong clock, and that the check for claims failed', async () => {
     const reviewer = new Reviewer();
     const owner = await Person.with(browser);
-    const page = await takeOver(owner, federation.at(1).url, (await enrolPerson(federation)).device);
+    const page = await importDeviceState(owner, federation.at(1).url, (await enrolPerson(federation)).device);
     await time.pass(DAY);
     await page.reload();
     await page.getByRole('link', { name: /^Could not check for claims/ }).click();
@@ -34,7 +42,7 @@ describe('when the clock of a phone is a day behind', () => {
     expect(await notice.innerText()).toMatch(/they refused the check for claims/);
     expect(await page.getByText('confirmed that they hold their part').count()).toBe(0);
     await reviewer.look(page, 'wrong-clock');
-    expect([...reviewer.faults, ...owner.complaints, ...owner.strangers]).toEqual([]);
+    expect([...reviewer.faults, ...owner.pageErrors, ...owner.externalRequests]).toEqual([]);
   });
 
   it('warns a claimant, both on an open claim and when opening one', async () => {
@@ -52,6 +60,6 @@ describe('when the clock of a phone is a day behind', () => {
     await typeIdentity(page, newIdentity());
     await page.getByRole('button', { name: 'Start recovery' }).click();
     await expect(notice).toBeVisible();
-    expect([...claimant.complaints, ...claimant.strangers]).toEqual([]);
+    expect([...claimant.pageErrors, ...claimant.externalRequests]).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client';
 import { encodeBase64url, sha256 } from '@wardkeep/crypto';
 import * as protocol from '@wardkeep/protocol';
-import { guardianAt, holdingNodes, signAsGuardian } from '@wardkeep/testing';
+import { guardianAt, inMemoryNodes, signAsGuardian } from '@wardkeep/testing';
 import {
   claimId,
   config,
@@ -86,7 +86,7 @@ describe('when a program uses removed names of the protocol package', () => {
 });
 
 describe('when a program uses the early client', () => {
-  const nodes = holdingNodes(federation);
+  const nodes = inMemoryNodes(federation);
   const context = client.clientContext({ store: client.memoryStore(), transport: nodes.transport });
   let invite: string;
   beforeAll(async () => {

@@ -5,7 +5,7 @@ import type { Browser } from 'playwright-core';
 import { approveOn } from '../e2e/claims/people.js';
 import { collectCards, holdCeremony } from '../e2e/harness/ceremony.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
-import { acceptAll, agreeAll, shownBy, untilStage } from '../e2e/harness/reshares.js';
+import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { PortalUser } from './freeze-portal.js';
 import type { Cli } from './programs.js';
@@ -156,7 +156,7 @@ async function reshare(nodes: readonly GuardianNode[]): Promise<void> {
   for (const node of nodes)
     await waitFor(
       'the old keys to be erased',
-      async () => (await shownBy(node, reshareId)).erased.length >= nodes.length - 1,
+      async () => (await reshareViewOn(node, reshareId)).erased.length >= nodes.length - 1,
       120_000,
     );
 }

@@ -1,5 +1,5 @@
 import { caseView } from '@wardkeep/protocol';
-import { mustDo } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/wardkeep.js';
 import type { DemoFamily, Relative } from './demo-family.js';
 import { until, type DevFederation } from './dev-federation.js';
 
@@ -23,7 +23,7 @@ export async function claimAsHeir(
   const { heir, device = heir, otherName = null } = choice;
   const names = otherName === null ? [] : ['--other-name-file', family.papers(otherName)];
   const who = ['--identity-file', family.papers('anna'), '--heir-file', family.papers(heir), ...names];
-  const { claimId, words } = await mustDo(
+  const { claimId, words } = await mustSucceed(
     ...['claim', 'open', invite, '--inheritance', ...who, '--state', family.device(device)],
   );
   return { claimId: String(claimId), words: (words as string[]).join(' '), otherName };
@@ -69,7 +69,7 @@ export async function decideOn(
       'register',
       '--independent',
     ];
-    await mustDo('case', 'approve', words, ...met, ...death, '--dir', plan.folder);
+    await mustSucceed('case', 'approve', words, ...met, ...death, '--dir', plan.folder);
   });
   await atBoth(async (index) => {
     const { console, plan } = federation.at(index);
@@ -78,7 +78,7 @@ export async function decideOn(
       return backups.some(({ backupId }) => backupId === backup) || null;
     });
     const who = persons.length === 0 ? [] : ['--person', ...persons];
-    await mustDo('case', 'match', words, '--backup', backup, '--seen', ...seen, ...who, '--dir', plan.folder);
+    await mustSucceed('case', 'match', words, '--backup', backup, '--seen', ...seen, ...who, '--dir', plan.folder);
   });
 }
 

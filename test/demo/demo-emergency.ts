@@ -1,18 +1,18 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mustDo, wardkeep } from '../e2e/wardkeep.js';
-import { foundThree, inviteFrom, protectSeed } from './demo-chapters.js';
+import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { foundThreeNodeFederation, inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
 /** Emergency recovery from share files after every node is lost. */
-export async function tellEmergency(story: Story, scratch: Scratch): Promise<void> {
+export async function runEmergencyDemo(story: Story, scratch: Scratch): Promise<void> {
   const at = (name: string): string => join(scratch.folder, name);
   story.chapter('Three guardians store Anna’s wallet seed, and each exports a share file');
-  const federation = await foundThree(story, scratch, 2);
+  const federation = await foundThreeNodeFederation(story, scratch, 2);
   const anna = await makePerson(at('anna'));
-  await protectSeed(story, anna, (await inviteFrom(federation)).code);
+  await enrolSeed(story, anna, (await inviteFrom(federation)).code);
   const passphrases: string[] = [];
   const shares: string[] = [];
   await story.time('export three share files', async () => {
@@ -20,7 +20,7 @@ export async function tellEmergency(story: Story, scratch: Scratch): Promise<voi
       const passphrase = at(`passphrase-${String(position)}`);
       await writeFile(passphrase, `only ${node.name} knows this one`, { mode: 0o600 });
       const share = at(`share-${String(position + 1)}.wkshare`);
-      await mustDo('guardian', 'backup', '--dir', node.folder, '--out', share, '--passphrase-file', passphrase);
+      await mustSucceed('guardian', 'backup', '--dir', node.folder, '--out', share, '--passphrase-file', passphrase);
       passphrases.push(passphrase);
       shares.push(share);
     }

@@ -3,9 +3,9 @@ import { fileStore } from '@wardkeep/client/node';
 import { EXIT } from '@wardkeep/cli/dist/command/exit-codes.js';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mustDo, wardkeep } from '../e2e/wardkeep.js';
-import { hunt, readFolder } from '../faults/secret-hunt.js';
-import { foundThree, inviteFrom } from './demo-chapters.js';
+import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { findSecrets, readFolder } from '../faults/secret-scan.js';
+import { foundThreeNodeFederation, inviteFrom } from './demo-steps.js';
 import { claimAsHeir, decideOn } from './demo-claims.js';
 import { makeFamily, type DemoFamily } from './demo-family.js';
 import type { DevFederation } from './dev-federation.js';
@@ -13,32 +13,32 @@ import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
 /** The invite, and the ids of Anna's two backups. */
-interface Left {
+interface Estate {
   readonly invite: string;
   readonly will: string;
   readonly wallet: string;
 }
 
 /** Inheritance: a false claim is vetoed, and the real heirs receive the secrets. */
-export async function tellInheritance(story: Story, scratch: Scratch): Promise<void> {
+export async function runInheritanceDemo(story: Story, scratch: Scratch): Promise<void> {
   story.chapter('Three people whom Anna knows each run a guardian node; any two can release her backups');
-  const federation = await foundThree(story, scratch, 3);
+  const federation = await foundThreeNodeFederation(story, scratch, 3);
   const family = await makeFamily(join(scratch.folder, 'family'));
-  const left = await leave(story, federation, family);
-  await stopLiar(story, federation, family, left);
+  const left = await enrolEstate(story, federation, family);
+  await vetoFalseClaim(story, federation, family, left);
   await inherit(story, federation, family, left);
-  await huntOwnerKey(story, family);
+  await checkHeirsLackOwnerKey(story, family);
   await federation.stop();
 }
 
-async function leave(story: Story, federation: DevFederation, family: DemoFamily): Promise<Left> {
+async function enrolEstate(story: Story, federation: DevFederation, family: DemoFamily): Promise<Estate> {
   story.chapter('Anna leaves a will to her notary, and her wallet to her husband and her sister');
   const { code: invite } = await inviteFrom(federation);
   const anna = ['--state', family.device('anna')];
-  await mustDo('join', invite, ...anna);
+  await mustSucceed('join', invite, ...anna);
   const enrol = async (of: 'will' | 'wallet', ...more: string[]): Promise<string> => {
     const files = ['--identity-file', family.papers('anna'), '--secret-file', family.secret(of)];
-    const { backupId } = await mustDo('enrol', ...files, '--policy-file', family.policy(of), ...more, ...anna);
+    const { backupId } = await mustSucceed('enrol', ...files, '--policy-file', family.policy(of), ...more, ...anna);
     return String(backupId);
   };
   const words = ['--memorable-file', family.at('memorable'), '--phrase-file', family.at('phrase')];
@@ -54,7 +54,12 @@ async function leave(story: Story, federation: DevFederation, family: DemoFamily
   return { invite, ...left };
 }
 
-async function stopLiar(story: Story, federation: DevFederation, family: DemoFamily, left: Left): Promise<void> {
+async function vetoFalseClaim(
+  story: Story,
+  federation: DevFederation,
+  family: DemoFamily,
+  left: Estate,
+): Promise<void> {
   story.chapter('An impostor with forged documents poses as the notary and reports Anna’s death');
   const { will, invite } = left;
   const thief = ['--state', family.device('thief')];
@@ -67,19 +72,19 @@ async function stopLiar(story: Story, federation: DevFederation, family: DemoFam
     'Two guardians approve the claim. During the waiting period (weeks, but seconds here), Anna runs a check-up.',
   );
   const anna = ['--state', family.device('anna')];
-  const { claims } = await mustDo('check-up', ...anna);
+  const { claims } = await mustSucceed('check-up', ...anna);
   const isSeen = (claims as { words: string[]; kind: string }[]).some(
     (each) => each.words.join(' ') === words && each.kind === 'inheritance',
   );
   if (!isSeen) throw new Error('the check-up does not show the false claim');
-  await story.time('veto the claim', () => mustDo('veto', words, '--backup', will, ...anna));
+  await story.time('veto the claim', () => mustSucceed('veto', words, '--backup', will, ...anna));
   const taken = await wardkeep(['claim', 'recover', '--backup', will, '--out', family.at('stolen'), ...thief]);
   if (taken.code !== EXIT.refused && taken.code !== EXIT.notApproved)
     throw new Error(`a vetoed claim ended with ${String(taken.code)} ${JSON.stringify(taken.json)}`);
   story.tell('The check-up shows the inheritance claim. Anna vetoes it, so nothing is released despite the approvals.');
 }
 
-async function inherit(story: Story, federation: DevFederation, family: DemoFamily, left: Left): Promise<void> {
+async function inherit(story: Story, federation: DevFederation, family: DemoFamily, left: Estate): Promise<void> {
   const { invite, will, wallet } = left;
   story.chapter('Years later Anna dies. Her sister Maja has already died');
   const [forWallet, forWill] = await story.time('open two claims, add a stand-in and upload evidence', async () => {
@@ -88,11 +93,11 @@ async function inherit(story: Story, federation: DevFederation, family: DemoFami
       claimAsHeir(invite, family, { heir: 'nils' }),
     ]);
     const nora = ['--identity-file', family.papers('nora'), '--state', family.device('nora')];
-    await mustDo('claim', 'join', invite, lars.claimId, ...nora);
-    await mustDo('case', 'admit', lars.claimId, '--dir', federation.first.plan.folder);
+    await mustSucceed('claim', 'join', invite, lars.claimId, ...nora);
+    await mustSucceed('case', 'admit', lars.claimId, '--dir', federation.first.plan.folder);
     const state = ['--state', family.device('lars')];
-    await mustDo('claim', 'add-evidence', family.at('death.pdf'), '--kind', 'death', ...state);
-    await mustDo('claim', 'add-evidence', family.at('probate.pdf'), '--kind', 'appointment', ...state);
+    await mustSucceed('claim', 'add-evidence', family.at('death.pdf'), '--kind', 'death', ...state);
+    await mustSucceed('claim', 'add-evidence', family.at('probate.pdf'), '--kind', 'appointment', ...state);
     return [lars, nils] as const;
   });
   story.tell(
@@ -118,7 +123,7 @@ async function inherit(story: Story, federation: DevFederation, family: DemoFami
   );
   await story.time('wait for the waiting period', async () => {
     for (const heir of ['lars', 'nils'] as const)
-      await mustDo('claim', 'status', '--wait', '--state', family.device(heir));
+      await mustSucceed('claim', 'status', '--wait', '--state', family.device(heir));
   });
   await story.time('recover the will and the wallet', async () => {
     await Promise.all([
@@ -137,18 +142,19 @@ async function take(
   ...more: string[]
 ): Promise<void> {
   const out = join(family.device(heir), what);
-  await mustDo('claim', 'recover', '--out', out, ...more, '--state', family.device(heir));
+  await mustSucceed('claim', 'recover', '--out', out, ...more, '--state', family.device(heir));
   if ((await readFile(out, 'utf8')) !== expected) throw new Error(`the recovered ${what} differs from the original`);
 }
 
 /** Checks that no heir's device holds Anna's owner key, which would let it act as her. */
-async function huntOwnerKey(story: Story, family: DemoFamily): Promise<void> {
+async function checkHeirsLackOwnerKey(story: Story, family: DemoFamily): Promise<void> {
   story.chapter('The heirs do not receive Anna’s owner key');
   const store = await fileStore(family.device('anna'));
   const { owners } = await readState({ store });
   await store.release();
   const keys = owners.map(({ seed }) => ({ name: 'owner key', value: seed.reveal() }));
-  const findIn = async (who: 'anna' | 'lars' | 'nils' | 'nora') => hunt(await readFolder(family.device(who)), keys);
+  const findIn = async (who: 'anna' | 'lars' | 'nils' | 'nora') =>
+    findSecrets(await readFolder(family.device(who)), keys);
   if ((await findIn('anna')).length === 0)
     throw new Error('the search did not find the owner key on Anna’s own device');
   for (const heir of ['lars', 'nils', 'nora'] as const) {

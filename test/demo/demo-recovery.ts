@@ -1,13 +1,13 @@
 import { join } from 'node:path';
-import { claimAndRecover, enrolOnPhone, makeWhole } from './demo-chapters.js';
+import { claimAndRecover, enrolOnPhone, restartAndRotate } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
-import { proveTheft } from './demo-theft.js';
+import { checkTheftResistance } from './demo-theft.js';
 import { DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
 /** Recovery: Anna loses her phone and recovers her wallet seed on a laptop. */
-export async function tellRecovery(story: Story, scratch: Scratch): Promise<void> {
+export async function runRecoveryDemo(story: Story, scratch: Scratch): Promise<void> {
   const plan = { guardians: 5, recoverThreshold: 3, approvalThreshold: 3, delaySeconds: 5 };
   story.chapter('Five people whom Anna knows each run a guardian node');
   const federation = await story.time('create five nodes (folders, keys, databases)', () =>
@@ -32,7 +32,7 @@ export async function tellRecovery(story: Story, scratch: Scratch): Promise<void
   const anna = await makePerson(join(scratch.folder, 'anna'));
   const invite = await enrolOnPhone(story, federation, anna);
   await claimAndRecover(story, federation, anna, invite);
-  await makeWhole(story, federation, anna);
+  await restartAndRotate(story, federation, anna);
   await federation.stop();
-  await proveTheft(story, federation, anna, scratch.folder);
+  await checkTheftResistance(story, federation, anna, scratch.folder);
 }

@@ -2,8 +2,8 @@ import { cardResponse, invitationResponse, resharesResponse, reshareView, type R
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
-import { mustDo, wardkeep } from '../e2e/wardkeep.js';
-import { inviteFrom, protectSeed } from './demo-chapters.js';
+import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson, type DemoPerson } from './demo-person.js';
 import { DevFederation, until } from './dev-federation.js';
 import { DevNode } from './dev-node.js';
@@ -14,7 +14,7 @@ const LIST = { method: 'GET', path: '/admin/v1/reshares', answer: resharesRespon
 const NEWCOMERS = ['Farah', 'Goran', 'Hana'] as const;
 
 /** A reshare from five guardians, one of them lost, to seven, during an enrolment and a recovery. */
-export async function tellReshare(story: Story, scratch: Scratch): Promise<void> {
+export async function runReshareDemo(story: Story, scratch: Scratch): Promise<void> {
   const at = (name: string): string => join(scratch.folder, name);
   story.chapter('Five guardians store Anna’s wallet seed; recovery needs any three');
   const federation = await story.time('start five nodes and run the founding ceremony', async () => {
@@ -27,8 +27,8 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
   });
   const [anna, ben] = [await makePerson(at('anna')), await makePerson(at('ben'), 'Ben')];
   const { code: invite } = await inviteFrom(federation);
-  await protectSeed(story, anna, invite);
-  const made = await mustDo(
+  await enrolSeed(story, anna, invite);
+  const made = await mustSucceed(
     ...['guardian', 'backup', '--dir', federation.first.plan.folder, '--out', at('drawer.wkshare'), '--unencrypted'],
   );
   const share = String(made.file);
@@ -58,7 +58,15 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
   );
 
   story.chapter('During the reshare, Anna starts a recovery on a new laptop and Ben enrols');
-  const opened = await mustDo('claim', 'open', invite, '--identity-file', anna.identityFile, '--state', anna.laptop);
+  const opened = await mustSucceed(
+    'claim',
+    'open',
+    invite,
+    '--identity-file',
+    anna.identityFile,
+    '--state',
+    anna.laptop,
+  );
   const words = (opened.words as string[]).join(' ');
   for (const index of [1, 2]) await approve(federation.at(index), anna, words);
   const enrolling = enrolLate(federation, ben);
@@ -76,11 +84,11 @@ export async function tellReshare(story: Story, scratch: Scratch): Promise<void>
   story.chapter('Anna’s claim continues with the new guardians');
   for (const node of newcomers) await approve(node, anna, words);
   await Promise.all([1, 2].map((index) => federation.at(index).stop()));
-  await mustDo('claim', 'status', '--wait', '--state', anna.laptop);
+  await mustSucceed('claim', 'status', '--wait', '--state', anna.laptop);
   const files = ['--memorable-file', anna.memorableFile];
   const out = at('recovered');
   await story.time('recover the seed (one Argon2id hash)', () =>
-    mustDo('claim', 'recover', ...files, '--out', out, '--state', anna.laptop),
+    mustSucceed('claim', 'recover', ...files, '--out', out, '--state', anna.laptop),
   );
   const seed = (await readFile(out, 'utf8')).trim();
   if (seed !== anna.seed) throw new Error('the recovered seed differs from the original');
@@ -118,7 +126,7 @@ async function approve({ plan }: DevNode, person: DemoPerson, words: string): Pr
     const { code } = await wardkeep(['case', 'show', words, '--dir', plan.folder]);
     return code === 0 || null;
   });
-  await mustDo('case', 'approve', words, ...met, '--dir', plan.folder);
+  await mustSucceed('case', 'approve', words, ...met, '--dir', plan.folder);
 }
 
 async function agree({ console, plan }: DevNode, reshareId: string): Promise<void> {
@@ -146,7 +154,7 @@ const untilDone = ({ console, plan }: DevNode): Promise<ReshareView> =>
 /** Ben joins and enrols during the reshare. His client waits while enrolments are frozen. */
 async function enrolLate(federation: DevFederation, ben: DemoPerson): Promise<number> {
   const { code } = await inviteFrom(federation);
-  await mustDo('join', code, '--state', ben.phone);
+  await mustSucceed('join', code, '--state', ben.phone);
   const files = [
     '--identity-file',
     ben.identityFile,
@@ -155,6 +163,6 @@ async function enrolLate(federation: DevFederation, ben: DemoPerson): Promise<nu
     '--secret-file',
     ben.seedFile,
   ];
-  const { receipts } = await mustDo('enrol', ...files, '--min-receipts', '4', '--state', ben.phone);
+  const { receipts } = await mustSucceed('enrol', ...files, '--min-receipts', '4', '--state', ben.phone);
   return Number(receipts);
 }

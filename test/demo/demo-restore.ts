@@ -2,8 +2,8 @@ import { federationStatus } from '@wardkeep/protocol';
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
-import { mustDo } from '../e2e/wardkeep.js';
-import { foundThree, inviteFrom, protectSeed } from './demo-chapters.js';
+import { mustSucceed } from '../e2e/wardkeep.js';
+import { foundThreeNodeFederation, inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
 import { until } from './dev-federation.js';
 import { DevNode } from './dev-node.js';
@@ -13,12 +13,12 @@ import type { Story } from './story.js';
 const STATUS = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
 
 /** Restore: a guardian moves to a new machine, and a copy of its old node is superseded. */
-export async function tellRestore(story: Story, scratch: Scratch): Promise<void> {
+export async function runRestoreDemo(story: Story, scratch: Scratch): Promise<void> {
   const at = (name: string): string => join(scratch.folder, name);
   story.chapter('Three guardians store Anna’s wallet seed');
-  const federation = await foundThree(story, scratch, 2);
+  const federation = await foundThreeNodeFederation(story, scratch, 2);
   const anna = await makePerson(at('anna'));
-  await protectSeed(story, anna, (await inviteFrom(federation)).code);
+  await enrolSeed(story, anna, (await inviteFrom(federation)).code);
 
   story.chapter('Ada exports a share file of her node and stores it offline');
   const passphrase = at('passphrase');
@@ -27,7 +27,7 @@ export async function tellRestore(story: Story, scratch: Scratch): Promise<void>
   const ada = federation.first;
   const secret = ['--passphrase-file', passphrase];
   const { file } = await story.time('export a share file from the running node', () =>
-    mustDo('guardian', 'backup', '--dir', ada.plan.folder, '--out', at('drawer'), ...secret),
+    mustSucceed('guardian', 'backup', '--dir', ada.plan.folder, '--out', at('drawer'), ...secret),
   );
   story.tell(
     `${String(file).slice(scratch.folder.length + 1)} holds her keys, shares and log, encrypted with a passphrase.`,
@@ -45,13 +45,13 @@ export async function tellRestore(story: Story, scratch: Scratch): Promise<void>
   const folder = at('new-machine');
   const ports = ['--public-port', String(port), '--admin-port', String(await findFreePort())];
   const restored = await story.time('restore the node and verify every share', () =>
-    mustDo('guardian', 'restore', String(file), '--dir', folder, '--url', url, ...ports, ...secret),
+    mustSucceed('guardian', 'restore', String(file), '--dir', folder, '--url', url, ...ports, ...secret),
   );
   const fresh = await DevNode.make({ ...ada.plan, folder });
   scratch.atEnd(() => fresh.killNow());
   await story.time('wait until the restored node is acknowledged and ready', async () => {
     await fresh.start();
-    await federation.untilActing([fresh]);
+    await federation.untilReady([fresh]);
   });
   if (restored.damaged !== 0) throw new Error('the restored guardian has damaged shares');
   story.tell(
@@ -82,7 +82,7 @@ export async function tellRestore(story: Story, scratch: Scratch): Promise<void>
 
 async function checkUp(phone: string): Promise<{ readonly healthy: number }> {
   return until('all guardians to pass the check-up', async () => {
-    const { backups } = (await mustDo('check-up', '--state', phone)) as { backups: [{ healthy: number }] };
+    const { backups } = (await mustSucceed('check-up', '--state', phone)) as { backups: [{ healthy: number }] };
     return backups[0].healthy === 3 ? backups[0] : null;
   });
 }

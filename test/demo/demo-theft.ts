@@ -5,7 +5,7 @@ import type { DevFederation } from './dev-federation.js';
 import type { Story } from './story.js';
 
 /** The largest number of stolen nodes that must reveal nothing: t − 1. */
-const HARMLESS = 2;
+const BELOW_THRESHOLD = 2;
 
 /**
  * Checks that a thief with two nodes' files and the memorable information cannot open the backup. As a control, the same
@@ -16,7 +16,7 @@ const HARMLESS = 2;
  * @param folder - where the stolen copies go
  * @throws Error when a check fails
  */
-export async function proveTheft(
+export async function checkTheftResistance(
   story: Story,
   federation: DevFederation,
   anna: DemoPerson,
@@ -31,7 +31,7 @@ export async function proveTheft(
     const codes = new Set<string>();
     for (const pair of pairsOf(stolen)) {
       const { nodes, secret, code } = await tryToOpen(pair, anna.memorable);
-      if (nodes !== HARMLESS) throw new Error(`the thief found shares on ${String(nodes)} nodes instead of two`);
+      if (nodes !== BELOW_THRESHOLD) throw new Error(`the thief found shares on ${String(nodes)} nodes instead of two`);
       if (secret !== null || code === null) throw new Error('two nodes were enough to recover the seed');
       codes.add(code);
     }
@@ -39,7 +39,7 @@ export async function proveTheft(
       'The attack uses Wardkeep’s own code to combine the two shares of each key, derive the keys and decrypt the backup.',
       `It fails for each of the ten pairs: ${[...codes].join(', ')}. Two shares reveal nothing about a key.`,
     );
-    const opened = await tryToOpen(stolen.slice(0, HARMLESS + 1), anna.memorable);
+    const opened = await tryToOpen(stolen.slice(0, BELOW_THRESHOLD + 1), anna.memorable);
     if (opened.secret === null || !seed.equals(opened.secret))
       throw new Error('the control attack with three nodes failed');
     story.tell(

@@ -1,8 +1,8 @@
-import { tellEmergency } from './demo-emergency.js';
-import { tellInheritance } from './demo-inheritance.js';
-import { tellRecovery } from './demo-recovery.js';
-import { tellReshare } from './demo-reshare.js';
-import { tellRestore } from './demo-restore.js';
+import { runEmergencyDemo } from './demo-emergency.js';
+import { runInheritanceDemo } from './demo-inheritance.js';
+import { runRecoveryDemo } from './demo-recovery.js';
+import { runReshareDemo } from './demo-reshare.js';
+import { runRestoreDemo } from './demo-restore.js';
 import { makeScratch } from './scratch-folder.js';
 import { Story } from './story.js';
 
@@ -20,11 +20,11 @@ Takes about a minute and removes its temporary files. Exits with a non-zero stat
 `;
 
 const STORIES = {
-  recovery: tellRecovery,
-  inheritance: tellInheritance,
-  restore: tellRestore,
-  emergency: tellEmergency,
-  reshare: tellReshare,
+  recovery: runRecoveryDemo,
+  inheritance: runInheritanceDemo,
+  restore: runRestoreDemo,
+  emergency: runEmergencyDemo,
+  reshare: runReshareDemo,
 } as const;
 type StoryName = keyof typeof STORIES;
 const isStory = (name: string): name is StoryName => Object.hasOwn(STORIES, name);

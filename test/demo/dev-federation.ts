@@ -15,9 +15,9 @@ interface DevFederationPlan {
 
 const NAMES = ['Ada', 'Bruno', 'Chen', 'Dara', 'Elif', 'Farah', 'Goran', 'Hana', 'Ivo', 'Jun', 'Kofi', 'Lena'];
 /** Limits concurrent starts, because each one briefly uses most of a core. */
-const AT_ONCE = 3;
+const CONCURRENCY = 3;
 const POLL = 250;
-const PATIENCE = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** Independent guardian nodes on this machine, each a process with its own folder, keys and database. */
 export class DevFederation {
@@ -50,12 +50,12 @@ export class DevFederation {
         adminPort: await findFreePort(),
       });
     }
-    return new DevFederation(plan, await inTurns(plans, (each) => DevNode.make(each)));
+    return new DevFederation(plan, await mapConcurrently(plans, (each) => DevNode.make(each)));
   }
 
   /** Starts every node. */
   async start(): Promise<void> {
-    await inTurns(this.nodes, (node) => node.start());
+    await mapConcurrently(this.nodes, (node) => node.start());
   }
 
   /** Stops every node. */
@@ -116,7 +116,7 @@ export class DevFederation {
     onStep(`${this.first.plan.name} proposes a ${String(recoverThreshold)}-of-${String(cards.length)} federation`);
     await Promise.all(this.nodes.slice(1).map((node) => this.#compareAndSign(node, configId, fingerprint)));
     onStep(`all nodes show the same fingerprint and have signed: ${fingerprint.join(' ')}`);
-    await this.untilActing(this.nodes);
+    await this.untilReady(this.nodes);
     return fingerprint;
   }
 
@@ -136,7 +136,7 @@ export class DevFederation {
   }
 
   /** Waits until the nodes have caught up with their peers and are ready to vote, issue tickets and release. */
-  async untilActing(nodes: readonly DevNode[]): Promise<void> {
+  async untilReady(nodes: readonly DevNode[]): Promise<void> {
     const status = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
     await Promise.all(
       nodes.map(({ console, plan }) =>
@@ -156,7 +156,7 @@ export class DevFederation {
  * @throws Error after a minute
  */
 export async function until<T>(what: string, look: () => Promise<T | null>): Promise<T> {
-  const end = Date.now() + PATIENCE;
+  const end = Date.now() + TIMEOUT_MS;
   for (;;) {
     const found = await look();
     if (found !== null) return found;
@@ -165,10 +165,10 @@ export async function until<T>(what: string, look: () => Promise<T | null>): Pro
   }
 }
 
-async function inTurns<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
+async function mapConcurrently<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
   const queue = [...items.entries()];
-  const workers = Array.from({ length: AT_ONCE }, async () => {
+  const workers = Array.from({ length: CONCURRENCY }, async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) results[next[0]] = await work(next[1]);
   });
   await Promise.all(workers);

@@ -92,7 +92,7 @@ async function run(options: FederationOptions): Promise<void> {
   for (const node of federation.nodes) logins.push({ node, password: isNew ? await addOperator(node) : null });
   if (options.isSealed && !(await federation.isSealed())) await federation.found(say);
   const isSealed = await federation.isSealed();
-  if (isSealed) await federation.untilActing(federation.nodes);
+  if (isSealed) await federation.untilReady(federation.nodes);
   const invite = isSealed ? await createInvite(federation.first) : null;
   for (const node of federation.nodes.slice(federation.nodes.length - options.down)) await node.stop();
   if (options.json) process.stdout.write(`${JSON.stringify(summary(scratch.folder, logins, invite))}\n`);

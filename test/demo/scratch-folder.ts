@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const EXIT_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Signals within this many milliseconds count as one Ctrl-C, which arrives from both the terminal and npm. */
-const SAME_KEY = 1000;
+const DEBOUNCE_MS = 1000;
 
 /** A working folder with cleanup that runs however the process exits. */
 export interface Scratch {
@@ -48,9 +48,9 @@ export function makeScratch(name: string, choice: { readonly folder?: string; re
 function catchSignals(end: (signal: NodeJS.Signals) => void): () => Promise<void> {
   let onFirst: (() => void) | null = null;
   let first = Number.POSITIVE_INFINITY;
-  for (const signal of DEADLY) {
+  for (const signal of EXIT_SIGNALS) {
     process.on(signal, () => {
-      if (onFirst === null || Date.now() > first + SAME_KEY) end(signal);
+      if (onFirst === null || Date.now() > first + DEBOUNCE_MS) end(signal);
       first = Math.min(first, Date.now());
       onFirst?.();
     });

@@ -10,7 +10,7 @@ import {
   joinedDevice,
   RawClaimant,
   textOf,
-  unhurried,
+  withLongTimeouts,
   untilApproved,
   type Person,
   type TestClaim,
@@ -146,7 +146,10 @@ describe('when an impostor with an approved claim guesses', () => {
         return honest.send(request);
       },
     };
-    const { secrets } = await recover({ ...unhurried(claim.device), transport }, { ...person, afterwards: 'nothing' });
+    const { secrets } = await recover(
+      { ...withLongTimeouts(claim.device), transport },
+      { ...person, afterwards: 'nothing' },
+    );
     expect(textOf(secrets)).toBe(person.seed);
     const [stored, ...others] = (await readState(claim.device)).claims[0]?.attempts ?? [];
     expect(others).toEqual([]);

@@ -24,11 +24,11 @@ import {
 import {
   contentOf,
   sendRaw,
-  spoil,
-  SpoilingTransport,
+  mutateBody,
+  MutatingTransport,
   type RawAnswer,
   type RawRequest,
-  type Spoiling,
+  type MutationResults,
 } from './enrolling/index.js';
 import { RunningFederation } from './harness/index.js';
 
@@ -45,7 +45,7 @@ describe('when nodes receive malformed requests', () => {
   const identity = newIdentity();
   let federation: RunningFederation;
   let person: Person;
-  let spoilt: ReadonlyMap<string, Spoiling>;
+  let mutationResults: ReadonlyMap<string, MutationResults>;
 
   beforeAll(async () => {
     // Nothing is done without the guardian that is fed.
@@ -55,7 +55,7 @@ describe('when nodes receive malformed requests', () => {
       recoverThreshold: 3,
       approvalThreshold: 3,
     });
-    const transport = new SpoilingTransport(federation.at(1).url);
+    const transport = new MutatingTransport(federation.at(1).url);
     const deviceOf = async (): Promise<ClientContext> => {
       const device = await joinedDevice(federation, { transport });
       // All of a request's spoilt forms are sent while the client waits.
@@ -73,7 +73,7 @@ describe('when nodes receive malformed requests', () => {
     await untilReleasable(claim);
     const { secrets } = await recover(device, { ...person, afterwards: 'nothing' });
     expect(textOf(secrets)).toBe(person.seed);
-    spoilt = await transport.spoilt();
+    mutationResults = await transport.mutationResults();
     await untilReplicated(federation);
   }, 300_000);
   afterAll(() => federation?.close());
@@ -136,7 +136,7 @@ describe('when nodes receive malformed requests', () => {
   });
 
   it.each(POSTS)('rejects every single mutation of a request to %s, sent before the valid one', (path) => {
-    const answers = spoilt.get(path)?.answers ?? [];
+    const answers = mutationResults.get(path)?.answers ?? [];
     expect(answers.length).toBeGreaterThanOrEqual(25);
     const faults = answers.flatMap(({ how, answer }) => {
       if (isRefusedOneByOne(answer) || (path === PUBLIC_ROUTES.currency.path && ANY_NONCE.test(how))) return [];
@@ -148,7 +148,7 @@ describe('when nodes receive malformed requests', () => {
 
   it.each(POSTS)('stores nothing and has no internal error for mutations sent to %s afterwards', async (path) => {
     const before = await Promise.all(NODES.map(countsOf));
-    for (const { how, body } of spoil(spoilt.get(path)?.request.body)) {
+    for (const { how, body } of mutateBody(mutationResults.get(path)?.request.body)) {
       const { status } = await send(path, contentOf(body));
       // The signature of an already known statement is not checked again.
       expect(status < 500 || status === 503 ? '' : `${how}: ${String(status)}`).toBe('');
@@ -168,8 +168,8 @@ describe('when nodes receive malformed requests', () => {
     const pulled = (await ask(pull, { after: 0, limit: 256 })).body as { statements: PeerStatement[] };
     const oneOfEach = new Map(pulled.statements.map((carried) => [parseEnvelope(carried.text).body.type, carried]));
     expect(oneOfEach.size).toBeGreaterThan(6);
-    const { invite: _, ...staged } = spoilt.get(PUBLIC_ROUTES.stage.path)!.request.body as StageRequest;
-    const { commit } = spoilt.get(PUBLIC_ROUTES.commit.path)!.request.body as CommitRequest;
+    const { invite: _, ...staged } = mutationResults.get(PUBLIC_ROUTES.stage.path)!.request.body as StageRequest;
+    const { commit } = mutationResults.get(PUBLIC_ROUTES.commit.path)!.request.body as CommitRequest;
     const good: [string, unknown][] = [
       [offer, { ids: pulled.statements.slice(0, 1).map(({ text }) => parseEnvelope(text).id) }],
       [pull, { after: 0, limit: 10 }],
@@ -179,7 +179,7 @@ describe('when nodes receive malformed requests', () => {
     const before = await Promise.all(NODES.map(countsOf));
     for (const [path, body] of good) {
       expect([path, (await ask(path, body)).status]).toEqual([path, 200]);
-      for (const spoiltBody of spoil(body)) {
+      for (const spoiltBody of mutateBody(body)) {
         const answer = await ask(path, spoiltBody.body);
         expect([path, spoiltBody.how, answer.status === 200 ? '' : faultOf(answer)]).toEqual([
           path,

@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { waitFor, type Answer } from './harness/index.js';
-import { background, mustDo, WARDKEEP, wardkeep, wardkeepForPeople, type Background } from './wardkeep.js';
+import { background, mustSucceed, WARDKEEP, wardkeep, wardkeepText, type Background } from './wardkeep.js';
 
 const NAMES = ['Ada', 'Bruno', 'Chen'];
 let folder = '';
@@ -47,7 +47,7 @@ describe('when three guardians found a federation on the command line', () => {
     expect(setup).toMatchObject({ code: 1, json: { ok: false, code: 'NODE_NOT_RUNNING' } });
     const args = ['guardian', 'init', '--dir', dir(1), '--name', 'Eve', '--url', 'http://127.0.0.1:1'];
     expect(await wardkeep(args)).toMatchObject({ code: 7, json: { ok: false, code: 'ALREADY_INITIALISED' } });
-    expect((await wardkeepForPeople(args)).stderr).toMatch(/^wardkeep: [^\n]+\n$/);
+    expect((await wardkeepText(args)).stderr).toMatch(/^wardkeep: [^\n]+\n$/);
   });
 
   it('exits 1 with NODE_NOT_RUNNING before they are started', async () => {
@@ -74,7 +74,7 @@ describe('when three guardians found a federation on the command line', () => {
     }
     const again = await wardkeep(['guardian', 'card', '--dir', dir(1), '--out', card(1)]);
     expect(again).toMatchObject({ code: 2, json: { code: 'FILE_EXISTS' } });
-    const printed = await wardkeepForPeople(['guardian', 'card', '--dir', dir(1)]);
+    const printed = await wardkeepText(['guardian', 'card', '--dir', dir(1)]);
     expect(printed.stdout).toBe(await readFile(card(1), 'utf8'));
   });
 
@@ -113,7 +113,7 @@ describe('when three guardians found a federation on the command line', () => {
       const status = await eventually(['guardian', 'status', '--dir', dir(index)], ({ acting }) => acting);
       expect(status).toMatchObject({ sealed: true, acting: true, self: index });
     }
-    const shown = await wardkeepForPeople(['federation', 'show', '--dir', dir(2)]);
+    const shown = await wardkeepText(['federation', 'show', '--dir', dir(2)]);
     expect(shown.stdout).toContain('Three friends: 3 guardians');
     expect(shown.stdout).toContain('Recovery threshold: 2 of 3 shares');
   });
@@ -142,7 +142,7 @@ describe('when a federation is founded', () => {
   });
 
   it('prints a new invite alone on standard output', async () => {
-    const { code, stdout, stderr } = await wardkeepForPeople(['invite', 'create', '--dir', dir(1), '--qr']);
+    const { code, stdout, stderr } = await wardkeepText(['invite', 'create', '--dir', dir(1), '--qr']);
     expect(code).toBe(0);
     expect(stdout).toMatch(/^wk1[a-z0-9]+\n$/);
     expect(stderr).toContain('█');
@@ -197,7 +197,7 @@ describe('when a federation is founded', () => {
 /** Repeats a read-only command, which must succeed each time, until its output meets a condition. */
 function eventually(args: readonly string[], holds: (output: Answer) => boolean): Promise<Answer> {
   return waitFor(`wardkeep ${args.join(' ')} to show ${String(holds)}`, async () => {
-    const output = await mustDo(...args);
+    const output = await mustSucceed(...args);
     return holds(output) && output;
   });
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { caseOn, untilKnown, untilReplicated } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';
-import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
 const LARS = { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '1946-02-03' };
@@ -26,14 +26,14 @@ beforeAll(async () => {
   write('memorable', 'the boat we called Margit');
   write('phrase', 'the song of the ferry');
   write('wrong', 'the song of the bus');
-  await mustDo('join', federation.plainInvite(), ...state('phone'));
+  await mustSucceed('join', federation.plainInvite(), ...state('phone'));
 });
 afterAll(() => federation?.close());
 
 describe('when an owner sets an inheritance policy', () => {
   const kept = (): string[] => ['--identity-file', file('anna'), '--secret-file', file('seed'), ...state('phone')];
   const words = (): string[] => ['--memorable-file', file('memorable'), '--phrase-file', file('phrase')];
-  const show = async () => (await mustDo('policy', 'show', ...state('phone'))).policy;
+  const show = async () => (await mustSucceed('policy', 'show', ...state('phone'))).policy;
 
   it('exits 2 for conflicting options and 7 for an unsatisfiable policy, and stores nothing', async () => {
     const policy = ['--policy-file', write('heirs', { heirs: HEIRS })];
@@ -51,10 +51,10 @@ describe('when an owner sets an inheritance policy', () => {
   });
 
   it('enrols both paths, and shows the policy as it was written', async () => {
-    await mustDo('enrol', ...kept(), '--path', 'both', '--policy-file', file('heirs'), ...words());
+    await mustSucceed('enrol', ...kept(), '--path', 'both', '--policy-file', file('heirs'), ...words());
     const executors = [{ ...LARS, contact: '+46 90 555', mail: null, language: 'en' }];
     expect(await show()).toMatchObject({ heirs: { ...HEIRS, executors, together: 1, standIn: true } });
-    const { stdout } = await wardkeepForPeople(['policy', 'show', ...state('phone')]);
+    const { stdout } = await wardkeepText(['policy', 'show', ...state('phone')]);
     expect(stdout).toContain('after your death to Lars Eriksson; with your phrase.');
   });
 
@@ -63,13 +63,13 @@ describe('when an owner sets an inheritance policy', () => {
     const set = (path: string) => wardkeep(['policy', 'set', '--policy-file', path, ...state('phone')]);
     expect(await set(other)).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await set(write('told', { facts: 'Born in Luleå' }))).toMatchObject({ code: 0, json: { number: 2 } });
-    expect(await mustDo('rotate', ...kept(), ...words())).toMatchObject({ backupVersion: 2 });
+    expect(await mustSucceed('rotate', ...kept(), ...words())).toMatchObject({ backupVersion: 2 });
     expect(await show()).toMatchObject({ heirs: { waiting: '1 second' }, facts: 'Born in Luleå' });
   });
 
   it("lists the backup's activity, newest last", async () => {
-    await mustDo('check-in', ...state('phone'));
-    const { events } = await mustDo('activity', ...state('phone'));
+    await mustSucceed('check-in', ...state('phone'));
+    const { events } = await mustSucceed('activity', ...state('phone'));
     expect(events.map(({ what }: Answer) => what)).toEqual(expect.arrayContaining(['enrolled', 'policy', 'check-in']));
     expect(events.at(-1)).toMatchObject({ what: 'check-in' });
   });
@@ -85,16 +85,16 @@ describe('when an heir claims', () => {
     const who = ['--identity-file', file('anna'), '--heir-file', file('lars'), ...state('laptop')];
     const open = ['claim', 'open', federation.plainInvite(), ...who];
     expect(await wardkeep(open)).toMatchObject({ code: 2, json: { code: 'USAGE' } });
-    ({ claimId } = await mustDo(...open, '--inheritance'));
+    ({ claimId } = await mustSucceed(...open, '--inheritance'));
     expect(await recover()).toMatchObject({ code: 4, json: { code: 'NOT_APPROVED' } });
     await untilKnown(federation, claimId, [1, 2, 3]);
     const silent = await wardkeep(['case', 'approve', claimId, ...met(), ...dir(2)]);
     expect(silent).toMatchObject({ code: 7, json: { code: 'DEATH_NOT_STATED' } });
     const death = ['--deceased-file', file('anna'), '--date-of-death', '2026-03-01', '--death-check', 'issuer'];
-    await mustDo('case', 'approve', claimId, ...met(), ...death, '--independent', ...dir(1));
+    await mustSucceed('case', 'approve', claimId, ...met(), ...death, '--independent', ...dir(1));
     const match = ['case', 'match', claimId, '--seen', 'death', 'identity'];
     expect(await wardkeep([...match, ...dir(1)])).toMatchObject({ code: 4, json: { code: 'NOT_APPROVED' } });
-    await mustDo('case', 'approve', claimId, ...met(), ...death, '--independent', ...dir(2));
+    await mustSucceed('case', 'approve', claimId, ...met(), ...death, '--independent', ...dir(2));
     await untilReplicated(federation);
     for (const index of [1, 2]) {
       await waitFor(
@@ -103,14 +103,14 @@ describe('when an heir claims', () => {
       );
       const early = index === 2 ? await recover() : null;
       expect(early?.json.standing?.heirs ?? [{ missing: 'NOT_MATCHED' }]).toMatchObject([{ missing: 'NOT_MATCHED' }]);
-      await mustDo(...match, ...dir(index));
+      await mustSucceed(...match, ...dir(index));
     }
-    const { stdout } = await wardkeepForPeople(['case', 'show', claimId, ...dir(1)]);
+    const { stdout } = await wardkeepText(['case', 'show', claimId, ...dir(1)]);
     expect(stdout).toMatch(/a {2}ERIKSSON, LARS.*claims[^]*1 {2}ERIKSSON, LARS[^]*Born in Luleå/);
   });
 
   it('counts a wrong phrase, and releases the secret but not ownership for the right one', async () => {
-    expect(await mustDo('claim', 'status', '--wait', ...state('laptop'))).toMatchObject({ releasable: true });
+    expect(await mustSucceed('claim', 'status', '--wait', ...state('laptop'))).toMatchObject({ releasable: true });
     expect(await recover()).toMatchObject({ code: 2, json: { code: 'USAGE' } });
     expect(await recover('--memorable-file', file('wrong'))).toMatchObject({ code: 3, json: { guessesLeft: 9 } });
     const right = await recover('--memorable-file', file('phrase'));
@@ -130,7 +130,7 @@ describe('when an heir claims', () => {
   });
 
   it('lets a guardian put the claim on hold', async () => {
-    const held = await mustDo('case', 'hold', claimId, '--reason', 'The son calls back on Monday', ...dir(3));
+    const held = await mustSucceed('case', 'hold', claimId, '--reason', 'The son calls back on Monday', ...dir(3));
     expect(held.case.heirs.holds).toMatchObject([{ guardian: 3, reason: 'The son calls back on Monday' }]);
   });
 });

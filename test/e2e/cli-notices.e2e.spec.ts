@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SMTPServer } from 'smtp-server';
 import { callConsole, RunningFederation, waitFor } from './harness/index.js';
-import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
 const mails: string[] = [];
@@ -37,10 +37,10 @@ beforeAll(async () => {
   const settings = { host: '127.0.0.1', port, security: 'none', user: '', from: 'guardian@example.org' };
   // The first guardian has no mail server, and the third needs none.
   await callConsole(join(federation.at(2).folder, 'node.sock'), 'PUT', '/admin/v1/mail', { settings });
-  await mustDo('join', federation.plainInvite(), ...state());
+  await mustSucceed('join', federation.plainInvite(), ...state());
   const told = ['--policy-file', write('told', { owner: { mail: 'anna@example.org' } })];
   const kept = ['--identity-file', write('anna', ANNA), '--secret-file', write('seed', 'legal winner thank year')];
-  await mustDo(
+  await mustSucceed(
     'enrol',
     ...kept,
     '--memorable-file',
@@ -54,18 +54,18 @@ afterAll(async () => {
   await federation?.close();
 });
 
-const shown = async (): Promise<string> => (await wardkeepForPeople(['policy', 'show', ...state()])).stdout;
+const shown = async (): Promise<string> => (await wardkeepText(['policy', 'show', ...state()])).stdout;
 
 it('confirms the mail address of an owner with the code that a guardian sends', async () => {
   expect(await shown()).toContain('anna@example.org is not confirmed yet');
-  expect(await mustDo('confirm-mail', ...state())).toMatchObject({ guardian: 2, confirmed: false });
+  expect(await mustSucceed('confirm-mail', ...state())).toMatchObject({ guardian: 2, confirmed: false });
   const code = /^Subject: Wardkeep: (\d{6})/m.exec(mails.splice(0).join('\n'))?.[1] ?? '';
   const other = code === '000000' ? '000001' : '000000';
   expect(await wardkeep(['confirm-mail', other, ...state()])).toMatchObject({
     code: 1,
     json: { code: 'NOT_CONFIRMED' },
   });
-  expect(await mustDo('confirm-mail', code, ...state())).toMatchObject({
+  expect(await mustSucceed('confirm-mail', code, ...state())).toMatchObject({
     address: 'anna@example.org',
     confirmed: true,
   });
@@ -74,14 +74,14 @@ it('confirms the mail address of an owner with the code that a guardian sends', 
 
 it('warns the owner of a death notice by mail and in the check-up, until she checks in', async () => {
   const tell = ['case', 'death-notice', '--identity-file', file('anna'), '--dir', federation.at(1).folder];
-  await mustDo(...tell);
+  await mustSucceed(...tell);
   expect(await wardkeep(tell)).toMatchObject({ json: { code: 'DEATH_KNOWN' } });
   const mail = await waitFor('the mail', () => mails.length > 0 && mails.join('\n'));
   expect(mail).toContain('told that you have died');
-  const checkUp = () => wardkeepForPeople(['check-up', ...state()]);
+  const checkUp = () => wardkeepText(['check-up', ...state()]);
   expect((await checkUp()).stdout).toContain('A GUARDIAN RECEIVED A NOTICE OF YOUR DEATH');
-  await mustDo('check-in', ...state());
+  await mustSucceed('check-in', ...state());
   expect((await checkUp()).stdout).not.toContain('YOUR DEATH');
-  const { events } = await mustDo('activity', ...state());
+  const { events } = await mustSucceed('activity', ...state());
   expect(events).toContainEqual(expect.objectContaining({ what: 'death-notice' }));
 });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { writeFileSync } from 'node:fs';
 import { RunningFederation, waitFor } from './harness/index.js';
-import { wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { wardkeep, wardkeepText } from './wardkeep.js';
 
 let federation: RunningFederation;
 const dir = (index: number): string[] => ['--dir', federation.at(index).folder];
@@ -25,8 +25,8 @@ describe('when guardians practise at the console', () => {
     expect(listed).toMatchObject([{ claimId, practice: true, status: 'open' }]);
     const met = ['--identity-file', file, '--method', 'video', '--document', 'invented'];
     expect((await wardkeep(['case', 'approve', claimId, ...dir(2), ...met])).json.case.approvals).toBe(1);
-    expect((await wardkeepForPeople(['case', 'show', claimId, ...dir(2)])).stdout).toContain('PRACTICE, open');
-    expect((await wardkeepForPeople(['practice', 'list', ...dir(1)])).stdout).toContain('PRACTICE, open');
+    expect((await wardkeepText(['case', 'show', claimId, ...dir(2)])).stdout).toContain('PRACTICE, open');
+    expect((await wardkeepText(['practice', 'list', ...dir(1)])).stdout).toContain('PRACTICE, open');
   });
 
   it('exits 2 without --identity-file when it cannot prompt', async () => {
@@ -41,17 +41,17 @@ describe('when guardians wind down at the console', () => {
       code: 7,
       json: { code: 'WINDING_DOWN_NAME_DIFFERS' },
     });
-    expect((await wardkeepForPeople(['federation', 'show', ...dir(1)])).stdout).not.toMatch(/wind(s|ing) down/i);
+    expect((await wardkeepText(['federation', 'show', ...dir(1)])).stdout).not.toMatch(/wind(s|ing) down/i);
   });
 
   it('shows the declarations so far, and takes effect at the quorum', async () => {
     const name = 'Valley mint';
-    const first = await wardkeepForPeople(['federation', 'wind-down', ...dir(1), '--name', name]);
+    const first = await wardkeepText(['federation', 'wind-down', ...dir(1), '--name', name]);
     expect(first.stdout).toBe('Declared.\nWinding down is declared by guardian 1; 2 guardians are needed.\n');
     const second = await wardkeep(['federation', 'wind-down', ...dir(2), '--name', name]);
     expect(second).toMatchObject({ code: 0, json: { windingDown: { declaredHere: true, needed: 2 } } });
     await waitFor('guardian 3 to know both', async () => {
-      const { stdout } = await wardkeepForPeople(['guardian', 'status', ...dir(3)]);
+      const { stdout } = await wardkeepText(['guardian', 'status', ...dir(3)]);
       return stdout.includes('new owners cannot enrol');
     });
   });

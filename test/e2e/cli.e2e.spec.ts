@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { findCase, replicatedInvite, untilApproved, untilKnown } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
-import { wardkeep, wardkeepForPeople, type CommandResult } from './wardkeep.js';
+import { wardkeep, wardkeepText, type CommandResult } from './wardkeep.js';
 
 const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
 const ALL = [1, 2, 3];
@@ -90,7 +90,7 @@ describe('when an owner enrols', () => {
   it('exits 7 with SCRIPT_NOT_SUPPORTED, with advice, for a script without a table', async () => {
     writeFileSync(file('script'), JSON.stringify({ surname: '王', givenNames: '小明', dateOfBirth: '1974-08-12' }));
     const args = ['enrol', ...state('phone'), '--identity-file', file('script'), ...kept()];
-    const refused = await wardkeepForPeople(args);
+    const refused = await wardkeepText(args);
     expect(refused.code).toBe(7);
     expect(refused.stdout).toBe('');
     expect(refused.stderr).toContain('Latin letters in the passport');
@@ -151,7 +151,7 @@ describe('when the device is lost', () => {
     words = opened.json.words.join(' ');
     ({ claimId } = opened.json);
     await untilKnown(federation, claimId, ALL);
-    expect((await wardkeepForPeople(['claim', 'status', '--words', ...state('laptop')])).stdout).toBe(`${words}\n`);
+    expect((await wardkeepText(['claim', 'status', '--words', ...state('laptop')])).stdout).toBe(`${words}\n`);
   });
 
   it('exits 4 while approvals are missing', async () => {
@@ -212,7 +212,7 @@ describe('when the device is lost', () => {
     expect(json.cases).toContainEqual(
       expect.objectContaining({ status: 'open', words: words.split(' '), approvals: 0 }),
     );
-    const shown = await wardkeepForPeople(['case', 'show', words, ...dir(1)]);
+    const shown = await wardkeepText(['case', 'show', words, ...dir(1)]);
     expect(shown.stdout).toContain('OESTERLUND, AASA, 1974-08-12');
     expect(shown.stdout).toContain('Contact: call me');
     expect(await wardkeep(['case', 'show', 'six words that do not exist', ...dir(1)])).toMatchObject({ code: 2 });

@@ -12,7 +12,7 @@ import {
   RawClaimant,
   SharedTime,
   textOf,
-  unhurried,
+  withLongTimeouts,
   untilApproved,
   untilReleasable,
   type Person,
@@ -54,7 +54,7 @@ describe('when the clock of a node is 10 minutes off', () => {
         const { time } = (await (await fetch(`${federation.at(5).url}/v1/federation`)).json()).node as { time: number };
         return Math.abs(time - Date.now() - shift) < 5000;
       });
-      const { claimId, guardians } = await openClaim(unhurried(device), { identity: person.identity });
+      const { claimId, guardians } = await openClaim(withLongTimeouts(device), { identity: person.identity });
       expect(guardians).toContainEqual({ index: 5, outcome: 'refused', code: 'CLOCK_SKEW' });
       expect(guardians.filter(({ outcome }) => outcome === 'ok')).toHaveLength(4);
       // No peer talks to it either, and its operator learns why.

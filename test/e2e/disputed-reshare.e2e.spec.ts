@@ -3,10 +3,17 @@ import { checkUp, openFederation } from '@wardkeep/client';
 import { membershipOf, parseEnvelope, type SealedConfig, verifyGuardianStatement } from '@wardkeep/protocol';
 import { CorruptGuardian, queryNode } from '../faults/corrupt-guardian.js';
 import { stealFiles, tryToOpen } from '../faults/thief.js';
-import { giveBack } from './claims/give-back.js';
+import { expectRecoverable } from './claims/expect-recoverable.js';
 import { claimAs, enrolPerson, type Person } from './claims/index.js';
-import { isBy, RunningFederation, shownBy, statementsOn, waitFor, type GuardianNode } from './harness/index.js';
-import { mustDo, restoreElsewhere } from './wardkeep.js';
+import {
+  isSignedBy,
+  RunningFederation,
+  reshareViewOn,
+  statementsOn,
+  waitFor,
+  type GuardianNode,
+} from './harness/index.js';
+import { mustSucceed, restoreElsewhere } from './wardkeep.js';
 
 const MINUTE = 60_000;
 const ALL = [1, 2, 3, 4, 5];
@@ -40,18 +47,19 @@ describe('when an equivocating guardian causes both a commit and an abort certif
   afterAll(() => federation?.close(), MINUTE);
 
   const epochOf = async (node: GuardianNode): Promise<number> => (await node.get('/admin/v1/federation')).config.epoch;
-  const untilSo = async (indexes: readonly number[], what: string, isSo: (node: GuardianNode) => Promise<boolean>) => {
+  const untilAll = async (indexes: readonly number[], what: string, isSo: (node: GuardianNode) => Promise<boolean>) => {
     for (const index of indexes)
       await waitFor(`guardian ${String(index)}: ${what}`, () => isSo(federation.at(index)), MINUTE);
   };
-  const heardBy = (index: number, type: string) => statementsOn(federation.at(index), reshareId, type);
-  const saidBy = async (index: number, type: string) => (await heardBy(index, type)).find((text) => isBy(index, text));
+  const statementsKnownTo = (index: number, type: string) => statementsOn(federation.at(index), reshareId, type);
+  const statementsSignedBy = async (index: number, type: string) =>
+    (await statementsKnownTo(index, type)).find((text) => isSignedBy(index, text));
   const tell = async (indexes: readonly number[], ...texts: readonly string[]): Promise<void> => {
     for (const index of indexes) await liar.tell(config, [index, federation.at(index)], texts);
   };
 
   /** Guardians that have moved and those that have not hear nothing of each other. */
-  function part(): void {
+  function partitionNetwork(): void {
     for (const side of [MOVED, STAYED])
       for (const index of side) federation.proxyAt(index).drop(({ from }) => from !== null && !side.includes(from));
   }
@@ -63,25 +71,28 @@ describe('when an equivocating guardian causes both a commit and an abort certif
    */
   async function split(away: readonly number[] = []): Promise<void> {
     const conductor = federation.at(2);
-    federation.at(LIAR).dieAfter('reshare-vote self');
+    federation.at(LIAR).crashAfter('reshare-vote self');
     ({ reshareId } = await conductor.post('/admin/v1/reshares', { reason: 'routine' }));
     for (const index of [LIAR, 3, ...STAYED]) {
-      await waitFor('the proposal', () => shownBy(federation.at(index), reshareId));
+      await waitFor('the proposal', () => reshareViewOn(federation.at(index), reshareId));
       await federation.at(index).post('/admin/v1/reshares/agree', { reshareId });
       if (STAYED.includes(index)) await federation.at(index).post('/admin/v1/reshares/call-off', { reshareId });
     }
     await waitFor('its vote', () => !federation.at(LIAR).isUp, MINUTE);
-    const [ready, vote] = [await saidBy(LIAR, 'reshare-prepared'), await saidBy(LIAR, 'reshare-vote')];
+    const [ready, vote] = [
+      await statementsSignedBy(LIAR, 'reshare-prepared'),
+      await statementsSignedBy(LIAR, 'reshare-vote'),
+    ];
     await tell([...MOVED, ...STAYED], ready!);
-    await untilSo(
+    await untilAll(
       MOVED,
       'its vote',
-      async (node) => (await saidBy(federation.nodes.indexOf(node) + 1, 'reshare-vote')) !== undefined,
+      async (node) => (await statementsSignedBy(federation.nodes.indexOf(node) + 1, 'reshare-vote')) !== undefined,
     );
-    part();
+    partitionNetwork();
     await tell(MOVED, vote!, liar.sign(config, 'reshare-held', { reshareId } as never));
-    await untilSo(MOVED, 'in the next epoch', async (node) => (await epochOf(node)) > config.epoch);
-    await untilSo(MOVED, 'its vouch', async (node) => {
+    await untilAll(MOVED, 'in the next epoch', async (node) => (await epochOf(node)) > config.epoch);
+    await untilAll(MOVED, 'its vouch', async (node) => {
       const [vouches, epoch] = [
         await queryNode(node, "SELECT text FROM statements WHERE type = 'vouch'"),
         await epochOf(node),
@@ -89,18 +100,22 @@ describe('when an equivocating guardian causes both a commit and an abort certif
       const index = federation.nodes.indexOf(node) + 1;
       return vouches
         .map(({ text }) => String(text))
-        .some((text) => isBy(index, text) && parseEnvelope(text).body.epoch === epoch);
+        .some((text) => isSignedBy(index, text) && parseEnvelope(text).body.epoch === epoch);
     });
     await tell(STAYED, liar.sign(config, 'reshare-promise', { reshareId, ballot: 1, lastVoteId: null } as never));
-    await untilSo(STAYED, 'all votes against it', async () => (await heardBy(4, 'reshare-abort')).length === 2);
-    const promiseIds = (await heardBy(4, 'reshare-promise')).map((text) => parseEnvelope(text).id);
+    await untilAll(
+      STAYED,
+      'all votes against it',
+      async () => (await statementsKnownTo(4, 'reshare-abort')).length === 2,
+    );
+    const promiseIds = (await statementsKnownTo(4, 'reshare-promise')).map((text) => parseEnvelope(text).id);
     await tell(STAYED, liar.sign(config, 'reshare-abort', { reshareId, ballot: 1, promiseIds } as never));
-    await untilSo(STAYED, 'aborted', async (node) => (await shownBy(node, reshareId)).stage === 'aborted');
+    await untilAll(STAYED, 'aborted', async (node) => (await reshareViewOn(node, reshareId)).stage === 'aborted');
     await federation.stopAll(away);
     for (const index of [...MOVED, ...STAYED]) federation.proxyAt(index).reset();
     await federation.at(LIAR).start();
     const here = ALL.filter((index) => !away.includes(index));
-    await untilSo(here, 'a dispute', async (node) => (await shownBy(node, reshareId)).dispute !== null);
+    await untilAll(here, 'a dispute', async (node) => (await reshareViewOn(node, reshareId)).dispute !== null);
   }
 
   async function opens(indexes: readonly number[], epoch: number): Promise<string | null> {
@@ -117,7 +132,7 @@ describe('when an equivocating guardian causes both a commit and an abort certif
     async () => {
       await split([3]);
       for (const index of [2, 4, 5]) {
-        const { misconduct } = await shownBy(federation.at(index), reshareId);
+        const { misconduct } = await reshareViewOn(federation.at(index), reshareId);
         expect(misconduct).toMatchObject([{ index: LIAR, what: 'promising' }]);
         const [vote, promise] = misconduct[0].statements as [string, string];
         const isOf = { index: LIAR };
@@ -137,14 +152,14 @@ describe('when an equivocating guardian causes both a commit and an abort certif
     async () => {
       for (const index of [2, 4, 5])
         await federation.at(index).post('/admin/v1/reshares/settle', { reshareId, outcome: null });
-      await untilSo([2, 4, 5], 'settled', async (node) => (await shownBy(node, reshareId)).stage === 'aborted');
+      await untilAll([2, 4, 5], 'settled', async (node) => (await reshareViewOn(node, reshareId)).stage === 'aborted');
       await federation.at(3).start();
-      await untilSo(
+      await untilAll(
         ALL,
         'in the old epoch',
-        async (node) => (await epochOf(node)) === 1 && (await shownBy(node, reshareId)).stage === 'aborted',
+        async (node) => (await epochOf(node)) === 1 && (await reshareViewOn(node, reshareId)).stage === 'aborted',
       );
-      await giveBack(federation, person, [2, 4, 5]);
+      await expectRecoverable(federation, person, [2, 4, 5]);
     },
     3 * MINUTE,
   );
@@ -153,14 +168,14 @@ describe('when an equivocating guardian causes both a commit and an abort certif
     'moves all guardians to the new epoch when operators settle on commit',
     async () => {
       await split();
-      const [{ words }] = (await shownBy(federation.at(4), reshareId)).dispute;
+      const [{ words }] = (await reshareViewOn(federation.at(4), reshareId)).dispute;
       for (const index of [2, 4, 5]) {
         const dir = ['--dir', federation.at(index).folder];
-        await mustDo('reshare', 'settle', reshareId, ...dir, '--outcome', words.join(' '), '--yes');
+        await mustSucceed('reshare', 'settle', reshareId, ...dir, '--outcome', words.join(' '), '--yes');
       }
-      await untilSo(ALL, 'done', async (node) => (await shownBy(node, reshareId)).stage === 'done');
+      await untilAll(ALL, 'done', async (node) => (await reshareViewOn(node, reshareId)).stage === 'done');
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 5 }]);
-      await giveBack(federation, person, [2, 4, 5]);
+      await expectRecoverable(federation, person, [2, 4, 5]);
     },
     3 * MINUTE,
   );
@@ -171,7 +186,7 @@ describe('when an equivocating guardian causes both a commit and an abort certif
       config = (await openFederation(person.device)).config;
       liar = await CorruptGuardian.of(federation.at(LIAR), LIAR, config.epoch);
       await split();
-      const [{ courseId, root }] = (await shownBy(federation.at(4), reshareId)).dispute;
+      const [{ courseId, root }] = (await reshareViewOn(federation.at(4), reshareId)).dispute;
       const settle = (index: number, outcome: object | null) =>
         federation.at(index).post('/admin/v1/reshares/settle', { reshareId, outcome });
       for (const [index, outcome] of [
@@ -192,8 +207,8 @@ describe('when an equivocating guardian causes both a commit and an abort certif
       await federation.at(4).untilReady(MINUTE);
       await settle(4, null);
       const present = [LIAR, 2, 3, 4];
-      await untilSo(present, 'settled', async (node) => (await shownBy(node, reshareId)).stage === 'aborted');
-      await giveBack(federation, person, [2, 3, 4]);
+      await untilAll(present, 'settled', async (node) => (await reshareViewOn(node, reshareId)).stage === 'aborted');
+      await expectRecoverable(federation, person, [2, 3, 4]);
     },
     4 * MINUTE,
   );

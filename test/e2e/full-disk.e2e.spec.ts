@@ -24,7 +24,7 @@ import {
   joinedDevice,
   newIdentity,
   textOf,
-  unhurried,
+  withLongTimeouts,
   untilApproved,
   untilKnown,
   untilReleasable,
@@ -97,14 +97,14 @@ describeWithSmallDisk("when a guardian's disk fills up", () => {
       const device = await joinedDevice(federation);
       expect(await failureOf(enrolAnybody(device))).toBe('RefusedError DISK_FULL');
       during = await joinedDevice(federation);
-      const { holders, missing, staged } = await enrolAnybody(unhurried(during), 4);
+      const { holders, missing, staged } = await enrolAnybody(withLongTimeouts(during), 4);
       expect({ holders, missing }).toEqual({ holders: [1, 3, 4, 5], missing: [FULL] });
       expect(staged.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
     });
 
     it('throws DISK_FULL for a new claim, which the other guardians accept', async () => {
       const device = await joinedDevice(federation);
-      const { claimId, guardians } = await openClaim(unhurried(device), { identity: newIdentity() });
+      const { claimId, guardians } = await openClaim(withLongTimeouts(device), { identity: newIdentity() });
       expect(guardians.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
       waiting = claimId;
     });

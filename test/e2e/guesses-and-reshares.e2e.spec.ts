@@ -10,7 +10,7 @@ import {
   type Person,
   type TestClaim,
 } from './claims/index.js';
-import { RunningFederation, stopAll, untilStage } from './harness/index.js';
+import { RunningFederation, freezeAll, untilStage } from './harness/index.js';
 
 const MINUTE = 60_000;
 const ALL = [1, 2, 3, 4];
@@ -76,7 +76,7 @@ describe('when guesses are in flight during each of several reshares', () => {
   const everybody = (said: string): string[] => ALL.map(() => said);
   /** Leads all into the next epoch; something is tried while they have stopped. */
   async function reshare(meanwhile: () => Promise<void>): Promise<void> {
-    const reshareId = await stopAll(federation.nodes, { reason: 'routine' });
+    const reshareId = await freezeAll(federation.nodes, { reason: 'routine' });
     await meanwhile();
     await federation.at(1).start();
     await untilStage(federation.nodes, reshareId, 'done');

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { queryNode } from '../faults/corrupt-guardian.js';
 import { collectCards, propose, RunningFederation, untilPreflightPasses, World } from './harness/index.js';
 
-const CURRENCY = '/v1/federation/currency';
+const FRESHNESS_PROOF_PATH = '/v1/federation/currency';
 const TEN_MINUTES = 600_000;
 
 /** The fault-tolerance tests rely on these injected faults, so each must really happen. */
@@ -20,19 +20,25 @@ describe('when the harness injects faults', () => {
   });
   afterAll(() => federation?.close());
 
-  const currencyOf = async (index: number, nonce: string): Promise<string> => {
+  const freshnessProofOf = async (index: number, nonce: string): Promise<string> => {
     const body = JSON.stringify({ nonce });
     const headers = { 'content-type': 'application/json' };
-    const response = await fetch(`${federation.at(index).url}${CURRENCY}`, { method: 'POST', headers, body });
+    const response = await fetch(`${federation.at(index).url}${FRESHNESS_PROOF_PATH}`, {
+      method: 'POST',
+      headers,
+      body,
+    });
     return ((await response.json()) as { currency: string }).currency;
   };
   const nonce = 'A'.repeat(43);
   const issuedAt = async (index: number): Promise<number> =>
-    verifyFreshnessProof(await currencyOf(index, nonce), membership, nonce, index).body.issuedAt;
+    verifyFreshnessProof(await freshnessProofOf(index, nonce), membership, nonce, index).body.issuedAt;
 
   it("forwards client and peer requests through a node's proxy", async () => {
     expect(Math.abs((await issuedAt(3)) - Date.now())).toBeLessThan(5000);
-    expect(federation.proxyAt(3).seen.some(({ path, from }) => path === CURRENCY && from === null)).toBe(true);
+    expect(federation.proxyAt(3).seen.some(({ path, from }) => path === FRESHNESS_PROOF_PATH && from === null)).toBe(
+      true,
+    );
     expect(federation.proxyAt(3).seen.some(({ from }) => from === 1)).toBe(true);
   });
 
@@ -47,22 +53,22 @@ describe('when the harness injects faults', () => {
 
   it('drops, alters and replays responses', async () => {
     const proxy = federation.proxyAt(3);
-    proxy.drop(CURRENCY);
-    await expect(currencyOf(3, nonce)).rejects.toThrow('fetch failed');
+    proxy.drop(FRESHNESS_PROOF_PATH);
+    await expect(freshnessProofOf(3, nonce)).rejects.toThrow('fetch failed');
     proxy.reset();
-    proxy.replay(CURRENCY);
-    const first = await currencyOf(3, nonce);
-    expect(await currencyOf(3, `${'B'.repeat(42)}A`)).toBe(first);
+    proxy.replay(FRESHNESS_PROOF_PATH);
+    const first = await freshnessProofOf(3, nonce);
+    expect(await freshnessProofOf(3, `${'B'.repeat(42)}A`)).toBe(first);
     proxy.reset();
-    const honest = proxy.alter(CURRENCY, () => ({ currency: '{}' }));
-    expect(await currencyOf(3, nonce)).toBe('{}');
+    const honest = proxy.alter(FRESHNESS_PROOF_PATH, () => ({ currency: '{}' }));
+    expect(await freshnessProofOf(3, nonce)).toBe('{}');
     honest();
     await expect(issuedAt(3)).resolves.toBeDefined();
   });
 
   it('lets a corrupt guardian sign an altered statement', async () => {
     const liar = await federation.corrupt(3);
-    federation.proxyAt(3).alter(CURRENCY, ({ currency }) => ({
+    federation.proxyAt(3).alter(FRESHNESS_PROOF_PATH, ({ currency }) => ({
       currency: liar.resign(currency, 'currency', (body) => ({ ...body, issuedAt: 1 })),
     }));
     expect(await issuedAt(3)).toBe(1);

@@ -1,30 +1,30 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import '@wardkeep/testing';
-import { Besieged } from './hostile/besieged.js';
-import { attacksByAsking } from './hostile/curious.js';
-import { attacksByMembers } from './hostile/members.js';
-import { attacksOnVetoes } from './hostile/refused-for-now.js';
-import { attacksByStrangers, floodOfClaims } from './hostile/strangers.js';
+import { FederationUnderAttack } from './hostile/federation-under-attack.js';
+import { probingAttacks } from './hostile/probing-attacks.js';
+import { insiderAttacks } from './hostile/insider-attacks.js';
+import { vetoAttacks } from './hostile/veto-attacks.js';
+import { outsiderAttacks, floodOfClaims } from './hostile/outsider-attacks.js';
 
 /*
  * One federation faces every attack in turn, and must enrol and recover during each. Latency under attack is
  * measured by `npm run bench -- hostile`, because a timed test would fail on a busy machine.
  */
 describe('when a federation is attacked', () => {
-  let besieged: Besieged | undefined;
-  const siege = (): Besieged => {
-    if (besieged === undefined) throw new Error('the federation was not founded');
-    return besieged;
+  let underAttack: FederationUnderAttack | undefined;
+  const siege = (): FederationUnderAttack => {
+    if (underAttack === undefined) throw new Error('the federation was not founded');
+    return underAttack;
   };
   beforeAll(async () => {
-    besieged = await Besieged.found();
+    underAttack = await FederationUnderAttack.found();
   });
-  afterAll(() => besieged?.federation.close());
+  afterAll(() => underAttack?.federation.close());
 
-  describe('by strangers', () => attacksByStrangers(siege));
-  describe('by probing for information', () => attacksByAsking(siege));
-  describe('by enrolled owners and a corrupt guardian', () => attacksByMembers(siege));
-  describe('by attempts to bypass a veto or a rotation', () => attacksOnVetoes(siege));
+  describe('by strangers', () => outsiderAttacks(siege));
+  describe('by probing for information', () => probingAttacks(siege));
+  describe('by enrolled owners and a corrupt guardian', () => insiderAttacks(siege));
+  describe('by attempts to bypass a veto or a rotation', () => vetoAttacks(siege));
 
   describe('by a flood of claims', () => floodOfClaims(siege));
 

@@ -13,7 +13,7 @@ import {
   joinedDevice,
   newIdentity,
   textOf,
-  unhurried,
+  withLongTimeouts,
   untilApproved,
   untilKnown,
   untilReleasable,
@@ -105,7 +105,9 @@ describe('when one name has several spellings', () => {
         const { delayEndsAt } = await claimStatus(stranger.device);
         return delayEndsAt !== null && delayEndsAt + SETTLING_MS <= Date.now();
       });
-      const failure = await failureOf(recover(unhurried(stranger.device), { memorable: 'the blue boat at Arosa' }));
+      const failure = await failureOf(
+        recover(withLongTimeouts(stranger.device), { memorable: 'the blue boat at Arosa' }),
+      );
       expect(failure).toBe('InputError BACKUP_NOT_FOUND');
       const { approvals, backups } = await claimStatus(stranger.device);
       expect([approvals, backups]).toEqual([[1, 2], []]);

@@ -16,7 +16,7 @@ import {
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
 import '@wardkeep/testing';
-import { hunt, type Place } from '../faults/secret-hunt.js';
+import { findSecrets, type Place } from '../faults/secret-scan.js';
 import {
   approveHeirs,
   findCase,
@@ -134,7 +134,7 @@ describe('when heirs claim a will and a wallet', () => {
     };
     expect(keys).not.toEqual([]);
     expect(received.length).toBeGreaterThan(20);
-    expect(hunt([await keptBy('phone', phone)], keys)).not.toEqual([]);
-    expect(hunt([await keptBy('laptop', laptop), ...received], keys)).toEqual([]);
+    expect(findSecrets([await keptBy('phone', phone)], keys)).not.toEqual([]);
+    expect(findSecrets([await keptBy('laptop', laptop), ...received], keys)).toEqual([]);
   });
 });

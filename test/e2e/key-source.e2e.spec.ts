@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
-import { background, mustDo, WARDKEEP, wardkeep, wardkeepForPeople, type Background, type Json } from './wardkeep.js';
+import { background, mustSucceed, WARDKEEP, wardkeep, wardkeepText, type Background, type Json } from './wardkeep.js';
 
 jest.setTimeout(180_000);
 
@@ -97,14 +97,14 @@ describe("when operators manage a node's key source on the command line", () => 
   let keys: string[] = [];
   let cancelled: string[] = [];
   const dir = (): string => join(folder, 'node');
-  const guardian = (...args: string[]): Promise<Json> => mustDo('guardian', ...args, '--dir', dir());
+  const guardian = (...args: string[]): Promise<Json> => mustSucceed('guardian', ...args, '--dir', dir());
   const withInput = async (input: string, ...args: string[]) => wardkeep(['guardian', ...args, '--dir', dir()], input);
   const start = async (): Promise<void> => {
     node = await background(WARDKEEP, ['guardian', 'start', '--dir', dir(), '--json']);
   };
 
   beforeAll(async () => {
-    await mustDo('guardian', 'init', '--dir', dir(), '--name', 'Ada', '--url', 'http://127.0.0.1:1');
+    await mustSucceed('guardian', 'init', '--dir', dir(), '--name', 'Ada', '--url', 'http://127.0.0.1:1');
     await start();
   });
   afterAll(() => node.stop());
@@ -113,7 +113,7 @@ describe("when operators manage a node's key source on the command line", () => 
     // Nothing is written over a folder.
     const file = join(dir(), 'key-source.json');
     await mkdir(file);
-    const sealed = await wardkeepForPeople(['guardian', 'seal', '--dir', dir()]);
+    const sealed = await wardkeepText(['guardian', 'seal', '--dir', dir()]);
     expect([sealed.code, sealed.stdout]).toEqual([0, expect.stringContaining('Do not restart the node')]);
     await rm(file, { recursive: true });
     expect(await guardian('unseal')).toEqual({ ok: true, sealed: false });
@@ -136,7 +136,7 @@ describe("when operators manage a node's key source on the command line", () => 
     await node.stop();
     await start();
     expect(node.json).toMatchObject({ ok: true, sealed: true });
-    const refused = await wardkeepForPeople(['guardian', 'status', '--dir', dir()]);
+    const refused = await wardkeepText(['guardian', 'status', '--dir', dir()]);
     expect([refused.code, refused.stderr]).toEqual([7, expect.stringContaining('wardkeep guardian unseal --dir DIR')]);
     expect(await guardian('card')).toMatchObject({ name: 'Ada' });
     const first = await withInput(`${keys[1]!}\n${keys[1]!}\n`, 'unseal', '--secrets-file', '-');
@@ -147,7 +147,7 @@ describe("when operators manage a node's key source on the command line", () => 
     expect(outdated).toMatchObject({ code: 7, json: { code: 'UNSEAL_REFUSED', sealed: true, given: 1, needed: 2 } });
     const second = await withInput(keys[2]!, 'unseal', '--secrets-file', '-');
     expect(second.json).toEqual({ ok: true, sealed: false });
-    expect((await wardkeepForPeople(['guardian', 'status', '--dir', dir()])).code).toBe(0);
+    expect((await wardkeepText(['guardian', 'status', '--dir', dir()])).code).toBe(0);
   });
 
   it('seals on command, and switches to a passphrase', async () => {
@@ -180,12 +180,21 @@ describe("when operators manage a node's key source on the command line", () => 
     await node.stop();
     expect(await backUp()).toMatchObject({ code: 7, json: { code: 'SEALED' } });
     const other = join(folder, 'other');
-    const made = await mustDo('guardian', 'init', '--dir', other, '--name', 'Bruno', '--url', 'http://127.0.0.1:1');
+    const made = await mustSucceed(
+      'guardian',
+      'init',
+      '--dir',
+      other,
+      '--name',
+      'Bruno',
+      '--url',
+      'http://127.0.0.1:1',
+    );
     expect(made.database).toBe(`SQLite file ${join(other, 'guardian.db')}`);
-    await mustDo('guardian', 'backup', '--dir', other, '--out', out, '--unencrypted');
+    await mustSucceed('guardian', 'backup', '--dir', other, '--out', out, '--unencrypted');
     const restore = ['guardian', 'restore', out, '--unencrypted', '--dir', dir()];
     // It is in no federation yet: nothing is lost, and nobody has to open it for that.
-    const restored = await wardkeepForPeople(restore);
+    const restored = await wardkeepText(restore);
     expect([restored.code, restored.stdout]).toEqual([0, expect.stringContaining('Bruno, not in a federation yet')]);
     expect(restored.stdout).toContain('so the node unseals automatically');
     expect(restored.stdout).toContain(`wardkeep guardian key-source set passphrase --dir ${dir()}`);

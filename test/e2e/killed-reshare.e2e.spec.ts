@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp } from '@wardkeep/client';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { giveBack } from './claims/give-back.js';
+import { expectRecoverable } from './claims/expect-recoverable.js';
 import { enrolPerson, type Person } from './claims/index.js';
 import {
   CONNECTION_LOST,
   ignoreCodes,
   NODE_DOWN,
   RunningFederation,
-  shownBy,
-  STEPS_OF_ALL,
+  reshareViewOn,
+  RESHARE_STEPS,
   waitFor,
   type Answer,
   type GuardianNode,
@@ -17,19 +17,19 @@ import {
 
 const ALL = [1, 2, 3];
 /** Who proposes, and so conducts. */
-const CONDUCTOR = 1;
+const COORDINATOR = 1;
 
 /** What only the conductor writes, in order. */
-const OF_CONDUCTOR = [
+const COORDINATOR_STEPS = [
   'reshare-proposal self',
   'reshare-batch self',
   'reshare-selection self',
   'reshare-freeze-call self',
   'reshare-course self',
 ];
-const OF_ALL = ['reshare-agreement self', ...STEPS_OF_ALL];
+const GUARDIAN_STEPS = ['reshare-agreement self', ...RESHARE_STEPS];
 /** What the others say: each node dies once it has heard it. */
-const HEARD = ['reshare-batch peer/1', 'reshare-course peer/1', 'reshare-vote peer/1', 'reshare-held peer/1'];
+const RECEIVED_STEPS = ['reshare-batch peer/1', 'reshare-course peer/1', 'reshare-vote peer/1', 'reshare-held peer/1'];
 
 interface Killing {
   readonly after: string;
@@ -38,9 +38,16 @@ interface Killing {
 
 const each = (steps: readonly string[], ...who: readonly (readonly number[])[]): Killing[] =>
   steps.flatMap((after) => who.map((indexes) => ({ after, who: indexes })));
-const WHOLE = [...each(OF_CONDUCTOR, [CONDUCTOR]), ...each(HEARD, [2], [2, 3]), ...each(OF_ALL, [CONDUCTOR], [2], ALL)];
-const SOME = [...each(['reshare-freeze self', 'membership-mark sealed'], ALL), ...each(['reshare-vote self'], [2])];
-const KILLINGS = process.env.WARDKEEP_KILLS === 'all' ? WHOLE : SOME;
+const ALL_KILLS = [
+  ...each(COORDINATOR_STEPS, [COORDINATOR]),
+  ...each(RECEIVED_STEPS, [2], [2, 3]),
+  ...each(GUARDIAN_STEPS, [COORDINATOR], [2], ALL),
+];
+const SAMPLED_KILLS = [
+  ...each(['reshare-freeze self', 'membership-mark sealed'], ALL),
+  ...each(['reshare-vote self'], [2]),
+];
+const KILLINGS = process.env.WARDKEEP_KILLS === 'all' ? ALL_KILLS : SAMPLED_KILLS;
 
 describe('when guardians are killed in a reshare', () => {
   let federation: RunningFederation;
@@ -52,7 +59,7 @@ describe('when guardians are killed in a reshare', () => {
   afterAll(() => federation?.close());
 
   /** Starts whoever is down, until all that was asked for is so. */
-  async function reviving<T>(work: Promise<T>): Promise<{ result: T; deaths: number }> {
+  async function restartNodesUntil<T>(work: Promise<T>): Promise<{ result: T; deaths: number }> {
     let isOver = false;
     let deaths = 0;
     const watch = (async () => {
@@ -74,7 +81,7 @@ describe('when guardians are killed in a reshare', () => {
   }
 
   async function refresh(): Promise<string> {
-    const conductor = federation.at(CONDUCTOR);
+    const conductor = federation.at(COORDINATOR);
     const { epoch } = (await conductor.get('/admin/v1/federation')).config;
     // A node dies after it has written a step, so a request whose response is lost has still had its effect.
     await conductor.post('/admin/v1/reshares', { reason: 'routine' }).catch(ignoreCodes(...CONNECTION_LOST));
@@ -83,7 +90,8 @@ describe('when guardians are killed in a reshare', () => {
         (shown: Answer) => shown.successor.epoch > epoch,
       ),
     );
-    const find = (node: GuardianNode): Promise<Answer> => shownBy(node, reshareId).catch(ignoreCodes(...NODE_DOWN));
+    const find = (node: GuardianNode): Promise<Answer> =>
+      reshareViewOn(node, reshareId).catch(ignoreCodes(...NODE_DOWN));
     for (const node of federation.nodes) {
       const { isAgreed, stage } = await waitFor(`${node.name} to hear of the proposal`, () => find(node));
       if (!isAgreed && stage === 'proposed')
@@ -104,15 +112,16 @@ describe('when guardians are killed in a reshare', () => {
   it.each(KILLINGS)(
     'completes when guardians $who are killed after $after',
     async ({ after, who }) => {
-      for (const index of who) federation.at(index).dieAfter(after);
-      const { result: reshareId, deaths } = await reviving(refresh());
-      for (const index of ALL) federation.at(index).dieAfter(null);
+      for (const index of who) federation.at(index).crashAfter(after);
+      const { result: reshareId, deaths } = await restartNodesUntil(refresh());
+      for (const index of ALL) federation.at(index).crashAfter(null);
       expect(deaths).toBe(who.length);
       await Promise.all(federation.nodes.map((node) => node.untilReady()));
       const configs = await Promise.all(federation.nodes.map((node) => node.get('/admin/v1/federation')));
       expect(new Set(configs.map(({ config }) => config.configId)).size).toBe(1);
       // Nobody has signed anything twice, nor voted below a promise.
-      for (const node of federation.nodes) expect(await shownBy(node, reshareId)).toMatchObject({ misconduct: [] });
+      for (const node of federation.nodes)
+        expect(await reshareViewOn(node, reshareId)).toMatchObject({ misconduct: [] });
       for (const { device } of people)
         expect((await checkUp(device)).backups).toMatchObject([{ healthy: ALL.length, isRecoverable: true }]);
     },
@@ -120,6 +129,6 @@ describe('when guardians are killed in a reshare', () => {
   );
 
   it('recovers every backup afterwards', async () => {
-    for (const person of people) await giveBack(federation, person, [2, 3]);
+    for (const person of people) await expectRecoverable(federation, person, [2, 3]);
   });
 });

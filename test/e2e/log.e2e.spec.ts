@@ -55,7 +55,7 @@ describe('when the log of every node is audited after a recovery', () => {
   afterAll(() => federation?.close());
 
   /** Recomputes the root from what the node exports; false when it is not the one that the node signed. */
-  const isWhole = async (index: number): Promise<boolean> => {
+  const matchesMerkleRoot = async (index: number): Promise<boolean> => {
     const node = federation.at(index);
     const { note, size } = await node.get('/admin/v1/log/checkpoint');
     const key = keys.get(index) ?? '';
@@ -70,7 +70,7 @@ describe('when the log of every node is audited after a recovery', () => {
   };
 
   it("recomputes the Merkle root of each node's signed checkpoint", async () => {
-    for (const index of [1, 2, 3]) expect(await isWhole(index)).toBe(true);
+    for (const index of [1, 2, 3]) expect(await matchesMerkleRoot(index)).toBe(true);
     const { note } = await federation.at(1).get('/admin/v1/log/checkpoint');
     const key = keys.get(2) ?? '';
     expect(() => verifyCheckpoint(note, `wardkeep/1/log/${key}`, decodeBase64url(key))).toThrowCode(
@@ -121,11 +121,11 @@ describe('when the log of every node is audited after a recovery', () => {
     });
     await database.close();
     await node.start();
-    expect(await isWhole(2)).toBe(false);
+    expect(await matchesMerkleRoot(2)).toBe(false);
     await node.stop();
     await node.restoreData(untouched);
     await federation.startAll([2]);
-    expect(await isWhole(2)).toBe(true);
+    expect(await matchesMerkleRoot(2)).toBe(true);
   });
 
   it('finishes an in-flight enrolment request on shutdown, and returns the same receipt later', async () => {

@@ -9,16 +9,16 @@ import {
   NODE_DOWN,
   type GuardianNode,
   RunningFederation,
-  shownBy,
+  reshareViewOn,
   startNewcomers,
-  STEPS_OF_ALL,
+  RESHARE_STEPS,
   waitFor,
 } from './harness/index.js';
 import { restoreElsewhere } from './wardkeep.js';
 
 const MINUTE = 60_000;
-const IS_WHOLE = process.env.WARDKEEP_KILLS === 'all';
-const STEPS = IS_WHOLE ? 24 : 5;
+const IS_FULL_RUN = process.env.WARDKEEP_KILLS === 'all';
+const STEPS = IS_FULL_RUN ? 24 : 5;
 /** Names what happens: the same one gives the same again. */
 const SEED = process.env.WARDKEEP_SEED ?? 'autumn';
 
@@ -44,8 +44,8 @@ describe(`when guardians join, leave, crash and are restored in turn (${SEED})`,
   /** Leads everybody on, and starts whoever dies on the way. */
   async function reshare(present: readonly GuardianNode[], request: object, coming: readonly GuardianNode[] = []) {
     const victim = pick(present.slice(0, -1));
-    const death = pick(STEPS_OF_ALL);
-    victim.dieAfter(death);
+    const death = pick(RESHARE_STEPS);
+    victim.crashAfter(death);
     const reshareId = await agreeAll(present, request);
     await acceptAll(coming, reshareId);
     const all = [...present, ...coming];
@@ -54,13 +54,13 @@ describe(`when guardians join, leave, crash and are restored in turn (${SEED})`,
       async () => {
         if (!victim.isUp) await victim.start();
         const shown = await Promise.all(
-          all.map((node) => shownBy(node, reshareId).catch(ignoreCodes(...(node === victim ? NODE_DOWN : [])))),
+          all.map((node) => reshareViewOn(node, reshareId).catch(ignoreCodes(...(node === victim ? NODE_DOWN : [])))),
         );
         return shown.every((each) => each?.stage === 'done' && each.erased.length >= all.length);
       },
       3 * MINUTE,
     );
-    victim.dieAfter(null);
+    victim.crashAfter(null);
     members = all;
   }
 

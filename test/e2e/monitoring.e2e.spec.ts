@@ -10,7 +10,7 @@ import { ROOT } from '#scripts/processes.mjs';
 import { makeCertificate } from '../faults/self-signed.js';
 import { describeWith } from '../support/prerequisites.js';
 import { callConsole, ignoreCodes, type GuardianNode, RunningFederation, waitFor, World } from './harness/index.js';
-import { type Json, WARDKEEP, wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { type Json, WARDKEEP, wardkeep, wardkeepText } from './wardkeep.js';
 
 const FOLDER = join(ROOT, 'deploy/monitoring');
 const read = (name: string): string => readFileSync(join(FOLDER, name), 'utf8');
@@ -148,7 +148,7 @@ describe('when doctor runs beside a node process with TLS', () => {
   afterAll(() => world.close());
 
   it('fails a certificate that is not trusted, and exits with 0 once it is', async () => {
-    const untrusted = await wardkeepForPeople(doctorOf(node));
+    const untrusted = await wardkeepText(doctorOf(node));
     expect(untrusted.stdout).toMatch(/^FAILED +public-url +https:.* not trusted .*\n +-> Serve the full chain/m);
     expect([untrusted.code, untrusted.stderr]).toEqual([1, 'wardkeep: 1 problem found; 1 check skipped\n']);
 

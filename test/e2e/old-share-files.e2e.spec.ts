@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { enrolPerson, type Person, textOf } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
-import { agreeAll, shownBy } from './harness/reshares.js';
-import { mustDo } from './wardkeep.js';
+import { agreeAll, reshareViewOn } from './harness/reshares.js';
+import { mustSucceed } from './wardkeep.js';
 
 describe('when all guardians have destroyed their old keys after a reshare', () => {
   let federation: RunningFederation;
@@ -14,7 +14,7 @@ describe('when all guardians have destroyed their old keys after a reshare', () 
   async function shareFileOf(index: number, name: string): Promise<string> {
     const { folder } = federation.at(index).plan;
     const out = `${folder}-${name}.wkshare`;
-    await mustDo('guardian', 'backup', '--dir', folder, '--out', out, '--unencrypted');
+    await mustSucceed('guardian', 'backup', '--dir', folder, '--out', out, '--unencrypted');
     return out;
   }
 
@@ -29,7 +29,7 @@ describe('when all guardians have destroyed their old keys after a reshare', () 
     person = await enrolPerson(federation);
     oldFiles = [await shareFileOf(1, 'old'), await shareFileOf(2, 'old')];
     const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });
-    const isErased = async () => (await shownBy(federation.at(3), reshareId)).erased.length === 3;
+    const isErased = async () => (await reshareViewOn(federation.at(3), reshareId)).erased.length === 3;
     await waitFor('old keys to be destroyed', isErased, 120_000);
   });
   afterAll(() => federation?.close());

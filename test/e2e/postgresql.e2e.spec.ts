@@ -40,7 +40,7 @@ import {
   type GuardianNode,
 } from './harness/index.js';
 import { sendRaw } from './enrolling/index.js';
-import { balance } from './survival/index.js';
+import { loadBalance } from './survival/index.js';
 
 const PARALLEL = 50;
 const post = async (url: string, body: unknown): Promise<{ status: number; body: Record<string, string> }> => {
@@ -93,7 +93,7 @@ describeOnPostgres('when two processes of one guardian share a PostgreSQL databa
     twin = await federation.world.makeTwin(first);
     await twin.start();
     await twin.untilReady();
-    served = balance(federation.proxyAt(1), [first, twin]);
+    served = loadBalance(federation.proxyAt(1), [first, twin]);
   }, 240_000);
   afterAll(() => federation?.close());
 

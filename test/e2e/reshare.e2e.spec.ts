@@ -5,7 +5,7 @@ import { approveOn, claimAs, enrolPerson, textOf, untilReleasable, type Person }
 import { ignoreCodes, type GuardianNode, RunningFederation, waitFor, type Answer } from './harness/index.js';
 
 /** What a guardian shows of the newest reshare. */
-const shownBy = async (federation: RunningFederation, index: number): Promise<Answer> =>
+const newestReshareOn = async (federation: RunningFederation, index: number): Promise<Answer> =>
   (await federation.at(index).get('/admin/v1/reshares')).reshares[0];
 
 describe('when a reshare removes one dead guardian of five', () => {
@@ -22,16 +22,21 @@ describe('when a reshare removes one dead guardian of five', () => {
     const request = { reason: 'loss', leaving: [5] };
     const { reshareId } = await federation.at(1).post('/admin/v1/reshares', request);
     for (const index of [2, 3, 4]) {
-      await waitFor('the proposal', () => shownBy(federation, index));
+      await waitFor('the proposal', () => newestReshareOn(federation, index));
       await federation.at(index).post('/admin/v1/reshares/agree', { reshareId });
     }
     for (const index of [1, 2, 3, 4])
       await waitFor(
         `guardian ${String(index)} to be done`,
-        async () => (await shownBy(federation, index)).stage === 'done',
+        async () => (await newestReshareOn(federation, index)).stage === 'done',
         60_000,
       );
-    expect(await shownBy(federation, 2)).toMatchObject({ backups: 1, dealt: 1, leaving: [5], active: [1, 2, 3, 4] });
+    expect(await newestReshareOn(federation, 2)).toMatchObject({
+      backups: 1,
+      dealt: 1,
+      leaving: [5],
+      active: [1, 2, 3, 4],
+    });
   });
 
   it('recovers from the new shares, and passes a check-up', async () => {
@@ -59,7 +64,7 @@ describe('when two guardians join and one leaves', () => {
     const joining = await Promise.all(newcomers.map(async (node) => (await node.get('/admin/v1/card')).card));
     const request = { reason: 'more-guardians', leaving: [3], joining };
     const { reshareId } = await federation.at(1).post('/admin/v1/reshares', request);
-    await waitFor('the proposal', () => shownBy(federation, 2));
+    await waitFor('the proposal', () => newestReshareOn(federation, 2));
     await federation.at(2).post('/admin/v1/reshares/agree', { reshareId });
     for (const node of newcomers) {
       const { invitation } = await waitFor('the invitation', async () => {

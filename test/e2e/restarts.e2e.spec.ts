@@ -14,7 +14,7 @@ import {
   type Person,
 } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
-import { KillingTransport, MOMENTS } from './survival/index.js';
+import { KillingTransport, KILL_POINTS } from './survival/index.js';
 
 const ALL = [1, 2, 3];
 const QUORUM = [1, 2];
@@ -42,7 +42,7 @@ const ownVote = async (index: number, claimId: string): Promise<string> => {
   return votes.find((vote: { guardian: number }) => vote.guardian === index).id;
 };
 
-describe.each(MOMENTS)('when every node is killed with each request, %s', (moment) => {
+describe.each(KILL_POINTS)('when every node is killed with each request, %s', (moment) => {
   let transport: KillingTransport;
   let person: Person;
   let laptop: ClientContext;

@@ -29,7 +29,7 @@ async function isFree(port: number): Promise<boolean> {
 }
 
 /** Why nobody can walk here; null when somebody can. */
-async function obstacle(): Promise<string | null> {
+async function findSkipReason(): Promise<string | null> {
   if (process.getuid?.() !== 0) return 'needs root, for the user and the service';
   const asOther = [
     'runuser',
@@ -66,7 +66,7 @@ async function stepsOfRunbook(way: 'walked' | 'restored'): Promise<Step[]> {
 }
 
 /** After the last step: whose the folders are, and what answers where the proxy and the tunnel look. */
-const lookAt = (keptIn: string): string => `
+const inspectionCommands = (keptIn: string): string => `
 stat --format '%n %U %a' /var/lib/wardkeep /var/lib/wardkeep/${keptIn} /opt/wardkeep
 node -e "
 Promise.all(['http://127.0.0.1:8420/health/live', 'http://localhost:8421/'].map((url) => fetch(url))).then((answers) => {
@@ -74,7 +74,7 @@ Promise.all(['http://127.0.0.1:8420/health/live', 'http://localhost:8421/'].map(
 });"
 `;
 
-const seenOf = (keptIn: string) => [
+const expectedInspection = (keptIn: string) => [
   '/var/lib/wardkeep wardkeep 700',
   `/var/lib/wardkeep/${keptIn} wardkeep 600`,
   '/opt/wardkeep root 755',
@@ -87,7 +87,7 @@ runuser -u wardkeep -- wardkeep guardian backup --dir /var/lib/wardkeep --out /v
 mv /var/lib/wardkeep/made.wkshare guardian.wkshare
 `;
 
-const reason = await obstacle();
+const reason = await findSkipReason();
 if (reason !== null) process.stderr.write(`not run (${reason}): the walk through deploy/runbook.md\n`);
 
 (reason === null ? describe : describe.skip)('when the runbook is run exactly as written on a fresh machine', () => {
@@ -125,11 +125,11 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
     const stdout = await walk([
       ...steps,
       { who: 'root', commands: BACKUP },
-      { who: 'root', commands: lookAt('root.key') },
+      { who: 'root', commands: inspectionCommands('root.key') },
     ]);
     expect(stdout).toMatch(/Setup code for the first operator, in the admin app: ([0-9A-Z]{4}-){3}[0-9A-Z]{4}/);
     expect(stdout).toContain('Running; not part of a federation yet');
-    expect(stdout.trim().split('\n').slice(-5)).toEqual(seenOf('root.key'));
+    expect(stdout.trim().split('\n').slice(-5)).toEqual(expectedInspection('root.key'));
   });
 
   it('restores the same guardian on an empty machine from its share file', async () => {
@@ -141,11 +141,11 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
         .replaceAll('guardian restore', 'guardian restore --unencrypted')
         .replace(/set passphrase .*/, "$& --passphrase-file - <<< 'nine herons over the old mill'"),
     }));
-    const stdout = await walk([install!, ...restore, { who: 'root', commands: lookAt('key-source.json') }]);
+    const stdout = await walk([install!, ...restore, { who: 'root', commands: inspectionCommands('key-source.json') }]);
     expect(stdout).toContain('Notary Ada, not in a federation yet');
     expect(stdout).toContain('Nothing was changed.');
     expect(stdout).toContain('Key source: a passphrase.');
-    expect(stdout.trim().split('\n').slice(-5)).toEqual(seenOf('key-source.json'));
+    expect(stdout.trim().split('\n').slice(-5)).toEqual(expectedInspection('key-source.json'));
   });
 });
 

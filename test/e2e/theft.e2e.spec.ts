@@ -4,12 +4,12 @@ import { lookupId, normalizeIdentity, parseEnvelopeOf } from '@wardkeep/protocol
 import '@wardkeep/testing';
 import { cp, writeFile } from 'node:fs/promises';
 import { openNode } from '../faults/corrupt-guardian.js';
-import { hunt, readFolder, type Secret } from '../faults/secret-hunt.js';
+import { findSecrets, readFolder, type Secret } from '../faults/secret-scan.js';
 import { stealFiles, tryToOpen, type StolenNode } from '../faults/thief.js';
 import { claimAs, enrolPerson, newIdentity, type Person } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
 
-const KEPT_SECRET = 'root.key';
+const ROOT_KEY_FILE = 'root.key';
 
 describe("when a thief copies the guardians' disks", () => {
   let federation: RunningFederation;
@@ -102,11 +102,11 @@ describe("when a thief copies the guardians' disks", () => {
         const copy = path('disk', at + 1);
         await cp(folder, copy, {
           recursive: true,
-          filter: (file) => !file.endsWith(KEPT_SECRET) && !file.endsWith('.sock'),
+          filter: (file) => !file.endsWith(ROOT_KEY_FILE) && !file.endsWith('.sock'),
         });
         const places = await readFolder(copy);
         expect(places.some(({ name }) => name.endsWith('guardian.db'))).toBe(true);
-        expect(hunt(places, secrets)).toEqual([]);
+        expect(findSecrets(places, secrets)).toEqual([]);
       }
     });
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describeWithVultisigFiles, vultisigFile } from '../vectors/vultisig-files.js';
 import { replicatedInvite, untilKnown } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
-import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
 
 describeWithVultisigFiles('when an owner keeps a vault share with guardians', () => {
   const NAME = 'Test private key vault-6f1d-part1of2.vult';
@@ -38,7 +38,7 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
   afterAll(() => federation?.close());
 
   it('names the device that the share belongs to', async () => {
-    const { code, stdout } = await wardkeepForPeople(enrol('GG20_1of2.vult'));
+    const { code, stdout } = await wardkeepText(enrol('GG20_1of2.vult'));
     expect(stdout).toContain('the share of Pixel 5a-a9b, which signs together with iPhone-EC4.');
     expect(code).toBe(0);
   });
@@ -47,7 +47,7 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
     const refused = await wardkeep(enrol('GG20_2of2.vult'));
     expect(refused).toMatchObject({ code: 1, json: { code: 'VAULT_SHARES_TOGETHER' } });
     expect(refused.json.message).toContain('Pixel 5a-a9b');
-    expect((await wardkeepForPeople(enrol('GG20_2of2.vult'))).stderr).toContain('--vault-shares-together');
+    expect((await wardkeepText(enrol('GG20_2of2.vult'))).stderr).toContain('--vault-shares-together');
   });
 
   it('recovers the share byte for byte, under its Vultisig file name', async () => {
@@ -56,7 +56,7 @@ describeWithVultisigFiles('when an owner keeps a vault share with guardians', ()
     await untilKnown(federation, json.claimId, [1, 2]);
     for (const index of [1, 2]) {
       const met = ['--method', 'in-person', '--document', 'passport', '--identity-file', file('me')];
-      await mustDo('case', 'approve', json.words.join(' '), '--dir', federation.at(index).folder, ...met);
+      await mustSucceed('case', 'approve', json.words.join(' '), '--dir', federation.at(index).folder, ...met);
     }
     await wardkeep(['claim', 'status', '--wait', ...state('laptop')]);
     mkdirSync(file('back'));

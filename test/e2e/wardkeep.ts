@@ -34,7 +34,7 @@ export async function wardkeep(
   input = '',
   untilInterrupt?: () => Promise<unknown>,
 ): Promise<CommandResult> {
-  const result = await wardkeepForPeople([...args, '--json'], input, untilInterrupt);
+  const result = await wardkeepText([...args, '--json'], input, untilInterrupt);
   const lines = result.stdout.trim().split('\n');
   if (lines.length !== 1) throw new Error(`not one line on standard output: ${result.stdout}\n${result.stderr}`);
   return { ...result, json: JSON.parse(result.stdout) };
@@ -46,7 +46,7 @@ export async function wardkeep(
  * @param input - what lies on standard input
  * @param untilInterrupt - Ctrl-C is pressed when its promise resolves
  */
-export async function wardkeepForPeople(
+export async function wardkeepText(
   args: readonly string[],
   input = '',
   untilInterrupt?: () => Promise<unknown>,
@@ -80,7 +80,7 @@ function readOnce(input: string): () => Promise<Buffer> {
   return async () => Buffer.from(unread.pop() ?? '');
 }
 
-/** Runs the bundled `wardkeep` in a process of its own; the parameters are those of {@link wardkeepForPeople}. */
+/** Runs the bundled `wardkeep` in a process of its own; the parameters are those of {@link wardkeepText}. */
 export async function wardkeepProcess(
   args: readonly string[],
   input = '',
@@ -103,7 +103,7 @@ export async function wardkeepProcess(
  * @returns what it printed
  * @throws Error with what the command said
  */
-export async function mustDo(...args: readonly string[]): Promise<Json> {
+export async function mustSucceed(...args: readonly string[]): Promise<Json> {
   const { code, json, stderr } = await wardkeep(args);
   if (code === 0) return json;
   throw new Error(
@@ -155,6 +155,6 @@ async function stop(child: ChildProcess, ended: Promise<[number | null]>, signal
 export async function restoreElsewhere({ folder, url, plan }: GuardianNode, to: string): Promise<void> {
   const share = `${to}.share`;
   const ports = ['--public-port', String(plan.publicPort), '--admin-port', String(plan.adminPort)];
-  await mustDo('guardian', 'backup', '--dir', folder, '--out', share, '--unencrypted');
-  await mustDo('guardian', 'restore', share, '--dir', to, '--url', url, ...ports, '--unencrypted');
+  await mustSucceed('guardian', 'backup', '--dir', folder, '--out', share, '--unencrypted');
+  await mustSucceed('guardian', 'restore', share, '--dir', to, '--url', url, ...ports, '--unencrypted');
 }

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { approveOn, claimAs, newIdentity, untilReleasable, type TestClaim } from './claims/index.js';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from './harness/index.js';
 import { MailInbox } from './mail-inbox.js';
-import { mustDo, restoreElsewhere, wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { mustSucceed, restoreElsewhere, wardkeep, wardkeepText } from './wardkeep.js';
 
 jest.setTimeout(180_000);
 
@@ -29,15 +29,15 @@ const backup = (): string[] => [
   ...file('memorable', memorable),
   ...state(),
 ];
-const shown = () => mustDo('mail', 'show', ...state());
-const said = async (...args: string[]): Promise<string> => (await wardkeepForPeople(args)).stdout;
+const shown = () => mustSucceed('mail', 'show', ...state());
+const said = async (...args: string[]): Promise<string> => (await wardkeepText(args)).stdout;
 
 beforeAll(async () => {
   [federation, inbox] = await Promise.all([
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
     MailInbox.start(),
   ]);
-  await mustDo('join', federation.plainInvite(), ...state());
+  await mustSucceed('join', federation.plainInvite(), ...state());
 });
 afterAll(async () => {
   await federation?.close();
@@ -47,7 +47,7 @@ afterAll(async () => {
 it('adds a warning address to a backup, and reports which guardians can send to it', async () => {
   expect(await said('enrol', ...backup())).toContain('No email will warn you');
   expect(await wardkeep(['mail', 'set', '--mail', 'anna@', ...state()])).toMatchObject({ json: { code: 'USAGE' } });
-  await mustDo('mail', 'set', '--mail', 'first@example.org', ...state());
+  await mustSucceed('mail', 'set', '--mail', 'first@example.org', ...state());
   await waitFor('every guardian to have the address', async () => (await shown()).unknown.length === 0);
   expect(await said('mail', 'show', ...state())).toContain('No guardian can email you');
   await inbox.serve(federation.at(3));
@@ -57,8 +57,21 @@ it('adds a warning address to a backup, and reports which guardians can send to 
 });
 
 it('keeps the address across a renewal that adds heirs, and a policy with only a phone number', async () => {
-  await mustDo('rotate', '--contact', '+41 44', '--path', 'both', ...file('phrase', 'under the old oak'), ...backup());
-  const { policy } = await mustDo('policy', 'set', ...file('policy', { owner: { contact: '+41 55' } }), ...state());
+  await mustSucceed(
+    'rotate',
+    '--contact',
+    '+41 44',
+    '--path',
+    'both',
+    ...file('phrase', 'under the old oak'),
+    ...backup(),
+  );
+  const { policy } = await mustSucceed(
+    'policy',
+    'set',
+    ...file('policy', { owner: { contact: '+41 55' } }),
+    ...state(),
+  );
   expect(policy.owner).toEqual({ contact: '+41 55', mail: 'first@example.org', language: 'en' });
 });
 
@@ -71,7 +84,7 @@ it('warns the address from a restored guardian, and shows mail failures on the c
   inbox.rejection = '554 5.7.1 Relay access denied';
   recovery = await claimAs(federation, identity, { approvedBy: [1] });
   const dir = ['--dir', node.folder];
-  await waitFor('the failure', async () => (await mustDo('guardian', 'mail', ...dir)).lastError !== null);
+  await waitFor('the failure', async () => (await mustSucceed('guardian', 'mail', ...dir)).lastError !== null);
   expect(await said('guardian', 'status', ...dir)).toContain('(RCPT TO: 554 5.7.1 Relay access denied)');
   inbox.rejection = null;
   await inbox.serve(node);

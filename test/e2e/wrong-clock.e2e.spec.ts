@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { SharedTime } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
-import { mustDo, wardkeep, wardkeepForPeople } from './wardkeep.js';
+import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
 
 const DAY = 86_400_000;
 
@@ -16,7 +16,7 @@ describe('when the clock of an owner is a day behind', () => {
     writeFileSync(file('passport'), JSON.stringify({ surname: 'Berg', givenNames: 'Ida', dateOfBirth: '1974-08-XX' }));
     writeFileSync(file('note'), 'under the third stone');
     writeFileSync(file('known'), 'seven herons over the weir');
-    await mustDo('join', federation.plainInvite(), ...state());
+    await mustSucceed('join', federation.plainInvite(), ...state());
     const files = [
       '--identity-file',
       file('passport'),
@@ -25,7 +25,7 @@ describe('when the clock of an owner is a day behind', () => {
       '--memorable-file',
       file('known'),
     ];
-    await mustDo('enrol', ...state(), ...files);
+    await mustSucceed('enrol', ...state(), ...files);
     expect(await wardkeep(['check-up', ...state()])).toMatchObject({ code: 0, json: { ok: true, claimsKnown: true } });
     await new SharedTime(federation).pass(DAY);
   });
@@ -38,7 +38,7 @@ describe('when the clock of an owner is a day behind', () => {
   });
 
   it('explains the wrong clock and how to fix it', async () => {
-    const { code, stdout, stderr } = await wardkeepForPeople(['check-up', ...state()]);
+    const { code, stdout, stderr } = await wardkeepText(['check-up', ...state()]);
     expect([code, stdout]).toEqual([1, 'UNKNOWN whether there are claims.\n']);
     expect(stderr).toMatch(/this machine's clock is wrong: .*\nSet this machine's date and time to automatic/);
   });

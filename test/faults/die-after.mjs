@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 /**
  * Loaded into a node by `--import`: ends it, as a power cut would, right after the first write unit that binds all the words in a file,
  * such as `reshare-freeze self`. A test may write the file at any time; it is gone before the node is. Where a second line names ports, the
- * node lives, and is cut off from them or with them: see `cut-off.mjs`. The product has no switch for it.
+ * node lives, and is cut off from them or with them: see `partition.mjs`. The product has no switch for it.
  */
 const file = process.env.WARDKEEP_TEST_DIE_FILE || undefined;
 

@@ -45,7 +45,7 @@ export class SmallDisk {
    *
    * @returns why not; null when it may
    */
-  static whyNot(): string | null {
+  static mountError(): string | null {
     try {
       SmallDisk.mount(1).unmount();
       return null;

@@ -14,7 +14,7 @@ import {
   splitKit,
   type KitRead,
 } from '@wardkeep/protocol';
-import { bytesNear, outcomesOf, seededRng, textNear } from '@wardkeep/testing';
+import { mutatedBytes, outcomesOf, seededRng, mutatedText } from '@wardkeep/testing';
 import fc from 'fast-check';
 
 const INVITE = {
@@ -29,7 +29,7 @@ const CODE = encodeInvite(INVITE);
 
 describe('the invite parser', () => {
   it('gives the original invite or a coded error for damaged text', async () => {
-    const outcomes = await outcomesOf(textNear(CODE, `See https://a.example/#${CODE}.`), (text) => {
+    const outcomes = await outcomesOf(mutatedText(CODE, `See https://a.example/#${CODE}.`), (text) => {
       expect(parseInvite(text)).toEqual(INVITE);
       return 'read';
     });
@@ -37,7 +37,7 @@ describe('the invite parser', () => {
   });
 
   it('gives a valid invite or a coded error for damaged fields under a correct checksum', async () => {
-    const outcomes = await outcomesOf(bytesNear(decodeBech32m('wk', CODE)), (bytes) => {
+    const outcomes = await outcomesOf(mutatedBytes(decodeBech32m('wk', CODE)), (bytes) => {
       const invite = parseInvite(encodeBech32m('wk', bytes));
       expect(parseInvite(encodeInvite(invite))).toEqual(invite);
       return 'read';
@@ -55,7 +55,7 @@ describe('the claim code parser', () => {
   const code = encodeClaimCode(id);
 
   it('gives the original claim or nothing', async () => {
-    const outcomes = await outcomesOf(textNear(code, `claim: ${code}!`), (text) => findClaimCode(text) ?? 'none');
+    const outcomes = await outcomesOf(mutatedText(code, `claim: ${code}!`), (text) => findClaimCode(text) ?? 'none');
     expect(outcomes).toEqual([id, 'none']);
   });
 
@@ -79,14 +79,14 @@ describe('the kit parsers', () => {
   };
 
   it('give a kit or a coded error for any content', async () => {
-    const outcomes = await outcomesOf(bytesNear(kit, utf8('['.repeat(500))), (bytes) => typeof parsePaperKit(bytes));
+    const outcomes = await outcomesOf(mutatedBytes(kit, utf8('['.repeat(500))), (bytes) => typeof parsePaperKit(bytes));
     expect(outcomes).toEqual(['KIT_NOT_A_SHEET', 'object']);
   });
 
   it('give the original kit or a coded error for a damaged scan', async () => {
     const [first = '', second = ''] = (await split()).map(({ codes }) => codes[0]);
     const before = readKitCode(null, first);
-    const outcomes = await outcomesOf(textNear(second), (code) => opened(readKitCode(before, code)), 300);
+    const outcomes = await outcomesOf(mutatedText(second), (code) => opened(readKitCode(before, code)), 300);
     expect(outcomes).toEqual(['KIT_NOT_A_SHEET', 'opened']);
   });
 
@@ -96,7 +96,7 @@ describe('the kit parsers', () => {
       const { read, wrongLine } = readKitLines(null, typed);
       return wrongLine === null ? opened(readKitLines(read, first).read) : 'wrong line';
     };
-    const outcomes = await outcomesOf(textNear(second), parse, 300);
+    const outcomes = await outcomesOf(mutatedText(second), parse, 300);
     expect(outcomes).toEqual(expect.arrayContaining(['opened', 'wrong line']));
   });
 });
@@ -113,7 +113,7 @@ describe('the parser of machine-readable names', () => {
   const PERSON = personOf('Anna Maria van der Berg');
 
   it('gives an identity or a coded error for any text', async () => {
-    const outcomes = await outcomesOf(textNear(...LINES), (text) => (personOf(text) === PERSON ? 'same' : 'other'));
+    const outcomes = await outcomesOf(mutatedText(...LINES), (text) => (personOf(text) === PERSON ? 'same' : 'other'));
     expect(outcomes).toEqual(expect.arrayContaining(['IDENTITY_MALFORMED', 'MRZ_MALFORMED', 'other', 'same']));
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { concatBytes, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto';
 import { openShareFile, writeShareFile, type ShareFileHeader } from '@wardkeep/protocol';
-import { bytesNear, outcomesOf } from '@wardkeep/testing';
+import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 
 const PASSPHRASE = 'seven otters';
 const HEADER: ShareFileHeader = {
@@ -53,13 +53,13 @@ describe('the share file parser gives the original content or a coded error', ()
   const DAMAGED = ['SHARE_FILE_ALTERED', 'SHARE_FILE_TRUNCATED', 'read'];
 
   it('for a damaged plain file', async () => {
-    expect(await outcomesOf(bytesNear(plain), read)).toEqual(
+    expect(await outcomesOf(mutatedBytes(plain), read)).toEqual(
       expect.arrayContaining([...DAMAGED, 'SHARE_FILE_UNKNOWN']),
     );
   });
 
   it('for damaged content that was encrypted afterwards', async () => {
-    const outcomes = await outcomesOf(bytesNear(plain), async (bytes) => read(await encrypt(bytes)), 100);
+    const outcomes = await outcomesOf(mutatedBytes(plain), async (bytes) => read(await encrypt(bytes)), 100);
     expect(outcomes).toEqual(expect.arrayContaining(DAMAGED));
   });
 
@@ -72,7 +72,7 @@ describe('the share file parser gives the original content or a coded error', ()
     const intact = wrap(file).indexOf(0x0a, 45) + 1;
     const start = wrap(file).subarray(0, intact);
     const outcomes = await outcomesOf(
-      bytesNear(wrap(file).subarray(intact)),
+      mutatedBytes(wrap(file).subarray(intact)),
       (rest) => read(concatBytes(start, rest)),
       150,
     );

@@ -19,7 +19,7 @@ export function describeWith(programs: readonly string[], title: string, tests: 
 
 /** Declares tests that mount a {@link SmallDisk}. No script can install that right, so they must run only where it is granted. */
 export function describeWithSmallDisk(title: string, tests: () => void): void {
-  const whyNot = SmallDisk.whyNot();
-  if (whyNot === null || (arePrerequisitesRequired() && SmallDisk.isPermitted())) describe(title, tests);
-  else describe.skip(`${title} (needs the right to mount: ${whyNot})`, tests);
+  const mountError = SmallDisk.mountError();
+  if (mountError === null || (arePrerequisitesRequired() && SmallDisk.isPermitted())) describe(title, tests);
+  else describe.skip(`${title} (needs the right to mount: ${mountError})`, tests);
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { mustDo } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/wardkeep.js';
 import { ROOT } from '#scripts/processes.mjs';
 
 /**
@@ -22,7 +22,7 @@ try {
   const shares: string[] = [];
   for (const index of [1, 3]) {
     const out = federation.world.path(`share-${String(index)}`);
-    await mustDo('guardian', 'backup', '--dir', federation.at(index).folder, '--out', out, '--unencrypted');
+    await mustSucceed('guardian', 'backup', '--dir', federation.at(index).folder, '--out', out, '--unencrypted');
     shares.push(gzipSync(await readFile(out)).toString('base64'));
   }
   // What was frozen before is never overwritten.

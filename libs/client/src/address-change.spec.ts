@@ -5,15 +5,15 @@ import {
   drop,
   EPOCHS,
   guardianAt,
-  holdingNodes,
+  inMemoryNodes,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
   type TestFederation,
 } from '@wardkeep/testing';
 import { checkUp } from './owner/check-up.js';
 import { memoryStore, openFederation, type ClientContext, type DeviceStore } from './internal/index.js';
 import { enrolledOwner } from './owner/enrolled-owner.fixture.js';
-import { deviceOf, moveHouse, withAnnouncement } from './epoch-transition.fixture.js';
+import { deviceOf, changeAddress, withAnnouncement } from './epoch-transition.fixture.js';
 import { veto } from './owner/veto.js';
 
 const CLAIM = 'A'.repeat(43);
@@ -21,7 +21,7 @@ const newUrl = (index: number): string => `https://new-${String(index)}.example`
 
 describe.each(EPOCHS)('when guardians changed their URLs while a device was offline in %s', (_name, build) => {
   let federation: TestFederation;
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   let store: DeviceStore;
   let backupId: string;
@@ -30,7 +30,7 @@ describe.each(EPOCHS)('when guardians changed their URLs while a device was offl
   beforeAll(async () => {
     await cryptoReady();
     federation = build({ guardians: 3 });
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     ({ enrolled, backupId } = await enrolledOwner(federation, nodes));
     [staying, ...gone] = federation.guardians.map(({ index }) => index) as [number, ...number[]];
   });
@@ -52,7 +52,7 @@ describe.each(EPOCHS)('when guardians changed their URLs while a device was offl
   const asked = (path: string): number => nodes.transport.requests.filter((request) => request.path === path).length;
 
   it('learns the new URLs from the unchanged guardian, completes the check-up, and stores them', async () => {
-    for (const index of gone) moveHouse(nodes, index, newUrl(index));
+    for (const index of gone) changeAddress(nodes, index, newUrl(index));
     const { backups } = await checkUp(device());
     expect(backups).toMatchObject([{ healthy: 3, isRecoverable: true }]);
     expect(await knownUrls()).toEqual(gone.map((index) => [newUrl(index)]));
@@ -62,7 +62,7 @@ describe.each(EPOCHS)('when guardians changed their URLs while a device was offl
   });
 
   it('reaches q guardians with a veto', async () => {
-    for (const index of gone) moveHouse(nodes, index, newUrl(index));
+    for (const index of gone) changeAddress(nodes, index, newUrl(index));
     const outcomes = await veto(device(), { claimId: CLAIM, backupId });
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(2);
     expect(await knownUrls()).toEqual(gone.map((index) => [newUrl(index)]));
@@ -71,7 +71,7 @@ describe.each(EPOCHS)('when guardians changed their URLs while a device was offl
   it('finds a guardian whose old URL now serves an unrelated site', async () => {
     const [first] = gone as [number];
     const { url } = guardianAt(federation, first);
-    moveHouse(nodes, first, newUrl(first));
+    changeAddress(nodes, first, newUrl(first));
     nodes.transport.nodes.set(url, { checkUp: () => 'It works!', federation: () => 'It works!' });
     const { backups } = await checkUp(device());
     expect(backups).toMatchObject([{ healthy: 3 }]);

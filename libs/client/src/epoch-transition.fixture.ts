@@ -6,7 +6,7 @@ import {
   guardianAt,
   withFaults,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
   type NodeScript,
   type TestFederation,
   type TestTransport,
@@ -31,7 +31,7 @@ export function deviceOf(store: DeviceStore, transport: TestTransport, ...faults
 }
 
 /** The federation moves before the first request for a path is answered. */
-export function movingAt(path: string, move: () => Promise<unknown>): Fault {
+export function changeEpochAt(path: string, move: () => Promise<unknown>): Fault {
   let moving: Promise<unknown> | undefined;
   return async (request, next) => {
     if (request.path === path) await (moving ??= move());
@@ -44,7 +44,7 @@ export function movingAt(path: string, move: () => Promise<unknown>): Fault {
  *
  * @returns its signed word on it
  */
-export function moveHouse({ federation, transport }: HoldingNodes, index: number, url: string): string {
+export function changeAddress({ federation, transport }: InMemoryNodes, index: number, url: string): string {
   const { signing, url: before, announcement } = guardianAt(federation, index);
   const { text } = announceUrls(signing, [url], announcement.body.issuedAt + 1000, federation.config.epoch);
   transport.nodes.set(url, transport.nodes.get(before)!);

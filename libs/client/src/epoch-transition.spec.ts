@@ -5,10 +5,10 @@ import {
   buildFederation,
   drop,
   dropResponse,
-  holdingNodes,
+  inMemoryNodes,
   problem,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
 } from '@wardkeep/testing';
 import { checkUp } from './owner/check-up.js';
 import { claimStatus } from './claimant/claim-status.js';
@@ -17,7 +17,7 @@ import { enrol } from './owner/enrol.js';
 import { dropEnrolment } from './owner/drop-enrolment.js';
 import { resumeEnrolment } from './owner/resume-enrolment.js';
 import { join } from './join.js';
-import { deviceOf, inviteTo, movingAt } from './epoch-transition.fixture.js';
+import { deviceOf, inviteTo, changeEpochAt } from './epoch-transition.fixture.js';
 import { openClaim } from './claimant/open-claim.js';
 import { recover } from './claimant/recover.js';
 import {
@@ -34,10 +34,10 @@ const federation = buildFederation({ guardians: 5 });
 const NEW_GUARDIANS = [1, 3, 4, 5, 6, 7];
 
 describe('when a reshare happens during an enrolment', () => {
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let store: DeviceStore;
   beforeEach(async () => {
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     store = memoryStore();
     await join(device(), inviteTo(federation));
   });
@@ -49,7 +49,7 @@ describe('when a reshare happens during an enrolment', () => {
   });
 
   it.each(['stage', 'commit'])('seals again for the new guardians if it precedes the %s', async (step) => {
-    const moving = movingAt(`/v1/enrolments/${step}`, () => nodes.move());
+    const moving = changeEpochAt(`/v1/enrolments/${step}`, () => nodes.move());
     const result = await enrol(device(moving), request());
     expect(result).toMatchObject({ backupVersion: 2, holders: NEW_GUARDIANS, missing: [] });
     const { backups, enrolments } = await readState({ store });
@@ -59,7 +59,7 @@ describe('when a reshare happens during an enrolment', () => {
   });
 
   it("enrols with the new guardians when given the old config's minReceipts", async () => {
-    const moving = movingAt('/v1/enrolments/stage', () => nodes.move());
+    const moving = changeEpochAt('/v1/enrolments/stage', () => nodes.move());
     const fewest = federation.config.size.minReceipts;
     await expect(enrol(device(moving), { ...request(), minReceipts: fewest })).resolves.toMatchObject({
       holders: NEW_GUARDIANS,
@@ -135,7 +135,9 @@ describe('when a reshare happens during a claim', () => {
   const attempts = async () => (await readState({ store })).claims[0]?.attempts ?? [];
 
   it('rebuilds the claim for the new guardians if the reshare precedes its submission', async () => {
-    const { claimId } = await openClaim(device(movingAt('/v1/claims', () => nodes.move())), { identity: IDENTITY });
+    const { claimId } = await openClaim(device(changeEpochAt('/v1/claims', () => nodes.move())), {
+      identity: IDENTITY,
+    });
     const { claims } = await readState({ store });
     expect(claims.map((claim) => claim.claimId)).toEqual([claimId]);
     const body = parseEnvelopeOf(claims[0]!.claim, 'claim').body;
@@ -155,7 +157,7 @@ describe('when a reshare happens during a claim', () => {
     'recovers with one guess if the reshare happens at %s',
     async (path) => {
       await openClaim(device(), { identity: IDENTITY });
-      const { secrets, culprits } = await runRecover(device(movingAt(path, () => nodes.move())));
+      const { secrets, culprits } = await runRecover(device(changeEpochAt(path, () => nodes.move())));
       expect([fromUtf8(secrets[0]!.bytes.reveal()), culprits]).toEqual([SECRET, []]);
       expect(await attempts()).toMatchObject([{ attempt: 1, status: 'right' }]);
       expect(Math.max(...[...nodes.guardians.values()].map(({ counter }) => counter.last))).toBe(1);
@@ -164,7 +166,7 @@ describe('when a reshare happens during a claim', () => {
 
   it('counts a wrong guess once, in whichever epoch it is found wrong', async () => {
     await openClaim(device(), { identity: IDENTITY });
-    const moving = movingAt('/v1/attempts/evaluate', () => nodes.move());
+    const moving = changeEpochAt('/v1/attempts/evaluate', () => nodes.move());
     await expect(runRecover(device(moving), 'the red boat')).rejects.toMatchObject({
       code: 'WRONG_MEMORABLE',
       guessesLeft: 9,
@@ -178,7 +180,7 @@ describe('when a reshare happens during a claim', () => {
 
   it('requests tickets for the same attempt number and α in the new epoch', async () => {
     await openClaim(device(), { identity: IDENTITY });
-    await runRecover(device(movingAt('/v1/attempts/evaluate', () => nodes.move())));
+    await runRecover(device(changeEpochAt('/v1/attempts/evaluate', () => nodes.move())));
     const asked = nodes.transport.requests
       .filter(({ path }) => path === '/v1/attempts/ticket')
       .map(({ body }) => parseEnvelopeOf((body as { request: string }).request, 'attempt-request').body);
@@ -200,7 +202,7 @@ describe('when a reshare happens during a claim', () => {
 
   it('installs the owner key with the new guardians', async () => {
     await openClaim(device(), { identity: IDENTITY });
-    const moving = movingAt('/v1/statements', () => nodes.move());
+    const moving = changeEpochAt('/v1/statements', () => nodes.move());
     const { ownership } = await recover(device(moving), { memorable: MEMORABLE, afterwards: 'install' });
     expect(ownership).toMatchObject({ status: 'installed' });
     expect(ownership.installed?.guardians.map(({ index }) => index)).toEqual(NEW_GUARDIANS);

@@ -15,9 +15,9 @@ import {
   drop,
   dropResponse,
   guardianAt,
-  holdingNodes,
+  inMemoryNodes,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
   type ScriptedTransport,
 } from '@wardkeep/testing';
 import { ARGUMENT_COUNTS, type OperationName } from './browser/operations.js';
@@ -191,14 +191,14 @@ describe.each([
   ['still run', []],
   ['are switched off', [switchedOff]],
 ] as const)('when two of three guardians were replaced since a device last refreshed, and %s', (_name, network) => {
-  let holding: HoldingNodes;
+  let holding: InMemoryNodes;
   let releasing: ReleasingNodes;
   let owner: string;
   let claimant: string;
   let backupId: BackupId;
 
   beforeAll(async () => {
-    holding = holdingNodes(founding);
+    holding = inMemoryNodes(founding);
     const enrolled = await enrolledOwner(founding, holding);
     ({ backupId } = enrolled);
     const store = client.memoryStore(enrolled.enrolled);

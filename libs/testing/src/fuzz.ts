@@ -24,7 +24,7 @@ function mutated<T>(samples: readonly (readonly T[])[], item: fc.Arbitrary<T>): 
 }
 
 /** Mutations of the samples, and some arbitrary bytes. */
-export function bytesNear(...samples: readonly Uint8Array[]): fc.Arbitrary<Uint8Array> {
+export function mutatedBytes(...samples: readonly Uint8Array[]): fc.Arbitrary<Uint8Array> {
   const byte = fc.oneof(fc.nat(255), fc.constantFrom(...EDGE_BYTES));
   const lists = samples.map((sample) => [...sample]);
   const near = mutated(lists, byte).map((bytes) => Uint8Array.from(bytes));
@@ -32,7 +32,7 @@ export function bytesNear(...samples: readonly Uint8Array[]): fc.Arbitrary<Uint8
 }
 
 /** Mutations of the samples, and some arbitrary text. */
-export function textNear(...samples: readonly string[]): fc.Arbitrary<string> {
+export function mutatedText(...samples: readonly string[]): fc.Arbitrary<string> {
   const own = fc.constantFrom(...new Set(samples.join('')), ' ', '\n', '\ud800');
   const character = fc.oneof(own, own, fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }));
   const lists = samples.map((sample) => [...sample]);

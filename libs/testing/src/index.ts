@@ -9,13 +9,13 @@ export { EPOCHS, movedFederation, moveOf, type BuildFederation } from './epochs.
 export { FakeClock } from './fake-clock.js';
 export { delay, drop, dropResponse, flip, flipCharacter, lie, replay, withFaults, type Fault } from './faults.js';
 export { buildFederation, guardianAt, majorityOf, type FederationChoices, type TestFederation } from './federation.js';
-export { bytesNear, outcomesOf, textNear } from './fuzz.js';
+export { mutatedBytes, outcomesOf, mutatedText } from './fuzz.js';
 export { claimGeneration, nextGeneration, withTerms } from './generations.js';
 export { announceUrls, buildGuardian, type TestGuardian } from './guardian.js';
 export { agreeConfig, commitTo, nextEpoch, quorumOf, type AgreedConfig, type EpochChoices } from './next-epoch.js';
 export { originOf } from './origins.js';
 export { openParcels, reshare, type HeldBackup, type Reshared } from './reshare.js';
-export { holdingNodes, type HoldingNodes } from './holding-nodes.js';
+export { inMemoryNodes, type InMemoryNodes } from './in-memory-nodes.js';
 export { seededRng } from './rng.js';
 export { sampleStatements } from './samples.js';
 export { signAsClaimant, signAsGuardian, signAsOwner, type GuardianType, type OwnerType } from './statements.js';

@@ -24,7 +24,7 @@ const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '
  */
 const ENVIRONMENT = { ...WITHOUT_FAULTS, WARDKEEP_PORTAL_APP: join(ROOT, 'test/e2e/harness/small-portal') };
 /** Without it, the 1,274 simultaneous requests of a recovery at 26-of-50 outlast the time limit of a quorum read. */
-const PATIENT_TIMERS = `--import=${pathToFileURL(join(ROOT, 'test/support/patient-timers.mjs')).href}`;
+const STRETCHED_TIMERS = `--import=${pathToFileURL(join(ROOT, 'test/support/stretched-timers.mjs')).href}`;
 
 const POLICIES = { openEnrolment: true, recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 0, trial: true } as const;
 
@@ -42,12 +42,12 @@ export class BenchFederation {
     const world = new World();
     try {
       const names = Array.from({ length: guardians }, (_, at) => `Guardian ${String(at + 1)}`);
-      const preloads = guardians > MOST_UNCROWDED ? [PATIENT_TIMERS] : [];
+      const preloads = guardians > MOST_UNCROWDED ? [STRETCHED_TIMERS] : [];
       const nodes = await inBatches(names, (name) => world.makeNode({ name, environment: ENVIRONMENT, preloads }));
       const plan = { name: 'Bench', policies: POLICIES };
       const isCeremony = guardians <= MOST_IN_CEREMONY;
       const sealed = isCeremony ? null : await sealOffline(nodes, plan);
-      await inBatches(nodes, startPatiently);
+      await inBatches(nodes, startIgnoringTimeout);
       const proposal = sealed ?? (await holdCeremony(nodes, plan));
       for (const node of nodes) await node.untilReady(READY_MS);
       return new BenchFederation(world, nodes, proposal);
@@ -92,7 +92,7 @@ export class BenchFederation {
 }
 
 /** One of fifty may need longer than a node is usually given. */
-const startPatiently = (node: GuardianNode): Promise<void> => node.start(READY_MS);
+const startIgnoringTimeout = (node: GuardianNode): Promise<void> => node.start(READY_MS);
 
 async function inBatches<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { measureInTurns, sampleInTurns } from './interleave.js';
+import { measureInterleaved, sampleInterleaved } from './interleave.js';
 import { median } from './median.js';
 import { rowOf } from './row.js';
 import { runSections } from './run-sections.js';
@@ -71,7 +71,7 @@ describe('when variants are measured', () => {
 
   it('interleaves them in alternating order, after the warm-up', async () => {
     const { log, variants } = logged(['A', 'B']);
-    const samples = await sampleInTurns(variants, { rounds: 3, warmUp: 1 });
+    const samples = await sampleInterleaved(variants, { rounds: 3, warmUp: 1 });
     expect(log.join('')).toBe('ABABBAAB');
     expect([...samples].map(([name, values]) => [name, values.length])).toEqual([
       ['A', 3],
@@ -81,14 +81,14 @@ describe('when variants are measured', () => {
 
   it('repeats a fast variant and reports the time of a single run', async () => {
     const { log, variants } = logged(['A']);
-    const medians = await measureInTurns(variants, { rounds: 3, sampleMs: 2 });
+    const medians = await measureInterleaved(variants, { rounds: 3, sampleMs: 2 });
     expect(log.length).toBeGreaterThan(100);
     expect(medians.get('A')).toBeLessThan(0.1);
   });
 
   it('waits for a promise', async () => {
     const run = () => new Promise((resolve) => setTimeout(resolve, 20));
-    const medians = await measureInTurns([{ name: 'slow', run }], { rounds: 1, warmUp: 0 });
+    const medians = await measureInterleaved([{ name: 'slow', run }], { rounds: 1, warmUp: 0 });
     expect(medians.get('slow')).toBeGreaterThan(15);
   });
 });

@@ -25,7 +25,7 @@ interface Rounds {
  * @param rounds - how often
  * @returns by name: milliseconds of one run, every sample
  */
-export async function sampleInTurns(
+export async function sampleInterleaved(
   variants: readonly Variant[],
   { rounds, sampleMs = 0, warmUp = 1 }: Rounds,
 ): Promise<ReadonlyMap<string, readonly number[]>> {
@@ -45,17 +45,17 @@ export async function sampleInTurns(
 }
 
 /**
- * As {@link sampleInTurns}, medians only.
+ * As {@link sampleInterleaved}, medians only.
  *
  * @param variants - at least one
  * @param rounds - how often
  * @returns by name: median milliseconds of one run
  */
-export async function measureInTurns(
+export async function measureInterleaved(
   variants: readonly Variant[],
   rounds: Rounds,
 ): Promise<ReadonlyMap<string, number>> {
-  const samples = await sampleInTurns(variants, rounds);
+  const samples = await sampleInterleaved(variants, rounds);
   return new Map([...samples].map(([name, values]) => [name, median(values)]));
 }
 

@@ -3,11 +3,11 @@ import type { Socket } from 'node:net';
 import { constants, setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cryptoReady, decodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto';
-import { CORRUPT } from '../../e2e/hostile/besieged.js';
+import { CORRUPT } from '../../e2e/hostile/federation-under-attack.js';
 import { holdOpen, Outsider } from '../../e2e/hostile/outsider.js';
 import { sendRaw } from '../../e2e/enrolling/index.js';
 import { signPeerRequest } from '../../faults/peer-request.js';
-import type { AttackPlan, Flood } from './storm.js';
+import type { AttackPlan, Flood } from './attack-load.js';
 
 /*
  * Attacks a federation from a process of its own: `{isOver: false}` begins and `{isOver: true}` ends it. `node attackers.js PLAN`

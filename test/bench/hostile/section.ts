@@ -1,12 +1,12 @@
 import { performance } from 'node:perf_hooks';
 import { recover, systemClock } from '@wardkeep/client';
 import { claimAs, enrolPerson, joinedDevice, untilReleasable } from '../../e2e/claims/index.js';
-import { Besieged, HONEST } from '../../e2e/hostile/besieged.js';
+import { FederationUnderAttack, HONEST } from '../../e2e/hostile/federation-under-attack.js';
 import { collectGarbage } from '../frame/collect-garbage.js';
 import { median } from '../frame/median.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
-import { Storm } from './storm.js';
+import { AttackLoad } from './attack-load.js';
 
 /** What the attackers may cost everybody else. */
 const MOST_RATIO = 1.5;
@@ -21,9 +21,9 @@ export const hostile: Section = {
   name: 'hostile',
   measure: async ({ quick, say }) => {
     say('  founding a federation of three');
-    const siege = await Besieged.found();
+    const siege = await FederationUnderAttack.found();
     try {
-      const storm = await Storm.gather(siege);
+      const storm = await AttackLoad.gather(siege);
       try {
         return await compareWith(storm, siege, quick ? 3 : 9);
       } finally {
@@ -35,7 +35,7 @@ export const hostile: Section = {
   },
 };
 
-async function compareWith(storm: Storm, siege: Besieged, rounds: number): Promise<Row[]> {
+async function compareWith(storm: AttackLoad, siege: FederationUnderAttack, rounds: number): Promise<Row[]> {
   const [quiet, attacked] = [noTimes(), noTimes()];
   await measureOnce(siege, noTimes());
   for (let round = 0; round < rounds; round += 1) {
@@ -52,7 +52,7 @@ async function compareWith(storm: Storm, siege: Besieged, rounds: number): Promi
 
 const noTimes = (): Times => ({ enrolment: [], 'recovery after approval': [] });
 
-async function measureOnce({ federation }: Besieged, times: Times): Promise<void> {
+async function measureOnce({ federation }: FederationUnderAttack, times: Times): Promise<void> {
   const device = await joinedDevice(federation);
   collectGarbage();
   const begun = performance.now();

@@ -7,7 +7,7 @@ import { BenchFederation } from '../federation/bench-federation.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
 import { Worker } from '../frame/worker.js';
-import { Legacy } from './legacy.js';
+import { InheritanceScenario } from './inheritance-scenario.js';
 
 const GUARDIANS = 5;
 /** Room that the encryption of a document needs, bytes. */
@@ -45,7 +45,7 @@ export const inheritance: Section = {
 };
 
 async function runRound(federation: BenchFederation, samples: Samples, disks: readonly string[]): Promise<void> {
-  const legacy = await Legacy.leave(federation);
+  const legacy = await InheritanceScenario.leave(federation);
   await settle(federation);
   await samples.time(NAMES.two, () => Promise.all([argonOfMemorable(), argonOfMemorable()]));
   await samples.time(NAMES.claim, () => legacy.claim());

@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CheckUpResponse, type ClaimQueryResponse, PUBLIC_ROUTES } from '@wardkeep/protocol';
 import { median } from '../frame/median.js';
-import { signerOf } from '../solo/made-backup.js';
+import { signerOf } from '../solo/synthetic-backup.js';
 import { databaseOf } from '../throughput/databases.js';
 import { openDriver } from '../throughput/floor/driver.js';
 import { type Deployment, type DeploymentName, withDeployment } from './deployment.js';

@@ -2,7 +2,7 @@
 import { blind, decodeBase64url, encodeBase64url, sha256, systemRng, utf8 } from '@wardkeep/crypto';
 import * as protocol from '@wardkeep/protocol';
 import { waitFor } from '../../e2e/harness/index.js';
-import { commitOf, type MadeBackup, makeBackup, signerOf } from '../solo/made-backup.js';
+import { commitOf, type SyntheticBackup, makeBackup, signerOf } from '../solo/synthetic-backup.js';
 import type { SimulatedGuardian } from '../solo/simulated-guardian.js';
 import { NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
 import { prepare, type Prepared, type Sender } from './sender.js';
@@ -14,7 +14,7 @@ const PUSHES = 16;
 
 export interface Owner {
   readonly identity: protocol.IdentityInput;
-  readonly backup: MadeBackup;
+  readonly backup: SyntheticBackup;
 }
 
 export interface Claimant {

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import * as crypto from '@wardkeep/crypto';
 import * as protocol from '@wardkeep/protocol';
-import { signerOf } from '../solo/made-backup.js';
+import { signerOf } from '../solo/synthetic-backup.js';
 import { NODE_INDEX } from '../solo/solo-federation.js';
 import type { Driver, Statement } from '../throughput/floor/driver.js';
 import { insert } from '../throughput/floor/writes.js';

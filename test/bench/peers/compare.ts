@@ -1,4 +1,4 @@
-import { measureInTurns, type Variant } from '../frame/interleave.js';
+import { measureInterleaved, type Variant } from '../frame/interleave.js';
 import { rowOf, type Figure, type Row } from '../frame/row.js';
 import type { BenchOptions } from '../frame/section.js';
 
@@ -27,7 +27,7 @@ export async function compare(comparison: Comparison, options: BenchOptions): Pr
   const rounds = isSlow
     ? { rounds: options.quick ? 2 : 5 }
     : { rounds: options.quick ? 5 : 15, sampleMs: options.quick ? 5 : 12, warmUp: 20 };
-  const medians = await measureInTurns(variants, rounds);
+  const medians = await measureInterleaved(variants, rounds);
   const [unit, factor] = isSlow ? (['ms', 1] as const) : (['µs', 1000] as const);
   const [reference, ...figures] = variants.map(({ name }): Figure => ({
     name: `${task}: ${name}`,

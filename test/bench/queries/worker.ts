@@ -2,7 +2,7 @@
 import { migrate } from '@wardkeep/guardian/dist/platform/database/migrations.js';
 import { openDatabase } from '@wardkeep/guardian/dist/platform/database/open-database.js';
 import { kysely, precompile, selectRows } from '@wardkeep/guardian/dist/platform/database/query.js';
-import { measureInTurns } from '../frame/interleave.js';
+import { measureInterleaved } from '../frame/interleave.js';
 import type { Figure } from '../frame/row.js';
 
 const ROWS = 1000;
@@ -40,7 +40,7 @@ await READS.Prisma();
 const firstRead = performance.now() - loading;
 const withPrisma = await residentAfter([READS.Prisma]);
 const variants = Object.entries(READS).map(([name, run]) => ({ name, run }));
-const times = await measureInTurns(variants, { rounds: Number(process.argv[3]), sampleMs: 20 });
+const times = await measureInterleaved(variants, { rounds: Number(process.argv[3]), sampleMs: 20 });
 await database.close();
 
 const figures: Figure[] = [

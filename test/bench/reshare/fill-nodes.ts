@@ -8,7 +8,7 @@ import { RootKey } from '@wardkeep/guardian/dist/platform/keystore/root-key.js';
 import { systemRng } from '@wardkeep/crypto';
 import { join } from 'node:path';
 import type { GuardianNode } from '../../e2e/harness/index.js';
-import { commitOf, makeBackup, type MadeBackup } from '../solo/made-backup.js';
+import { commitOf, makeBackup, type SyntheticBackup } from '../solo/synthetic-backup.js';
 
 const AT_ONCE = 500;
 /** Bytes of each owner. */
@@ -31,7 +31,7 @@ export async function fillNodes(nodes: readonly GuardianNode[], backups: number)
   const config = await configOf(places[0]!);
   const signers = places.map(({ index, keystore }) => ({ index, signing: keystore.signingKey(config.epoch) }));
   for (let left = backups; left > 0; left -= AT_ONCE) {
-    const made: MadeBackup[] = [];
+    const made: SyntheticBackup[] = [];
     while (made.length < Math.min(left, AT_ONCE)) made.push(await makeBackup(config));
     const commits = made.map((each) => commitOf(config, each, signers));
     for (const place of places)
@@ -61,7 +61,7 @@ async function configOf({ database }: Place): Promise<SealedConfig> {
 /** What newcomers are shown of a backup. */
 async function say(
   tx: Tx,
-  { manifest }: MadeBackup,
+  { manifest }: SyntheticBackup,
   { id, text, body }: ParsedStatement<'commit' | 'policy'>,
 ): Promise<void> {
   const { backupId } = manifest.body.header;
@@ -91,7 +91,7 @@ async function insert(
   tx: Tx,
   { index, keystore }: Place,
   { id, epoch }: SealedConfig,
-  made: MadeBackup,
+  made: SyntheticBackup,
   receipt: string,
 ) {
   const { manifest, epochPart, policy, payload } = made;

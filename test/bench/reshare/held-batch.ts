@@ -20,7 +20,7 @@ import {
   type SealingKeyText,
   type StatementId,
 } from '@wardkeep/protocol';
-import { makeBackup } from '../solo/made-backup.js';
+import { makeBackup } from '../solo/synthetic-backup.js';
 import { makeSimulatedGuardian, type SimulatedGuardian } from '../solo/simulated-guardian.js';
 
 /** t of n. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { cryptoReady } from '@wardkeep/crypto';
 import { FederationSize } from '@wardkeep/protocol';
 import { buildCommit } from '../../compatibility/build-commit.js';
-import { measureInTurns } from '../frame/interleave.js';
+import { measureInterleaved } from '../frame/interleave.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { BenchOptions, Section } from '../frame/section.js';
 import { formatTable } from '../frame/table.js';
@@ -150,7 +150,7 @@ async function compareWithBare({ quick }: BenchOptions): Promise<Row[]> {
     { name: 'bare', run: () => workBare(made, bare) },
     { name: 'guardian', run: () => workAsGuardian(made, dealings) },
   ];
-  const times = await measureInTurns(variants, { rounds: quick ? 3 : 7 });
+  const times = await measureInterleaved(variants, { rounds: quick ? 3 : 7 });
   const figure = (name: string, variant: string) => {
     return { name, value: (backups * 1000) / (times.get(variant) ?? Number.NaN), unit: SPEED };
   };
@@ -165,7 +165,7 @@ async function measureSizes({ quick }: BenchOptions): Promise<Row[]> {
     const made = await makeHeldBatch(from, to, backups);
     const dealings = await dealAll(made);
     const work = { name: 'guardian', run: () => workAsGuardian(made, dealings) };
-    const times = await measureInTurns([work], { rounds: 3 });
+    const times = await measureInterleaved([work], { rounds: 3 });
     const value = (backups * 1000) / (times.get(work.name) ?? Number.NaN);
     rows.push(rowOf({ name: workOf(from, to), value, unit: SPEED }));
   }

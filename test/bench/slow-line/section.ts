@@ -4,7 +4,7 @@ import { SecretBytes } from '@wardkeep/crypto';
 import { LIMITS, maxSecretBytes } from '@wardkeep/protocol';
 import { claimAs, newIdentity, untilReleasable } from '../../e2e/claims/index.js';
 import { RunningFederation } from '../../e2e/harness/index.js';
-import { SlowLine } from '../../faults/slow-line.js';
+import { ThrottledLink } from '../../faults/throttled-link.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
 
@@ -18,7 +18,7 @@ export const slowLine: Section = {
   async measure({ quick, say }) {
     const payloadBytes = quick ? MEBIBYTE : LIMITS.payloadBytes;
     const federation = await RunningFederation.found({ guardians: 5, policies: { recoveryDelaySeconds: 1 } });
-    const line = new SlowLine(BITS_PER_SECOND);
+    const line = new ThrottledLink(BITS_PER_SECOND);
     const newDevice = async (): Promise<ClientContext> => {
       const device = clientContext({ store: memoryStore(), transport: line.transport() });
       await join(device, federation.plainInvite());

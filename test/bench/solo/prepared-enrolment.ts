@@ -1,6 +1,6 @@
 import { systemRng, type SigningKey } from '@wardkeep/crypto';
 import { sealParcel, type SealedConfig, type StageRequest } from '@wardkeep/protocol';
-import { commitOf, makeBackup } from './made-backup.js';
+import { commitOf, makeBackup } from './synthetic-backup.js';
 import type { SimulatedGuardian } from './simulated-guardian.js';
 
 /** An enrolment ready to be sent: what an owner's device makes of it, except that no Argon2id went into its keys. */

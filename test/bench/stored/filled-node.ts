@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto';
 import { buildClaim, PUBLIC_ROUTES, type ClaimQueryResponse, type IdentityInput } from '@wardkeep/protocol';
 import { ignoreCodes, waitFor, type World } from '../../e2e/harness/index.js';
-import { signerOf } from '../solo/made-backup.js';
+import { signerOf } from '../solo/synthetic-backup.js';
 import { prepareEnrolment } from '../solo/prepared-enrolment.js';
 import { foundSolo, NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
 import { databaseOf } from '../throughput/databases.js';

@@ -1,6 +1,6 @@
 import type { Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
-import { type Engine, measureEngine, type Turns } from './contest.js';
+import { type Engine, measureEngine, type Turns } from './measure-engine.js';
 
 /** A node gets faster over its first thousand enrolments, while the JIT compiler optimises it. */
 const FULL: Turns = { chunk: 200, warmUp: 6, timed: 7 };

@@ -57,7 +57,7 @@ export async function claimEstate(federation: RunningFederation, identity: Ident
 }
 
 /** The heir's device sends what it has named, once a guardian has let it in. */
-export const sendPapers = ({ device }: TestClaim): Promise<unknown> => sendEvidence(device);
+export const sendEstateEvidence = ({ device }: TestClaim): Promise<unknown> => sendEvidence(device);
 
 /** Clara joins from a device of her own, under the name that she has now. */
 export async function joinEstate(federation: RunningFederation, { claimId }: TestClaim): Promise<ClientContext> {

@@ -4,7 +4,7 @@ import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } fr
 import type { Page } from 'playwright-core';
 import { joinedDevice } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
-import { goOn, typeIdentity } from './portal-steps.js';
+import { clickContinue, typeIdentity } from './portal-steps.js';
 
 /** What somebody has left, and to whom. */
 interface Will {
@@ -53,10 +53,10 @@ export async function leaveWill(federation: RunningFederation, will: Will): Prom
 /** Finds the guardians by the address of one, and says that the words were compared. */
 export async function findGuardians(page: Page, url: string): Promise<void> {
   await page.getByLabel(/^Code or guardian/).fill(url);
-  await goOn(page);
+  await clickContinue(page);
   await page.getByRole('heading', { name: 'Check the guardians' }).waitFor();
   await page.getByRole('checkbox').check();
-  await goOn(page);
+  await clickContinue(page);
 }
 
 /** Types who somebody is who claims or joins. */

@@ -4,7 +4,7 @@ import { DEFAULT_INHERITANCE, type IdentityInput } from '@wardkeep/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { joinedDevice } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
-import { takeOver } from './portal-steps.js';
+import { importDeviceState } from './portal-steps.js';
 import { Person } from './tab.js';
 
 /** What the family of an {@link ownerWithHeirs} was given. */
@@ -21,5 +21,5 @@ export async function ownerWithHeirs(
   const inheritance = { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, waitingSeconds: 0 } };
   await enrol(device, { identity, memorable: 'the blue boat at Arosa', secrets, inheritance });
   const owner = await Person.with(browser);
-  return { owner, page: await takeOver(owner, federation.at(1).url, device) };
+  return { owner, page: await importDeviceState(owner, federation.at(1).url, device) };
 }

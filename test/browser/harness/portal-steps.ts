@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import type { Person } from './tab.js';
 
 /** Goes on to the next step. */
-export const goOn = (page: Page): Promise<void> => page.getByRole('button', { name: 'Continue' }).click();
+export const clickContinue = (page: Page): Promise<void> => page.getByRole('button', { name: 'Continue' }).click();
 
 /** Goes to a screen of the portal without loading the page again. */
 export async function goToPath(page: Page, path: string): Promise<void> {
@@ -18,12 +18,12 @@ export async function goHome(page: Page): Promise<void> {
 }
 
 /** Enters an invite and confirms the fingerprint. */
-export async function takeInvite(page: Page, text: string): Promise<void> {
+export async function enterInvite(page: Page, text: string): Promise<void> {
   await page.getByLabel(/^Invite code/).fill(text);
-  await goOn(page);
+  await clickContinue(page);
   await page.getByRole('heading', { name: 'Check your guardians' }).waitFor();
   await page.getByRole('checkbox').check();
-  await goOn(page);
+  await clickContinue(page);
 }
 
 /** Types who somebody is. */
@@ -44,20 +44,20 @@ interface Protected {
 export async function typeNote(page: Page, note: string): Promise<void> {
   await page.getByRole('radio', { name: 'Note' }).check();
   await page.getByRole('textbox', { name: 'Note' }).fill(note);
-  await goOn(page);
+  await clickContinue(page);
 }
 
 /** Types the memorable information twice, below the owner's name, and continues to the review. */
 export async function typeMemorable(page: Page, memorable: string): Promise<void> {
   await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
   await page.getByLabel('Type it again, from memory').fill(memorable);
-  await goOn(page);
+  await clickContinue(page);
 }
 
 /** From the start page to the owner's kit. */
 export async function enrolNote(page: Page, invite: string, { identity, memorable, note }: Protected): Promise<void> {
   await page.getByRole('link', { name: /^Protect a secret/ }).click();
-  await takeInvite(page, invite);
+  await enterInvite(page, invite);
   await typeNote(page, note);
   await typeIdentity(page, identity);
   await typeMemorable(page, memorable);
@@ -70,7 +70,7 @@ export async function enrolNote(page: Page, invite: string, { identity, memorabl
 export async function openClaim(page: Page, invite: string, identity: IdentityInput): Promise<string> {
   await page.getByRole('link', { name: /^Recover/ }).click();
   await page.getByRole('textbox').fill(invite);
-  await goOn(page);
+  await clickContinue(page);
   await page.getByRole('heading', { name: 'Recover your own backup' }).waitFor();
   await page.getByRole('checkbox', { name: /fingerprint|matches/ }).check();
   await typeIdentity(page, identity);
@@ -86,7 +86,11 @@ export async function openClaim(page: Page, invite: string, identity: IdentityIn
  * @param url - of the guardian whose portal is used
  * @returns the tab, on the start page; going on in it is much cheaper than loading another
  */
-export async function takeOver(person: Person, url: string, device: Pick<ClientContext, 'store'>): Promise<Page> {
+export async function importDeviceState(
+  person: Person,
+  url: string,
+  device: Pick<ClientContext, 'store'>,
+): Promise<Page> {
   const page = await person.open(`${url}/#/move`);
   await page.getByLabel('Or paste its contents').fill(await exportPlainState(device));
   await page.getByRole('button', { name: 'Import keys' }).click();

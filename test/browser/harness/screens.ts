@@ -8,7 +8,7 @@ import { claimAs, joinedDevice } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { addOperator, signIn } from './admin-steps.js';
 import { addNameToSheet, leaveItem } from './leave-item.js';
-import { goToPath, openClaim, takeOver } from './portal-steps.js';
+import { goToPath, openClaim, importDeviceState } from './portal-steps.js';
 import { Person, SIZES } from './tab.js';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -52,7 +52,7 @@ export async function prepareScreens(
   const device = await joinedDevice(federation);
   const backup = `backups/${await leaveItem(device, { owner: IDENTITY, label: 'Savings wallet', people: [BENEFICIARY] })}`;
   const kit = `kit/${encodeBase64url(parseInvite(federation.plainInvite()).federationId)}`;
-  const ownerPage = await takeOver(owner, node.url, device);
+  const ownerPage = await importDeviceState(owner, node.url, device);
   await goToPath(ownerPage, '/inheritance/letters');
   await addNameToSheet(ownerPage, IDENTITY);
   const claimantPage = await claimant.open(node.url);
@@ -106,7 +106,7 @@ export const overflowOf = (page: Page): Promise<number> =>
  * Brings every finite animation to its end, so that colours and positions are final. Awaiting `finished` would hang: Chromium never
  * settles that promise for an element inside a closed `<details>`.
  */
-export async function untilStill(page: Page): Promise<void> {
+export async function finishAnimations(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const frame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(resolve));
     await frame();
@@ -125,8 +125,8 @@ export async function untilStill(page: Page): Promise<void> {
 }
 
 /** Returns the serious and critical faults that axe finds on a page, one line each. */
-export async function seriousFaults(page: Page): Promise<string[]> {
-  await untilStill(page);
+export async function findAxeViolations(page: Page): Promise<string[]> {
+  await finishAnimations(page);
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   return page.evaluate(async () => {
     const { axe } = globalThis as unknown as { axe: typeof Axe & { _audit: { rules: Axe.Rule[] } } };

@@ -46,7 +46,10 @@ export async function dismissNotifications(page: Page): Promise<void> {
  * @param page - in Spanish
  * @param app - whose page it is
  */
-export async function englishOn(page: Page, app: 'apps/admin' | 'apps/portal' = 'apps/portal'): Promise<string[]> {
+export async function findUntranslated(
+  page: Page,
+  app: 'apps/admin' | 'apps/portal' = 'apps/portal',
+): Promise<string[]> {
   const english = englishOf(app);
   // Its messages are fetched when somebody chooses it.
   await page.waitForFunction(() => document.documentElement.lang === 'es');

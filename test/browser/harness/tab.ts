@@ -28,9 +28,9 @@ function stopAnimations(): void {
 /** A browser of one person, in which every page is watched: what it complains about fails the test. */
 export class Person {
   /** Errors of console and scripts, and violations of the content security policy. */
-  readonly complaints: string[] = [];
+  readonly pageErrors: string[] = [];
   /** Every request to a host that is not this machine. */
-  readonly strangers: string[] = [];
+  readonly externalRequests: string[] = [];
 
   private constructor(readonly context: BrowserContext) {}
 
@@ -49,10 +49,10 @@ export class Person {
     const person = new Person(context);
     context.on('console', (message) => {
       if (message.type() === 'error' && !message.text().startsWith(NETWORK)) {
-        person.complaints.push(message.text());
+        person.pageErrors.push(message.text());
       }
     });
-    context.on('weberror', (error) => void person.complaints.push(error.error().message));
+    context.on('weberror', (error) => void person.pageErrors.push(error.error().message));
     context.on('request', (request) => person.#look(request));
     return person;
   }
@@ -88,7 +88,7 @@ export class Person {
   #look(request: Request): void {
     const { protocol, hostname, origin } = new URL(request.url());
     if (/^(data|blob|chrome-error):$/.test(protocol)) return;
-    if (hostname !== '127.0.0.1' && hostname !== 'localhost') this.strangers.push(origin);
+    if (hostname !== '127.0.0.1' && hostname !== 'localhost') this.externalRequests.push(origin);
   }
 }
 

@@ -3,7 +3,7 @@ import { waitFor, type Answer } from '../harness/index.js';
 import { findCase, type Guardians } from './people.js';
 
 /** A claim of heirs, and who they say has died. */
-interface ClaimOnDead {
+interface InheritanceClaim {
   readonly claimId: string;
   readonly dead: IdentityInput;
   /** Who claims. */
@@ -14,7 +14,7 @@ interface ClaimOnDead {
 export async function approveHeirs(
   federation: Guardians,
   indexes: readonly number[],
-  { claimId, dead, heir: identity }: ClaimOnDead,
+  { claimId, dead, heir: identity }: InheritanceClaim,
 ): Promise<void> {
   const death = { names: [dead], date: '2026-03-01', check: 'register', independent: true };
   const vote = { decision: 'approve', identity, method: 'in-person', documents: ['passport'], death };

@@ -4,7 +4,7 @@ import type { StatementId } from '@wardkeep/protocol';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import type { LyingProxy, ProxiedRequest, Rule } from '../../faults/lying-proxy.js';
 import { RunningFederation } from '../harness/index.js';
-import { answeringFirst } from './answering-first.js';
+import { withResponsesFirstFrom } from './response-order.js';
 import { claimAs, enrolPerson, textOf, untilApproved, type Person, type TestClaim } from './people.js';
 
 /** As many as may lie in a federation of 3-of-5: t − 1. They are the first to be asked. */
@@ -69,9 +69,9 @@ export class LyingGuardians {
   }
 
   /** As {@link recover}, but no liar that is asked goes unheard. */
-  recoverHearingLiars(): Promise<Recovered> {
+  recoverWithLiarsFirst(): Promise<Recovered> {
     const urls = new Map(LIARS.map((index) => [index, this.federation.at(index).url]));
-    return this.recover(answeringFirst(this.claim.device, urls));
+    return this.recover(withResponsesFirstFrom(this.claim.device, urls));
   }
 
   /**
@@ -89,7 +89,7 @@ export class LyingGuardians {
    * @returns for each guardian that was blamed, why
    */
   async blamed(): Promise<ReadonlyMap<number, string>> {
-    const { secrets, manifestId, culprits } = await this.recoverHearingLiars();
+    const { secrets, manifestId, culprits } = await this.recoverWithLiarsFirst();
     if (textOf(secrets) !== this.person.seed || manifestId !== this.person.manifestId)
       throw new Error('not the backup');
     return new Map(culprits.map(({ index, reason }) => [index, reason]));

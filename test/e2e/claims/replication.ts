@@ -34,6 +34,6 @@ export async function replicatedInvite(
  * The same device with longer timers, so that it neither skips a slow guardian nor asks another in its place. For tests that assert
  * the outcome of particular guardians, all of which respond.
  */
-export function unhurried(device: ClientContext): ClientContext {
+export function withLongTimeouts(device: ClientContext): ClientContext {
   return { ...device, clock: { ...device.clock, sleep: (ms, signal) => systemClock.sleep(ms * SLOWDOWN, signal) } };
 }

@@ -36,7 +36,7 @@ interface InviteChoices {
 }
 
 /** How patient test devices are: nodes are on this machine, and dead ones are dead. */
-const PATIENCE: Partial<RetryPolicy> = { timeoutMs: 10_000, retries: 1, backoffMs: 100, hedgeAfterMs: 700 };
+const CLIENT_TIMEOUTS: Partial<RetryPolicy> = { timeoutMs: 10_000, retries: 1, backoffMs: 100, hedgeAfterMs: 700 };
 
 /** Running guardians, after the ceremony. */
 export class RunningFederation {
@@ -143,7 +143,7 @@ export class RunningFederation {
   ): ClientContext & { readonly store: DeviceStore } {
     const { clockShiftMs = 0, ...rest } = options;
     const clock = { ...systemClock, now: () => Date.now() + clockShiftMs };
-    return clientContext({ store: memoryStore(), clock, ...rest, patience: { ...PATIENCE, ...rest.patience } });
+    return clientContext({ store: memoryStore(), clock, ...rest, patience: { ...CLIENT_TIMEOUTS, ...rest.patience } });
   }
 
   /** Kills guardians and leaves them down. Each needs a process of its own. */

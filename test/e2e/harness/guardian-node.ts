@@ -5,13 +5,13 @@ import { cp, mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
-import { isCut } from '../../faults/cut.mjs';
+import { isLinkCut } from '../../faults/is-link-cut.mjs';
 import { startInProcess, type InProcessNode } from './in-process.js';
 import { callConsole, type Answer } from './node-console.js';
 import { ignoreCodes, NODE_DOWN, waitFor } from './wait.js';
 
 const MAIN = join(ROOT, 'apps/guardian/dist/bundle/wardkeep-guardian.js');
-const PRELOADS = ['die-with-parent', 'clock-shift', 'cut-off', 'die-after'].map(
+const PRELOADS = ['die-with-parent', 'clock-shift', 'partition', 'die-after'].map(
   (name) => `--import=${pathToFileURL(join(ROOT, 'test/faults', `${name}.mjs`)).href}`,
 );
 /** Parts of a data folder that belong to the running process, not to the data. */
@@ -125,7 +125,7 @@ export class GuardianNode {
     if (this.plan.inProcess === true) {
       this.#inProcess = await startInProcess(this.plan, {
         clockShiftMs: () => this.#clockShiftMs,
-        isCutOffFrom: (port) => isCut(this.#cutFile, String(this.plan.publicPort), port),
+        isCutOffFrom: (port) => isLinkCut(this.#cutFile, String(this.plan.publicPort), port),
       });
       return;
     }
@@ -202,24 +202,24 @@ export class GuardianNode {
    *
    * @param words - such as `reshare-freeze self`; null when it is to live
    */
-  dieAfter(words: string | null): void {
+  crashAfter(words: string | null): void {
     if (words === null) rmSync(this.#dieFile, { force: true });
     else writeFileSync(this.#dieFile, words);
   }
 
-  /** Has its process cut some nodes off from all others, as {@link dieAfter} has it die. */
-  cutOffAfter(words: string, side: readonly GuardianNode[]): void {
+  /** Has its process cut some nodes off from all others, as {@link crashAfter} has it die. */
+  partitionAfter(words: string, side: readonly GuardianNode[]): void {
     writeFileSync(this.#dieFile, `${words}\n${portsOf(side)}`);
   }
 
   /** Cuts some nodes of its world off from all others; null lets everybody reach everybody again. */
-  cutOff(side: readonly GuardianNode[] | null): void {
+  partition(side: readonly GuardianNode[] | null): void {
     if (side === null) rmSync(this.#cutFile, { force: true });
     else writeFileSync(this.#cutFile, portsOf(side));
   }
 
   /** Whether any node of its world is cut off. */
-  get isAnyCutOff(): boolean {
+  get isPartitioned(): boolean {
     return existsSync(this.#cutFile);
   }
 

@@ -8,7 +8,7 @@ import type { NodeChoices, World } from './world.js';
 const MINUTE = 60_000;
 
 /** What every guardian writes in a reshare once people have agreed, in order; `self` where it is its own word. */
-export const STEPS_OF_ALL = [
+export const RESHARE_STEPS = [
   'reshare-dealing self',
   'reshare-check self',
   'reshare-freeze self',
@@ -23,7 +23,7 @@ export const STEPS_OF_ALL = [
 ] as const;
 
 /** What a guardian shows of a reshare; undefined while it has not heard of it, or is a newcomer that has not joined yet. */
-export const shownBy = async (node: GuardianNode, reshareId: string): Promise<Answer> =>
+export const reshareViewOn = async (node: GuardianNode, reshareId: string): Promise<Answer> =>
   (await node.get('/admin/v1/reshares').catch(ignoreCodes('NOT_SEALED')))?.reshares.find(
     (shown: Answer) => shown.reshareId === reshareId,
   );
@@ -35,14 +35,14 @@ export async function statementsOn(node: GuardianNode, reshareId: string, type: 
 }
 
 /** Whether a guardian has signed a statement. */
-export const isBy = (index: number, text: string): boolean =>
+export const isSignedBy = (index: number, text: string): boolean =>
   (parseEnvelope(text).body.signer as { readonly index: number }).index === index;
 
 /** Proposes a reshare on the first of some nodes, and has the others agree. */
 export async function agreeAll([first, ...others]: readonly GuardianNode[], request: object): Promise<string> {
   const { reshareId } = await (first as GuardianNode).post('/admin/v1/reshares', request);
   for (const node of others) {
-    await waitFor('the proposal', () => shownBy(node, reshareId));
+    await waitFor('the proposal', () => reshareViewOn(node, reshareId));
     await node.post('/admin/v1/reshares/agree', { reshareId });
   }
   return reshareId;
@@ -51,15 +51,19 @@ export async function agreeAll([first, ...others]: readonly GuardianNode[], requ
 /** Waits until all of some nodes show a stage of a reshare. */
 export async function untilStage(nodes: readonly GuardianNode[], reshareId: string, stage: string): Promise<void> {
   for (const node of nodes)
-    await waitFor(`${node.name}: ${stage}`, async () => (await shownBy(node, reshareId))?.stage === stage, 2 * MINUTE);
+    await waitFor(
+      `${node.name}: ${stage}`,
+      async () => (await reshareViewOn(node, reshareId))?.stage === stage,
+      2 * MINUTE,
+    );
 }
 
 /** Waits until each of some nodes knows that that many guardians have stopped, so that its timeouts have begun to run. */
-export async function untilStopped(nodes: readonly GuardianNode[], reshareId: string, count: number): Promise<void> {
+export async function untilFrozen(nodes: readonly GuardianNode[], reshareId: string, count: number): Promise<void> {
   for (const node of nodes)
     await waitFor(
       `${node.name} to see the freeze`,
-      async () => (await shownBy(node, reshareId))?.stopped.length >= count,
+      async () => (await reshareViewOn(node, reshareId))?.stopped.length >= count,
     );
 }
 
@@ -75,18 +79,18 @@ export async function acceptAll(newcomers: readonly GuardianNode[], reshareId: s
 }
 
 /** Has all stop for a reshare, and none go on: the first of them, who leads it, is down until it is started again. */
-export async function stopAll(
+export async function freezeAll(
   nodes: readonly GuardianNode[],
   request: object,
   newcomers: readonly GuardianNode[] = [],
 ): Promise<string> {
   const [conductor, ...others] = nodes as [GuardianNode, ...GuardianNode[]];
-  conductor.dieAfter('reshare-course self');
+  conductor.crashAfter('reshare-course self');
   const reshareId = await agreeAll(nodes, request);
   await acceptAll(newcomers, reshareId);
   await waitFor('its death', () => !conductor.isUp, MINUTE);
-  conductor.dieAfter(null);
-  await untilStopped(others, reshareId, others.length);
+  conductor.crashAfter(null);
+  await untilFrozen(others, reshareId, others.length);
   return reshareId;
 }
 

@@ -24,11 +24,11 @@ import {
   type StageRequest,
 } from '@wardkeep/protocol';
 import { contentOf } from '../enrolling/index.js';
-import { type Besieged, CORRUPT } from './besieged.js';
+import { type FederationUnderAttack, CORRUPT } from './federation-under-attack.js';
 import { Outsider } from './outsider.js';
 
 /** What is special about a backup that an attacker makes. */
-export interface Planting {
+export interface PlantedBackupOptions {
   readonly key?: SigningKey;
   /** Of the backup's first owner; the attacker's own when left out. */
   readonly origin?: BackupOrigin;
@@ -37,7 +37,7 @@ export interface Planting {
 }
 
 /** Seals a sound backup with a program of the attacker's own. */
-export async function sealAs(device: ClientContext, planting: Planting = {}): Promise<SealedBackup> {
+export async function sealAs(device: ClientContext, planting: PlantedBackupOptions = {}): Promise<SealedBackup> {
   const { membership } = await openFederation(device);
   const { key: ownerKey = generateSigningKeyPair(systemRng), lookupId = parseLookupId(systemRng.bytes(32)) } = planting;
   const { origin = newOrigin(encodeBase64url(ownerKey.publicKey) as SigningKeyText, systemRng) } = planting;
@@ -61,7 +61,11 @@ export async function sealAs(device: ClientContext, planting: Planting = {}): Pr
  * Makes a further backup under the same name out of one that is sealed, for the corrupt guardian's node only. It opens with nothing,
  * which nobody can see, and costs no Argon2id.
  */
-export async function copyOf(siege: Besieged, sealed: SealedBackup, key: SigningKey): Promise<SealedBackup> {
+export async function copyOf(
+  siege: FederationUnderAttack,
+  sealed: SealedBackup,
+  key: SigningKey,
+): Promise<SealedBackup> {
   const { config, corrupt } = siege;
   const sender = encodeBase64url(key.publicKey) as SigningKeyText;
   const { federationId, epoch } = config;
@@ -90,7 +94,7 @@ export function stageRequestOf(sealed: SealedBackup, index: number): StageReques
 }
 
 /** @returns `ok`, or the code of the refusal */
-export async function stageOn(siege: Besieged, index: number, sealed: SealedBackup): Promise<string> {
+export async function stageOn(siege: FederationUnderAttack, index: number, sealed: SealedBackup): Promise<string> {
   const request = contentOf(stageRequestOf(sealed, index));
   const { code } = await new Outsider('203.0.113.77').send(siege.urlOf(index, PUBLIC_ROUTES.stage.path), request);
   return typeof code === 'string' ? code : 'ok';

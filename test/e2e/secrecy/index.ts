@@ -1,2 +1,2 @@
-export * from './life.js';
+export * from './lifecycle.js';
 export * from './provoke-errors.js';

@@ -1,7 +1,7 @@
-import type { Place } from '../../faults/secret-hunt.js';
+import type { Place } from '../../faults/secret-scan.js';
 import { openNode } from '../../faults/corrupt-guardian.js';
 import { ConsoleRefusal, type GuardianNode } from '../harness/index.js';
-import { identity, memorable, seed, wrongPassword, type Life } from './life.js';
+import { identity, memorable, seed, wrongPassword, type Lifecycle } from './lifecycle.js';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 /** Broken by renaming, so that requests fail in the database with secrets in their parameters. */
@@ -12,7 +12,7 @@ const BROKEN = ['operators', 'operator_sessions', 'claims', 'statements'];
  *
  * @returns every problem that was answered
  */
-export async function provokeErrors(life: Life): Promise<Place[]> {
+export async function provokeErrors(life: Lifecycle): Promise<Place[]> {
   const problems: Place[] = [];
   const note = (name: string, text: string): void => {
     problems.push({ name: `problem of ${name}`, bytes: Buffer.from(text) });
@@ -62,7 +62,7 @@ async function publicRoutes(node: GuardianNode): Promise<{ method: string; path:
 type Post = (url: string, body: unknown, headers?: Record<string, string>) => Promise<void>;
 
 async function provokeOperators(
-  life: Life,
+  life: Lifecycle,
   { adminUrl }: GuardianNode,
   post: Post,
   send: (url: string, options?: RequestInit) => Promise<void>,
@@ -86,7 +86,7 @@ async function provokeOperators(
 
 /** What an operator types wrongly; through the console, where everything may be asked. */
 async function provokeConsole(
-  life: Life,
+  life: Lifecycle,
   node: GuardianNode,
   note: (name: string, text: string) => void,
 ): Promise<void> {

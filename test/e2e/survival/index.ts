@@ -1,2 +1,2 @@
-export * from './balance.js';
+export * from './load-balancer.js';
 export * from './killing-transport.js';

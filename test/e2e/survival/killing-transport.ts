@@ -20,7 +20,7 @@ const REPEATABLE = new Set([
 type Moment = 'answered' | 'under-way' | number;
 
 /** Two in every run. `npm run test:kills` goes through what a node does with a request in steps of five milliseconds. */
-export const MOMENTS: readonly Moment[] =
+export const KILL_POINTS: readonly Moment[] =
   process.env.WARDKEEP_KILLS === 'all'
     ? ['answered', ...Array.from({ length: 10 }, (_, at) => at * 5)]
     : ['answered', 'under-way'];

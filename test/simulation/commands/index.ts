@@ -7,7 +7,7 @@ export { claimAsHeir, claimAsImpostor, claimAsOwner } from './claim.js';
 export { crash } from './crash.js';
 export { remove } from './delete.js';
 export { enrol } from './enrol.js';
-export { die, loseDevice, stealDevice } from './fate.js';
+export { die, loseDevice, stealDevice } from './owner-events.js';
 export { destroy, flipBit } from './flip-bit.js';
 export { guess } from './guess.js';
 export { hold } from './hold.js';

@@ -5,7 +5,7 @@ import { findFreePort } from '@wardkeep/testing/free-ports';
 import { AnnouncementRepository } from '../modules/membership/announcement.repository.js';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { ReadinessGuardService } from '../modules/peers/readiness-guard.service.js';
-import { refresh, shownBy } from '../modules/reshare/refresh.fixture.js';
+import { refresh, newestReshareOn } from '../modules/reshare/refresh.fixture.js';
 import { loadConfig } from '../platform/config/node-config.js';
 import {
   eventually,
@@ -41,7 +41,7 @@ describe('a guardian that is restored after a reshare', () => {
     const reshareId = await refresh(nodes);
     for (const node of nodes)
       await eventually(async () => {
-        const shown = await shownBy(node);
+        const shown = await newestReshareOn(node);
         return shown?.reshareId === reshareId && shown.erased.length === 3;
       });
     expect((await statusOf(machine)).config?.epoch).toBe(epoch);

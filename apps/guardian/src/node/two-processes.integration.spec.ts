@@ -12,7 +12,7 @@ import { ReadinessGuardService } from '../modules/peers/readiness-guard.service.
 import { IDENTITY } from '../testing/claimants.fixture.js';
 import { APPROVE, DEATH, HEIR } from '../testing/heirs.fixture.js';
 import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
-import { shownBy } from '../modules/reshare/refresh.fixture.js';
+import { newestReshareOn } from '../modules/reshare/refresh.fixture.js';
 import { Database } from '../platform/database/index.js';
 import { Keystore } from '../platform/keystore/index.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
@@ -379,7 +379,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       for (const node of [ada.other, third])
         await eventually(async () => (await stageOf(node, reshareId)) !== undefined);
       // Only one process of each made the keys, and both have them before they handle a request.
-      const { epoch } = (await shownBy(second))!.successor;
+      const { epoch } = (await newestReshareOn(second))!.successor;
       for (const node of [...ada.processes, ...joining.processes]) {
         await cardOf(node);
         expect(node.get(Keystore).epochs).toContain(epoch);

@@ -93,7 +93,7 @@ import {
 } from './claimants.fixture.js';
 import { FakeClock } from './fake-clock.js';
 import { heldPayload } from './held-payload.js';
-import { foundNode, type NodeChoices, OWN, startNodeUnderTest } from './node-under-test.js';
+import { foundNode, type NodeChoices, OWN_INDEX, startNodeUnderTest } from './node-under-test.js';
 
 type OwnerSays = 'veto' | 'policy' | 'check-in' | 'deletion';
 
@@ -202,7 +202,7 @@ export async function buildRecoveryNode(
     },
     /** Indexes of the guardians that are only keys. */
     get others(): number[] {
-      return federation.config.guardians.map(({ index }) => index).filter((index) => index !== OWN);
+      return federation.config.guardians.map(({ index }) => index).filter((index) => index !== OWN_INDEX);
     },
     /** q of the others. */
     get quorum(): number[] {
@@ -228,7 +228,7 @@ export async function buildRecoveryNode(
         epochPart: sealed.epochPart.text,
         policy: sealed.policy.text,
         policyParcels: [...sealed.policyParcels],
-        parcel: sealed.parcels.get(OWN) ?? '',
+        parcel: sealed.parcels.get(OWN_INDEX) ?? '',
       };
       const own = await get(StagingService).stage(head, heldPayload(sealed.payload));
       const { backupId, backupVersion } = sealed.manifest.body.header;
@@ -314,7 +314,7 @@ export async function buildRecoveryNode(
       const nonce = encodeBase64url(systemRng.bytes(32));
       const { text } = signAsOwner(federation, keyOf(owner), 'check-up-request', {
         issuedAt: clock.now(),
-        guardianIndex: OWN,
+        guardianIndex: OWN_INDEX,
         nonce,
       });
       return get(CheckUpService).respond(text);
@@ -363,7 +363,7 @@ export async function buildRecoveryNode(
         for (const { manifest, epochPart, parcels } of next.backups) {
           const part = verifyEpochPart(epochPart, manifest, next.federation.membership);
           await get(EpochPartRepository).insert(tx, manifest.id, part);
-          const own = parcels.get(OWN)!.paths.get('recovery')!;
+          const own = parcels.get(OWN_INDEX)!.paths.get('recovery')!;
           const sealed = encryptParts(keystore, epoch, manifest.id, 'recovery', own);
           await get(BackupPartRepository).insert(tx, manifest.id, { path: 'recovery', epoch, sealed });
         }

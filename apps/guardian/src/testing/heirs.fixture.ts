@@ -30,7 +30,7 @@ export const HEIR = { surname: 'Löwe', givenNames: 'Bruno', dateOfBirth: '1980-
 export const DAY = 86_400_000;
 export const NOTARY = digestField.parse(encodeBase64url(sha256(utf8('notary'))));
 /** Two weeks, for somebody who is named. */
-export const ASKS: InheritancePolicy = {
+export const INHERITANCE_POLICY: InheritancePolicy = {
   ...DEFAULT_INHERITANCE,
   waitingSeconds: 14 * 86_400,
   executors: [{ digest: NOTARY }],

@@ -32,7 +32,7 @@ import { insertRow } from './tables.js';
 import type { FakeClock } from './fake-clock.js';
 
 /** Index of the node under test; it stays in every epoch. */
-export const OWN = 1;
+export const OWN_INDEX = 1;
 
 const NODE_FILE = {
   name: 'Test',
@@ -47,7 +47,7 @@ const refuse = defineProblems<'NOT_ACTING'>({ NOT_ACTING: 503 });
 type PeerAnswers = (index: number, path: string, content: unknown) => Promise<unknown>;
 
 /** Peers that return empty quorum reads, and are down for every other request. */
-export const knowingNothing: PeerAnswers = async (_, path) => {
+export const emptyPeers: PeerAnswers = async (_, path) => {
   if (path === '/peer/v1/bearing') return { statements: [], next: 0, end: true };
   throw new Error('peer is down');
 };
@@ -62,7 +62,7 @@ class PlayedKeys implements Rng {
   }
 
   async keep(db: Database, keystore: Keystore, federation: TestFederation): Promise<void> {
-    const { signing, sealing } = guardianAt(federation, OWN);
+    const { signing, sealing } = guardianAt(federation, OWN_INDEX);
     this.#seeds.push(signing.seed().reveal(), sealing.seed().reveal());
     await db.write((tx) => keystore.createEpochKeys(tx, federation.config.epoch, federation.now));
     await keystore.refresh();
@@ -101,7 +101,7 @@ export async function startNodeUnderTest(db: Database, clock: FakeClock, { impor
   const folder = mkdtempSync(join(tmpdir(), 'wardkeep-node-'));
   const config = new NodeConfig(NodeFile.parse(NODE_FILE), { folder });
   const disk = { isFull: false };
-  const peers: { answer: PeerAnswers } = { answer: knowingNothing };
+  const peers: { answer: PeerAnswers } = { answer: emptyPeers };
   const connections = new ConnectionLimits(config);
   const log = pino({ level: 'silent' });
   const resources = { config, database: db, keystore, connections, clock, rng: systemRng, log };

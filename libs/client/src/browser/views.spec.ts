@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE } from '@wardkeep/protocol';
-import { buildFederation, holdingNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes } from '@wardkeep/testing';
 import { memoryStore } from '../internal/index.js';
 import { enrol } from '../owner/enrol.js';
 import { join } from '../join.js';
@@ -11,7 +11,7 @@ import { deviceOverview } from './views.js';
 
 describe('when a page reads the device overview', () => {
   const federation = buildFederation({ guardians: 3 });
-  const device = deviceOf(memoryStore(), holdingNodes(federation).transport);
+  const device = deviceOf(memoryStore(), inMemoryNodes(federation).transport);
   const secrets = [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('a note')) }];
   const silenceSeconds = 90 * 86_400;
   const inheritance = { phrase: 'four lamps', policy: { ...DEFAULT_INHERITANCE, silenceSeconds } };

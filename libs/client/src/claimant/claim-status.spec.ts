@@ -5,7 +5,7 @@ import { claimStatus } from './claim-status.js';
 import { changeState, memoryStore, readState, type DeviceStore } from '../internal/index.js';
 import { deviceOf } from '../epoch-transition.fixture.js';
 import { approvalOf, IDENTITY, releasingNodes, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
-import { keepBackup, openedClaim, type Kept } from './opened-claim.fixture.js';
+import { storeBackup, openedClaim, type StoredBackup } from './opened-claim.fixture.js';
 
 interface Answer {
   readonly votes: readonly string[];
@@ -13,12 +13,12 @@ interface Answer {
 }
 
 describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, build) => {
-  let kept: Kept;
+  let kept: StoredBackup;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
   let claimId: StatementId;
   beforeAll(async () => {
-    kept = await keepBackup(build);
+    kept = await storeBackup(build);
   });
   beforeEach(async () => {
     ({ nodes, store, claimId } = await openedClaim(kept));

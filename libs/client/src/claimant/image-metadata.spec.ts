@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { bytesNear, outcomesOf } from '@wardkeep/testing';
+import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import { withoutMetadata } from './image-metadata.js';
 
 const ascii = (text: string): number[] => [...text].map((letter) => letter.charCodeAt(0));
@@ -64,7 +64,7 @@ describe('when metadata is stripped from a JPEG', () => {
 
   it('gives a clean image or null for any bytes', async () => {
     const taken = jpeg(segment(0xe0, ascii('JFIF\0')), exif(6, true), frame, segment(0xfe, LOCATION));
-    expect(await outcomesOf(bytesNear(taken), (bytes) => outcomeOf('image/jpeg', bytes))).toEqual(OUTCOMES);
+    expect(await outcomesOf(mutatedBytes(taken), (bytes) => outcomeOf('image/jpeg', bytes))).toEqual(OUTCOMES);
   });
 
   it('drops data after the end marker, such as a video or a second image', () => {
@@ -108,7 +108,7 @@ describe('when metadata is stripped from a PNG', () => {
 
   it('gives a clean image or null for any bytes', async () => {
     const taken = png(head, chunk('eXIf', exif(3, false).slice(10)), chunk('iTXt', LOCATION), data, end);
-    expect(await outcomesOf(bytesNear(taken), (bytes) => outcomeOf('image/png', bytes))).toEqual(OUTCOMES);
+    expect(await outcomesOf(mutatedBytes(taken), (bytes) => outcomeOf('image/png', bytes))).toEqual(OUTCOMES);
   });
 
   it('rejects a truncated file', () => {

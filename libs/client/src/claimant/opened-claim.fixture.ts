@@ -9,7 +9,7 @@ import { openClaim } from './open-claim.js';
 import { IDENTITY, releasingNodes, sealFor, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
 
 /** A federation and what it keeps; the same for all tests of a file. */
-export interface Kept {
+export interface StoredBackup {
   readonly federation: TestFederation;
   readonly backup: SealedBackup;
 }
@@ -22,14 +22,14 @@ interface OpenedClaim {
 }
 
 /** Five guardians with a backup. */
-export async function keepBackup(build: BuildFederation): Promise<Kept> {
+export async function storeBackup(build: BuildFederation): Promise<StoredBackup> {
   await cryptoReady();
   const federation = build({ guardians: 5 });
   return { federation, backup: await sealFor(federation) };
 }
 
 /** Opens a claim to a backup at guardians of its own. */
-export async function openedClaim({ federation, backup }: Kept): Promise<OpenedClaim> {
+export async function openedClaim({ federation, backup }: StoredBackup): Promise<OpenedClaim> {
   const nodes = await releasingNodes(federation, backup);
   const store = memoryStore();
   await join(deviceOf(store, nodes.transport), inviteTo(federation));

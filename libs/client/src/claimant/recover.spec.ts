@@ -26,7 +26,7 @@ import {
   releasingNodes,
   SECRET,
   sealFor,
-  sealUnvouched,
+  sealWithMismatchedManifest,
   ticketOf,
   type ReleasingNodes,
 } from './recovery/releasing-nodes.fixture.js';
@@ -264,7 +264,7 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
   });
 
   it('throws BACKUP_DAMAGED if the signed manifest core does not match its HMAC', async () => {
-    const { altered, held } = await sealUnvouched(federation);
+    const { altered, held } = await sealWithMismatchedManifest(federation);
     nodes = await releasingNodes(federation, altered, held);
     store = memoryStore();
     await join(device(), invite());

@@ -7,7 +7,7 @@ import { memoryStore, readState, type DeviceStore } from '../internal/index.js';
 import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
 import { join } from '../join.js';
 import { openClaim } from './open-claim.js';
-import { keepBackup, type Kept } from './opened-claim.fixture.js';
+import { storeBackup, type StoredBackup } from './opened-claim.fixture.js';
 import { IDENTITY, releasingNodes, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
 import { sendEvidence } from './send-evidence.js';
 import { addEvidence } from './add-evidence.js';
@@ -24,7 +24,7 @@ interface EvidenceStore {
 }
 
 describe('when a claimant submits evidence', () => {
-  let kept: Kept;
+  let kept: StoredBackup;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
   let evidenceStores: Map<number, EvidenceStore>;
@@ -33,7 +33,7 @@ describe('when a claimant submits evidence', () => {
   /** Guardians whose evidence storage is full. */
   let full: Set<number>;
   beforeAll(async () => {
-    kept = await keepBackup(buildFederation);
+    kept = await storeBackup(buildFederation);
   });
   const device = () => deviceOf(store, nodes.transport);
   const scriptEvidenceRoutes = (): void => {

@@ -3,18 +3,18 @@ import { parseEnvelopeOf, verifyWithdrawal } from '@wardkeep/protocol';
 import { drop, EPOCHS, type Fault } from '@wardkeep/testing';
 import { readState, type DeviceStore } from '../internal/index.js';
 import { deviceOf } from '../epoch-transition.fixture.js';
-import { keepBackup, openedClaim, type Kept } from './opened-claim.fixture.js';
+import { storeBackup, openedClaim, type StoredBackup } from './opened-claim.fixture.js';
 import { recover } from './recover.js';
 import { MEMORABLE, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
 import { withdrawClaim } from './withdraw-claim.js';
 
 describe.each(EPOCHS)('when a claimant withdraws a claim in %s', (_name, build) => {
-  let kept: Kept;
+  let kept: StoredBackup;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
   let claimId: string;
   beforeAll(async () => {
-    kept = await keepBackup(build);
+    kept = await storeBackup(build);
   });
   beforeEach(async () => {
     ({ nodes, store, claimId } = await openedClaim(kept));

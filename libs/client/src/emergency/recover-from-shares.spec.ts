@@ -2,7 +2,13 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import { concatBytes, encryptAge, fromUtf8, type Chunks } from '@wardkeep/crypto';
 import type { ShareFileHeader } from '@wardkeep/protocol';
 import { buildFederation, nextGeneration, reshare } from '@wardkeep/testing';
-import { IDENTITY, MEMORABLE, SECRET, sealFor, sealUnvouched } from '../claimant/recovery/releasing-nodes.fixture.js';
+import {
+  IDENTITY,
+  MEMORABLE,
+  SECRET,
+  sealFor,
+  sealWithMismatchedManifest,
+} from '../claimant/recovery/releasing-nodes.fixture.js';
 import type { ShareToRead } from './read-share.js';
 import { recoverFromShares } from './recover-from-shares.js';
 import { heldBy, shareFileOf } from './share-files.fixture.js';
@@ -109,7 +115,7 @@ describe('when a person has several backups', () => {
   });
 
   it('throws BACKUP_DAMAGED if the signed manifest core does not match its HMAC', async () => {
-    const { altered, held } = await sealUnvouched(federation);
+    const { altered, held } = await sealWithMismatchedManifest(federation);
     const { payload } = altered;
     const unvouched = [{ ...held, payload, committedAt: federation.now }];
     await expect(recover(files(unvouched))).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });

@@ -8,20 +8,20 @@ import { joinClaim } from './join-claim.js';
 import { joinStatus } from './join-status.js';
 import { join } from '../join.js';
 import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
-import { keepBackup, openedClaim, type Kept } from '../claimant/opened-claim.fixture.js';
+import { storeBackup, openedClaim, type StoredBackup } from '../claimant/opened-claim.fixture.js';
 import type { ReleasingNodes } from '../claimant/recovery/releasing-nodes.fixture.js';
 
 const IDENTITY = { surname: 'Keller', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
 
 describe.each(EPOCHS)('when an heir who joined a claim queries its status in %s', (_name, build) => {
-  let kept: Kept;
+  let kept: StoredBackup;
   let nodes: ReleasingNodes;
   let claimants: DeviceStore;
   let store: DeviceStore;
   let claimId: string;
   let words: readonly string[];
   beforeAll(async () => {
-    kept = await keepBackup(build);
+    kept = await storeBackup(build);
   });
   beforeEach(async () => {
     ({ nodes, store: claimants, claimId } = await openedClaim(kept));

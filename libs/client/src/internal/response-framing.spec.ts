@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { encodeBodyWhole, FRAME_TYPE, JSON_TYPE, LIMITS } from '@wardkeep/protocol';
-import { bytesNear, outcomesOf } from '@wardkeep/testing';
+import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import fc from 'fast-check';
 import { fetchTransport, TransportError } from './transport.js';
 
@@ -17,7 +17,7 @@ describe('the body of a response', () => {
     const samples = [HEAD, { ...HEAD, payload: Uint8Array.of(10, 0, 255, 10) }].map(
       (each) => encodeBodyWhole(each).bytes,
     );
-    const inputs = fc.tuple(fc.constantFrom(FRAME_TYPE, JSON_TYPE), bytesNear(...samples));
+    const inputs = fc.tuple(fc.constantFrom(FRAME_TYPE, JSON_TYPE), mutatedBytes(...samples));
     const outcomes = await outcomesOf(inputs, async ([type, bytes]) => {
       const body = await receive(type, bytes);
       if (body === undefined) return 'unreadable';

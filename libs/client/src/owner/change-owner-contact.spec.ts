@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { generateSigningKeyPair, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
 import { buildPolicy, DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
-import { buildFederation, drop, holdingNodes, type Fault } from '@wardkeep/testing';
+import { buildFederation, drop, inMemoryNodes, type Fault } from '@wardkeep/testing';
 import { changeOwnerContact } from './change-owner-contact.js';
 import { changeState, memoryStore, type ClientContext } from '../internal/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
@@ -16,7 +16,7 @@ describe('when an owner changes a backup from one of several devices', () => {
   let backupId: BackupId;
   let newDevice: (...faults: Fault[]) => ClientContext;
   beforeEach(async () => {
-    const nodes = holdingNodes(federation);
+    const nodes = inMemoryNodes(federation);
     const owner = await enrolledOwner(federation, nodes);
     ({ backupId } = owner);
     newDevice = (...faults) => deviceOf(memoryStore(owner.enrolled), nodes.transport, ...faults);

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, type BackupId, type Plan } from '@wardkeep/protocol';
-import { buildFederation, holdingNodes, type HoldingNodes, type TestFederation } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, type InMemoryNodes, type TestFederation } from '@wardkeep/testing';
 import { memoryStore, readState, type ClientContext, type DeviceStore, type StoredBackup } from '../internal/index.js';
 import { enrol } from './enrol.js';
 import { join } from '../join.js';
@@ -18,7 +18,7 @@ const secrets = () => [{ label: 'will', kind: 'will', bytes: SecretBytes.from(ut
 
 describe('when an owner sets an inheritance policy', () => {
   let federation: TestFederation;
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   let store: DeviceStore;
   let backupId: BackupId;
@@ -28,7 +28,7 @@ describe('when an owner sets an inheritance policy', () => {
   beforeAll(async () => {
     await cryptoReady();
     federation = buildFederation({ guardians: 5 });
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     store = memoryStore();
     await join(device(), inviteTo(federation));
     const { named, told } = await nameExecutors(device(), [{ identity: NOTARY, contact: '+41 44' }]);

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { buildFederation, holdingNodes, problem, type Fault, type HoldingNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, problem, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { checkUp } from './check-up.js';
 import { memoryStore, type ClientContext, type DeviceStore } from '../internal/index.js';
 import { enrol } from './enrol.js';
@@ -12,10 +12,10 @@ const DAY = 86_400_000;
 const federation = buildFederation({ guardians: 5 });
 
 describe('when a check-up looks for claims', () => {
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let store: DeviceStore;
   beforeAll(async () => {
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     store = memoryStore();
     await join(device(), inviteTo(federation));
     const secrets = [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('a note')) }];

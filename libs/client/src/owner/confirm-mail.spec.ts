@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
 import { EMPTY_PLAN, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol';
-import { buildFederation, holdingNodes, type Fault, type HoldingNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { deviceOverview } from '../browser/views.js';
 import { changeOwnerContact } from './change-owner-contact.js';
 import { confirmMail } from './confirm-mail.js';
@@ -15,7 +15,7 @@ import { rotate } from './rotate.js';
 
 describe('when an owner has given a mail address', () => {
   const federation = buildFederation({ guardians: 3 });
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   let backupId: BackupId;
   let device: ClientContext;
@@ -23,7 +23,7 @@ describe('when an owner has given a mail address', () => {
   /** Each guardian's result for a request to mail a code. */
   let results: readonly string[];
   beforeAll(async () => {
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     ({ enrolled, backupId } = await enrolledOwner(federation, nodes));
   });
   beforeEach(() => {

@@ -6,13 +6,13 @@ import {
   dropResponse,
   EPOCHS,
   flip,
-  holdingNodes,
+  inMemoryNodes,
   lie,
   problem,
   seededRng,
   withFaults,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
 } from '@wardkeep/testing';
 import { checkUp } from './check-up.js';
 import {
@@ -51,10 +51,10 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
     enrolmentToken: new Uint8Array(16).fill(9),
   });
 
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let store: DeviceStore;
   beforeEach(async () => {
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     store = memoryStore();
     await join(device(), invite);
   });

@@ -1,7 +1,7 @@
 /** What specs of an owner's words begin with: a device that has joined and enrolled a backup. */
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import type { HoldingNodes, TestFederation } from '@wardkeep/testing';
+import type { InMemoryNodes, TestFederation } from '@wardkeep/testing';
 import { memoryStore } from '../internal/index.js';
 import { enrol } from './enrol.js';
 import { join } from '../join.js';
@@ -10,7 +10,7 @@ import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
 /** Enrols at guardians; what the device remembers then begins each test. */
 export async function enrolledOwner(
   federation: TestFederation,
-  { transport }: HoldingNodes,
+  { transport }: InMemoryNodes,
 ): Promise<{ readonly enrolled: string; readonly backupId: BackupId }> {
   await cryptoReady();
   const store = memoryStore();

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { buildFederation, holdingNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes } from '@wardkeep/testing';
 import { zipSync } from 'fflate';
 import { changeState, memoryStore, readState, type DeviceStore } from '../internal/index.js';
 import { enrol, type EnrolRequest } from './enrol.js';
@@ -11,7 +11,7 @@ import { base64, lockedShare, messageOf, shareOf } from './vault-share/vault-sha
 import { inspectVaultShares, nameVaultShares, type SecretToEnrol } from './inspect-vault-shares.js';
 
 const federation = buildFederation({ guardians: 3 });
-const { transport } = holdingNodes(federation);
+const { transport } = inMemoryNodes(federation);
 let joined: string;
 let store: DeviceStore;
 const device = () => deviceOf(store, transport);

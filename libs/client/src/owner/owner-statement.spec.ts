@@ -5,11 +5,11 @@ import {
   drop,
   EPOCHS,
   FakeClock,
-  holdingNodes,
+  inMemoryNodes,
   problem,
   withFaults,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
   type TestFederation,
 } from '@wardkeep/testing';
 import { checkIn } from './check-in.js';
@@ -23,7 +23,7 @@ import {
 } from '../internal/index.js';
 import { deleteBackup } from './delete-backup.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { deviceOf, movingAt } from '../epoch-transition.fixture.js';
+import { deviceOf, changeEpochAt } from '../epoch-transition.fixture.js';
 
 const OWNER_STATEMENTS = [
   ['check-in', checkIn],
@@ -32,18 +32,18 @@ const OWNER_STATEMENTS = [
 
 describe.each(EPOCHS)('when an owner submits a statement about a backup in %s', (_name, build) => {
   let federation: TestFederation;
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   let store: DeviceStore;
   let backupId: BackupId;
   beforeAll(async () => {
     await cryptoReady();
     federation = build({ guardians: 5 });
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     ({ enrolled, backupId } = await enrolledOwner(federation, nodes));
   });
   beforeEach(() => {
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     store = memoryStore(enrolled);
   });
   const device = (...faults: readonly Fault[]): ClientContext => deviceOf(store, nodes.transport, ...faults);
@@ -104,7 +104,7 @@ describe.each(EPOCHS)('when an owner submits a statement about a backup in %s', 
     });
 
     it('goes to the new guardians if a reshare happens meanwhile', async () => {
-      const { outcomes } = await submit(device(movingAt('/v1/statements', () => nodes.move())), backupId);
+      const { outcomes } = await submit(device(changeEpochAt('/v1/statements', () => nodes.move())), backupId);
       expect(outcomes.map(({ index }) => index)).toEqual(nodes.federation.guardians.map(({ index }) => index));
     });
 

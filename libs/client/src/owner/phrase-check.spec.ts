@@ -20,7 +20,7 @@ import {
   type BackupId,
   type SigningKeyText,
 } from '@wardkeep/protocol';
-import { buildFederation, EPOCHS, holdingNodes, type HoldingNodes } from '@wardkeep/testing';
+import { buildFederation, EPOCHS, inMemoryNodes, type InMemoryNodes } from '@wardkeep/testing';
 import { openedClaim } from '../claimant/opened-claim.fixture.js';
 import { recover } from '../claimant/recover.js';
 import { IDENTITY, MEMORABLE } from '../claimant/recovery/releasing-nodes.fixture.js';
@@ -41,7 +41,7 @@ const will = (phrase: string) => ({
 });
 
 describe('when an owner tests a secret phrase', () => {
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   let backupId: BackupId;
   const copyOfDevice = (): ClientContext => deviceOf(memoryStore(enrolled), nodes.transport);
@@ -49,7 +49,7 @@ describe('when an owner tests a secret phrase', () => {
   beforeAll(async () => {
     await cryptoReady();
     const federation = buildFederation({ guardians: 3 });
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     const store = memoryStore();
     await join(deviceOf(store, nodes.transport), inviteTo(federation));
     ({ backupId } = await enrol(deviceOf(store, nodes.transport), will(PHRASE)));

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf } from '@wardkeep/protocol';
-import { buildFederation, holdingNodes, type Fault, type HoldingNodes, type TestFederation } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes, type TestFederation } from '@wardkeep/testing';
 import { memoryStore } from '../internal/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf } from '../epoch-transition.fixture.js';
@@ -10,11 +10,11 @@ const endpoint = 'https://push.example/send/abc';
 
 describe('when a browser subscribes to push messages', () => {
   let federation: TestFederation;
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   beforeAll(async () => {
     federation = buildFederation({ guardians: 3 });
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     ({ enrolled } = await enrolledOwner(federation, nodes));
   });
 
@@ -34,7 +34,7 @@ describe('when a browser subscribes to push messages', () => {
   });
 
   it('throws NOT_ENROLLED if the guardian holds no backup, and so keeps no subscription', async () => {
-    const device = deviceOf(memoryStore(enrolled), holdingNodes(federation).transport);
+    const device = deviceOf(memoryStore(enrolled), inMemoryNodes(federation).transport);
     const asked = subscribeToPush(device, { endpoint, page: federation.guardians[1]!.url });
     await expect(asked).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
   });

@@ -5,11 +5,11 @@ import {
   drop,
   EPOCHS,
   FakeClock,
-  holdingNodes,
+  inMemoryNodes,
   problem,
   withFaults,
   type Fault,
-  type HoldingNodes,
+  type InMemoryNodes,
   type TestFederation,
 } from '@wardkeep/testing';
 import {
@@ -21,25 +21,25 @@ import {
   type DeviceStore,
 } from '../internal/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { deviceOf, movingAt } from '../epoch-transition.fixture.js';
+import { deviceOf, changeEpochAt } from '../epoch-transition.fixture.js';
 import { veto } from './veto.js';
 
 const CLAIM = 'A'.repeat(43);
 
 describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
   let federation: TestFederation;
-  let nodes: HoldingNodes;
+  let nodes: InMemoryNodes;
   let enrolled: string;
   let store: DeviceStore;
   let backupId: string;
   beforeAll(async () => {
     await cryptoReady();
     federation = build({ guardians: 5 });
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     ({ enrolled, backupId } = await enrolledOwner(federation, nodes));
   });
   beforeEach(() => {
-    nodes = holdingNodes(federation);
+    nodes = inMemoryNodes(federation);
     store = memoryStore(enrolled);
   });
   const device = (...faults: readonly Fault[]): ClientContext => deviceOf(store, nodes.transport, ...faults);
@@ -112,7 +112,10 @@ describe.each(EPOCHS)('when an owner vetoes in %s', (_name, build) => {
   });
 
   it('reaches q of the new guardians if a reshare happens meanwhile', async () => {
-    const outcomes = await veto(device(movingAt('/v1/statements', () => nodes.move())), { claimId: CLAIM, backupId });
+    const outcomes = await veto(device(changeEpochAt('/v1/statements', () => nodes.move())), {
+      claimId: CLAIM,
+      backupId,
+    });
     expect(outcomes.map(({ index }) => index)).toEqual(nodes.federation.guardians.map(({ index }) => index));
     expect(outcomes.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThanOrEqual(4);
   });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { DEFAULT_INHERITANCE } from '../backups/build-policy.js';
 import { FIRST } from '../membership/members.fixture.js';
 import type { InheritancePolicy } from '../statements/backups.js';
-import { DAY, NOTARY, policyAsking, SPOUSE } from './heirs.fixture.js';
+import { DAY, NOTARY, inheritancePolicyOf, SPOUSE } from './heirs.fixture.js';
 import type { KnownPolicy } from '../backups/applicable-policies.js';
 import { heirsTerms, heirsTermsThroughRecovery, looserForHeirs, policiesForHeirs } from './heirs-terms.js';
 
@@ -13,8 +13,8 @@ const rules = { membership, unlock: 'phrase' } as const;
 const termsOnDay = (policies: Parameters<typeof heirsTerms>[0], openedOnDay: number) =>
   heirsTerms(policies, rules, openedOnDay * DAY);
 const changed = (before: Partial<InheritancePolicy>, after: Partial<InheritancePolicy>) => [
-  policyAsking(1, 0, before),
-  policyAsking(2, 100, after),
+  inheritancePolicyOf(1, 0, before),
+  inheritancePolicyOf(2, 100, after),
 ];
 
 describe('heirsTerms', () => {
@@ -39,8 +39,8 @@ describe('heirsTerms', () => {
     ['the stand-in rule', { standIn: false }, { standIn: true }, (terms) => terms.standIn],
   ])('loosens %s after 30 days, to the millisecond, and tightens it at once', (_, strict, loose, read) => {
     const [strictly, loosely] = [
-      termsOnDay([policyAsking(1, 0, strict)], 0),
-      termsOnDay([policyAsking(1, 0, loose)], 0),
+      termsOnDay([inheritancePolicyOf(1, 0, strict)], 0),
+      termsOnDay([inheritancePolicyOf(1, 0, loose)], 0),
     ].map(read);
     expect(strictly).not.toEqual(loosely);
     const loosened = (at: number) => read(heirsTerms(changed(strict, loose), rules, at));
@@ -71,10 +71,12 @@ describe('heirsTerms', () => {
   });
 
   it('keeps a replaced plan in force for 30 days, so that its contacts are notified too', () => {
-    const policies = [policyAsking(1, 0, {}, 'old'), policyAsking(2, 100, {}, 'new')];
+    const policies = [inheritancePolicyOf(1, 0, {}, 'old'), inheritancePolicyOf(2, 100, {}, 'new')];
     expect(policiesForHeirs(policies, 110 * DAY)).toHaveLength(2);
     expect(policiesForHeirs(policies, 130 * DAY)).toHaveLength(1);
-    expect(policiesForHeirs([policyAsking(1, 0, {}), policyAsking(2, 100, {})], 110 * DAY)).toHaveLength(1);
+    expect(policiesForHeirs([inheritancePolicyOf(1, 0, {}), inheritancePolicyOf(2, 100, {})], 110 * DAY)).toHaveLength(
+      1,
+    );
     // The same for a backup without an inheritance path.
     const alone = policies.map((each) => {
       const body = { ...(each.body as object), paths: {} };
@@ -85,12 +87,12 @@ describe('heirsTerms', () => {
   });
 
   it('enforces a wait of at least 30 days on a path without a phrase, except in a trial', () => {
-    const soon = [policyAsking(1, 0, { waitingSeconds: 7 * DAYS })];
+    const soon = [inheritancePolicyOf(1, 0, { waitingSeconds: 7 * DAYS })];
     expect(heirsTerms(soon, { membership, unlock: 'quorum' }, 0).waitingSeconds).toBe(30 * DAYS);
     expect(termsOnDay(soon, 0).waitingSeconds).toBe(7 * DAYS);
     const current = { ...membership.current, policies: { ...membership.policies, trial: true as const } };
     const trial = { membership: { policies: current.policies, current }, unlock: 'quorum' } as const;
-    expect(heirsTerms([policyAsking(1, 0, { waitingSeconds: 5 })], trial, 0).waitingSeconds).toBe(5);
+    expect(heirsTerms([inheritancePolicyOf(1, 0, { waitingSeconds: 5 })], trial, 0).waitingSeconds).toBe(5);
   });
 
   it('never gives a shorter wait than the latest policy received after the claim opened', () => {
@@ -102,7 +104,7 @@ describe('heirsTerms', () => {
         fc.integer({ min: 0, max: 120 }),
         (changes, opened) => {
           const policies = changes.map(({ day, waiting }, at) =>
-            policyAsking(at + 1, day, { waitingSeconds: waiting * DAYS }),
+            inheritancePolicyOf(at + 1, day, { waitingSeconds: waiting * DAYS }),
           );
           const stricterLater = changes.filter(({ day }, at) => day > opened && at === changes.length - 1);
           const { waitingSeconds } = termsOnDay(policies, opened);

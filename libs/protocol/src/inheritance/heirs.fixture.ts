@@ -79,7 +79,7 @@ export const ballotsWith = (
   vouches: KnownVouch[] = [],
 ) => ballotsOf(votes, vouches, membership);
 
-export const policyAsking = (
+export const inheritancePolicyOf = (
   number: number,
   day: number,
   inheritance: Partial<InheritancePolicy>,

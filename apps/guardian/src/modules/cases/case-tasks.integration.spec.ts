@@ -4,7 +4,7 @@ import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
-import { APPROVE, ASKS, DAY, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
+import { APPROVE, INHERITANCE_POLICY, DAY, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
 import { CaseProgressService } from './case-progress.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { ClaimCountsRepository } from './claim-counts.repository.js';
@@ -49,7 +49,7 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
   }
 
   it('follows an inheritance from admission to the end of its waiting period', async () => {
-    const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+    const sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
     const built = await heirs.claim();
     expect(await seen(built)).toBe('unadmitted admit');
     await heirs.admitAs(node.others[0]!, built);
@@ -65,7 +65,7 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
     for (const index of node.fewer) await heirs.matchAs(index, built, [sealed]);
     expect(await seen(built)).toBe('waiting');
     node.clock.time += 1000;
-    await node.enrol('later', undefined, { heirs: ASKS });
+    await node.enrol('later', undefined, { heirs: INHERITANCE_POLICY });
     expect(await seen(built)).toBe('waiting rematch');
     await match(built, sealed);
     node.clock.time += 28 * DAY;
@@ -73,7 +73,10 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
   });
 
   it('asks for no vote on a vetoed inheritance claim, unless another backup remains', async () => {
-    const [first, second] = [await node.enrol('ada', undefined, { heirs: ASKS }), await node.enrol('namesake')];
+    const [first, second] = [
+      await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY }),
+      await node.enrol('namesake'),
+    ];
     const built = await heirs.claim();
     await heirs.admitAs(node.others[0]!, built);
     await node.identityChecked(built.claim.id);

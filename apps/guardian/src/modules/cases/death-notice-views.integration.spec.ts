@@ -4,7 +4,7 @@ import { sealDeathNotice, sealedDigest } from '@wardkeep/protocol';
 import { EPOCHS, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
-import { ASKS, DAY } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY } from '../../testing/heirs.fixture.js';
 
 const UNKNOWN = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
 
@@ -14,7 +14,7 @@ describeOnBothEngines('when operators list death notices', (databases) => {
     let backupId: string;
     beforeEach(async () => {
       node = await buildRecoveryNode(await databases.open(), build);
-      const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
+      const { manifest } = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       backupId = manifest.body.header.backupId;
     });
     afterEach(() => node.stop());

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { BuiltClaim } from '@wardkeep/protocol';
 import { describeOnBothEngines } from '../../testing/databases.js';
-import { ASKS, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 describeOnBothEngines('when operators list inheritance claims', (databases) => {
@@ -32,7 +32,7 @@ describeOnBothEngines('when operators list inheritance claims', (databases) => {
   });
 
   it('shows why the waiting period is doubled', async () => {
-    const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+    const sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
     await heirs.certify(built, sealed);
     const { backups } = await node.cases.get(built.claim.id);
     // The owner has not been notified, and the backup is new.

@@ -4,7 +4,7 @@ import { nextEpoch, type TestFederation } from '@wardkeep/testing';
 import { claimOf, codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
-import { OWN } from '../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../testing/node-under-test.js';
 import { eventually } from '../../testing/test-federation.js';
 import { RelayController } from '../replication/relay/relay.controller.js';
 
@@ -19,7 +19,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
   afterEach(() => node.stop());
 
   const leave = async (): Promise<TestFederation> => {
-    const next = nextEpoch(node.federation, { leaving: [OWN], joining: 1 });
+    const next = nextEpoch(node.federation, { leaving: [OWN_INDEX], joining: 1 });
     await node.moves.enter(next.membership);
     return next;
   };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS } from '../../testing/claimants.fixture.js';
-import { ASKS, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 describeOnBothEngines('when an owner’s check-up lists inheritance claims', (databases) => {
@@ -14,7 +14,7 @@ describeOnBothEngines('when an owner’s check-up lists inheritance claims', (da
 
     it('shows a claim from its admission on, so that the owner can veto it at once', async () => {
       const heirs = heirsOn(node);
-      const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      const sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       await node.enrol('planter', { heirs: false });
       const { backupId } = sealed.manifest.body.header;
       const built = await heirs.claim();
@@ -36,7 +36,7 @@ describeOnBothEngines('when an owner’s check-up lists inheritance claims', (da
 
     it('shows a claim that the owner vetoed before any vote', async () => {
       const heirs = heirsOn(node);
-      const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
+      const { manifest } = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const built = await heirs.claim();
       await heirs.admitAs(node.others[0]!, built);
       await node.identityChecked(built.claim.id);

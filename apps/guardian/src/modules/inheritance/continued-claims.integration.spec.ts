@@ -2,11 +2,11 @@ import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS } from '../../testing/claimants.fixture.js';
-import { ASKS, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 const CLARA = { ...HEIR, givenNames: 'Clara' };
-const ANYBODY = { ...ASKS, executors: [] };
+const ANYBODY = { ...INHERITANCE_POLICY, executors: [] };
 
 describeOnBothEngines('when an heir continues a claim from another device', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
@@ -16,7 +16,7 @@ describeOnBothEngines('when an heir continues a claim from another device', (dat
     let first: BuiltClaim;
     let second: BuiltClaim;
     /** Opens a second claim after the first has waited 10 of its 14 days, with the owner notified. */
-    const begin = async (asked = ASKS, heir = HEIR) => {
+    const begin = async (asked = INHERITANCE_POLICY, heir = HEIR) => {
       sealed = await node.enrol('ada', undefined, { heirs: asked });
       first = await heirs.claim();
       await heirs.certify(first, sealed);

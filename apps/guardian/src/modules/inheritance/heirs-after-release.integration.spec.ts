@@ -3,7 +3,7 @@ import { parseEnvelopeOf, type BuiltClaim, type SealedBackup } from '@wardkeep/p
 import { codeOf, EPOCHS, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
-import { APPROVE, ASKS, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
+import { APPROVE, INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import { ReleaseRepository } from '../claims/status/release.repository.js';
 
@@ -18,8 +18,8 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
     beforeEach(async () => {
       node = await buildRecoveryNode(await databases.open(), build);
       heirs = heirsOn(node);
-      first = await node.enrol('ada', undefined, { heirs: ASKS });
-      second = await node.enrol('bo', undefined, { heirs: { ...ASKS, waitingSeconds: 365 * 86_400 } });
+      first = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
+      second = await node.enrol('bo', undefined, { heirs: { ...INHERITANCE_POLICY, waitingSeconds: 365 * 86_400 } });
       built = await heirs.claim();
     });
     afterEach(() => node.stop());

@@ -3,7 +3,7 @@ import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
 import { digestField, type BuiltClaim, type InheritancePolicy, type SealedBackup } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS, keyOf, textOf } from '../../testing/claimants.fixture.js';
-import { ASKS, DAY, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 const NONCE = encodeBase64url(new Uint8Array(32));
@@ -29,7 +29,7 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
     };
 
     it('waits for the policy’s period of silence, and for a guardian’s hold', async () => {
-      sealed = await node.enrol('ada', undefined, { heirs: { ...ASKS, silenceSeconds: 60 * 86_400 } });
+      sealed = await node.enrol('ada', undefined, { heirs: { ...INHERITANCE_POLICY, silenceSeconds: 60 * 86_400 } });
       built = await heirs.claim();
       await heirs.certify(built, sealed);
       node.clock.time += 28 * DAY;
@@ -43,7 +43,11 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
 
     it('throws JOINS_TOO_FEW for one executor when the policy requires two together', async () => {
       const other = digestField.parse(encodeBase64url(sha256(utf8('sister'))));
-      const two: InheritancePolicy = { ...ASKS, executors: [...ASKS.executors, { digest: other }], together: 2 };
+      const two: InheritancePolicy = {
+        ...INHERITANCE_POLICY,
+        executors: [...INHERITANCE_POLICY.executors, { digest: other }],
+        together: 2,
+      };
       sealed = await node.enrol('ada', undefined, { heirs: two });
       built = await heirs.claim();
       await heirs.certify(built, sealed);
@@ -52,7 +56,7 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
     });
 
     it('gives heirs a deleted backup only after an override dated before the deletion', async () => {
-      sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const deletedAt = node.clock.now();
       await node.sayAs('ada', 'deletion', { backupId: idOf(sealed), nonce: NONCE });
       node.clock.time += 39 * DAY;
@@ -70,8 +74,8 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
     });
 
     it('erases a deleted backup after 120 days, unless a claim has an approval and no veto', async () => {
-      const others = await node.enrol('bo', undefined, { heirs: ASKS });
-      sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      const others = await node.enrol('bo', undefined, { heirs: INHERITANCE_POLICY });
+      sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       await node.sayAs('bo', 'deletion', { backupId: idOf(others), nonce: NONCE });
       node.clock.time += DAY;
       await node.sayAs('ada', 'deletion', { backupId: idOf(sealed), nonce: NONCE });
@@ -93,12 +97,12 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
     });
 
     it('starts the waiting period when an override voids both a veto and a policy that excludes the executor', async () => {
-      sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const backupId = idOf(sealed);
       const since = node.clock.now();
       node.clock.time += DAY;
       const friend = digestField.parse(encodeBase64url(sha256(utf8('friend'))));
-      const paths = { recovery: {}, inheritance: { ...ASKS, executors: [{ digest: friend }] } };
+      const paths = { recovery: {}, inheritance: { ...INHERITANCE_POLICY, executors: [{ digest: friend }] } };
       await node.sayAs('ada', 'policy', { backupId, number: 2, paths, plan: null, parcelDigests: [] });
       built = await heirs.claim();
       await heirs.certify(built, sealed);
@@ -118,7 +122,7 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
     });
 
     it('voids a thief’s changes since the override’s date, and keeps the owner’s earlier policy', async () => {
-      const month = { ...ASKS, waitingSeconds: 30 * 86_400 };
+      const month = { ...INHERITANCE_POLICY, waitingSeconds: 30 * 86_400 };
       sealed = await node.enrol('ada', undefined, { heirs: month, unlock: 'quorum' });
       const policy = (number: number, days: number) => {
         const paths = { recovery: {}, inheritance: { ...month, waitingSeconds: days * 86_400 } };

@@ -3,7 +3,7 @@ import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
 import { digestField, type BuiltClaim, type InheritancePolicy, type SealedBackup } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS } from '../../testing/claimants.fixture.js';
-import { ASKS, DAY, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 const FRIEND = digestField.parse(encodeBase64url(sha256(utf8('friend'))));
@@ -21,7 +21,7 @@ describeOnBothEngines('when a node enforces the owner’s inheritance policy', (
     afterEach(() => node.stop());
 
     const enrol = (owner: string, asks: Partial<InheritancePolicy> = {}) =>
-      node.enrol(owner, undefined, { heirs: { ...ASKS, ...asks } });
+      node.enrol(owner, undefined, { heirs: { ...INHERITANCE_POLICY, ...asks } });
     const ticketOn = (sealed: SealedBackup) => heirs.ticket(built, sealed);
     const personsAs = ({ manifest }: SealedBackup, executorDigest: string | null) => [
       { backupId: manifest.body.header.backupId, persons: [{ personId: built.claim.id, executorDigest }] },
@@ -30,7 +30,7 @@ describeOnBothEngines('when a node enforces the owner’s inheritance policy', (
     it('throws EXECUTOR_NOT_NAMED for an executor added just before the claim', async () => {
       const sealed = await enrol('ada');
       const { backupId } = sealed.manifest.body.header;
-      const paths = { recovery: {}, inheritance: { ...ASKS, executors: [{ digest: FRIEND }] } };
+      const paths = { recovery: {}, inheritance: { ...INHERITANCE_POLICY, executors: [{ digest: FRIEND }] } };
       await node.sayAs('ada', 'policy', { backupId, number: 2, paths, plan: null, parcelDigests: [] });
       node.clock.time += DAY;
       built = await heirs.claim();

@@ -3,7 +3,7 @@ import { systemRng } from '@wardkeep/crypto';
 import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS } from '../../testing/claimants.fixture.js';
-import { ASKS, DAY, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 describeOnBothEngines('when heirs’ guesses are counted', (databases) => {
@@ -51,7 +51,7 @@ describeOnBothEngines('when heirs’ guesses are counted', (databases) => {
     });
 
     it('limits each claim to ten attempts on a quorum path, so that other heirs keep theirs', async () => {
-      const month = { ...ASKS, waitingSeconds: 30 * 86_400 };
+      const month = { ...INHERITANCE_POLICY, waitingSeconds: 30 * 86_400 };
       sealed = await node.enrol('ada', undefined, { heirs: month, unlock: 'quorum' });
       built = await heirs.claim();
       const sibling = await heirs.claim({ surname: 'Löwe', givenNames: 'Carla', dateOfBirth: '1982-05-01' });

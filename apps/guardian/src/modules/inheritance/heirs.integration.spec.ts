@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { codeOf, EPOCHS } from '../../testing/claimants.fixture.js';
-import { ASKS, DAY, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 describeOnBothEngines('when heirs claim an inheritance', (databases) => {
@@ -14,7 +14,7 @@ describeOnBothEngines('when heirs claim an inheritance', (databases) => {
     beforeEach(async () => {
       node = await buildRecoveryNode(await databases.open(), build);
       heirs = heirsOn(node);
-      sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       built = await heirs.claim();
     });
     afterEach(() => node.stop());

@@ -5,7 +5,7 @@ import { signAsClaimant } from '@wardkeep/testing';
 import { codeOf, EPOCHS, foundingEpoch } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
-import { ASKS, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
 
 const CLARA = { ...HEIR, givenNames: 'Clara' };
 
@@ -40,7 +40,7 @@ describeOnBothEngines('when further heirs join a claim', (databases) => {
     });
 
     it('shows operators who joined, and shows that heir the status but no backups', async () => {
-      const sealed: SealedBackup = await node.enrol('ada', undefined, { heirs: ASKS });
+      const sealed: SealedBackup = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const now = node.clock.now();
       const about = { config: node.config, claimId: built.claim.id, identity: CLARA, contact: '+41 31', now };
       const { join, parcels, signing } = await buildJoin(about, systemRng);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BuiltClaim, MatchRequest, SealedBackup } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { codeOf, EPOCHS, OPERATOR } from '../../testing/claimants.fixture.js';
-import { APPROVE, ASKS, DAY, HEIR, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
+import { APPROVE, INHERITANCE_POLICY, DAY, HEIR, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 
 const reached = { contact: '+41 44', mail: null, language: 'de' };
@@ -23,7 +23,7 @@ describeOnBothEngines('when an operator signs a match', (databases) => {
     beforeEach(async () => {
       node = await buildRecoveryNode(await databases.open(), build);
       heirs = heirsOn(node);
-      sealed = await node.enrol('ada', undefined, { heirs: ASKS, plan: PLAN });
+      sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY, plan: PLAN });
       built = await heirs.claim();
     });
     afterEach(() => node.stop());

@@ -16,7 +16,7 @@ import { AnnouncementRepository } from '../membership/announcement.repository.js
 import { FederationService } from '../membership/federation.service.js';
 import { PeerUnreachableError } from '../peers/transport.js';
 import { IDENTITY } from '../../testing/claimants.fixture.js';
-import { ASKS, DAY, NOTARY } from '../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, NOTARY } from '../../testing/heirs.fixture.js';
 import { countWhere } from '../../testing/tables.js';
 import { enrolOn } from '../reshare/enrolled.fixture.js';
 import { Lifetime } from '../reshare/lifetime.fixture.js';
@@ -24,15 +24,15 @@ import { StatementService } from '../statements/statement.service.js';
 import { BATCH_PAUSE_MS, OWNERS_PER_BATCH } from './mail/guardian-change-mail.service.js';
 import { GuardianChangeWorker } from './guardian-change.worker.js';
 import { MailTurnService } from './mail/mail-turn.service.js';
-import { headerOf, type Notified, startNotified } from './notified.fixture.js';
+import { headerOf, type MailingNode, startMailingNode } from './mailing-node.fixture.js';
 
 const HOUR = 3_600_000;
 const TO_OWNER = 'ada@example.org: Wardkeep: Your guardians have changed';
 const TO_EXECUTOR = 'notary@example.org: Wardkeep: New addresses to keep';
 
 describeOnBothEngines('when the guardians change', (databases) => {
-  let notified: Notified;
-  let node: Notified['node'];
+  let notified: MailingNode;
+  let node: MailingNode['node'];
   let peersSay: string | null;
   const work = () => node.get(GuardianChangeWorker).work();
   const status = () => node.get(MailTurnService).statusOf(2);
@@ -43,7 +43,7 @@ describeOnBothEngines('when the guardians change', (databases) => {
   }
 
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
     ({ node } = notified);
     peersSay = null;
     node.peers.answer = async () => {
@@ -61,7 +61,10 @@ describeOnBothEngines('when the guardians change', (databases) => {
     await notified.start();
     const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
     const executors = [{ digest: NOTARY, nonce: NOTARY, identity: IDENTITY, ...reach('notary') }];
-    await node.enrol('bo', undefined, { heirs: ASKS, plan: { ...EMPTY_PLAN, owner: reach('bo', 'es'), executors } });
+    await node.enrol('bo', undefined, {
+      heirs: INHERITANCE_POLICY,
+      plan: { ...EMPTY_PLAN, owner: reach('bo', 'es'), executors },
+    });
     await node.moveOn();
     expect(await after(0)).toEqual([TO_OWNER, 'bo@example.org: Wardkeep: Sus guardianes han cambiado', TO_EXECUTOR]);
     expect(await status()).toBe('done');

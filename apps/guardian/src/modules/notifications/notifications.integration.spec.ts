@@ -7,15 +7,15 @@ import { DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import type { RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import { ReleaseRepository } from '../claims/status/release.repository.js';
-import { type Notified, startNotified } from './notified.fixture.js';
+import { type MailingNode, startMailingNode } from './mailing-node.fixture.js';
 
 describeOnBothEngines('when people are notified of claims', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   let node: RecoveryNode;
   let heirs: ReturnType<typeof heirsOn>;
   let sealed: SealedBackup;
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
     ({ node, sealed } = notified);
     heirs = heirsOn(node);
   });

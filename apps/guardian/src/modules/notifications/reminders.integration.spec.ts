@@ -1,18 +1,21 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { reminderSender } from '@wardkeep/protocol';
 import { describeOnBothEngines } from '../../testing/databases.js';
-import { OWN } from '../../testing/node-under-test.js';
-import { ASKS, DAY, heirsOn } from '../../testing/heirs.fixture.js';
-import { type Notified, startNotified } from './notified.fixture.js';
+import { OWN_INDEX } from '../../testing/node-under-test.js';
+import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';
+import { type MailingNode, startMailingNode } from './mailing-node.fixture.js';
 import { WebhookSettingsRepository } from './webhooks/webhook-settings.repository.js';
 
 const WEEKS = 11;
 
 describeOnBothEngines('during a long waiting period', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   let claimId: string;
   beforeEach(async () => {
-    notified = await startNotified(await databases.open(), { ...ASKS, waitingSeconds: (WEEKS * 7 * DAY) / 1000 });
+    notified = await startMailingNode(await databases.open(), {
+      ...INHERITANCE_POLICY,
+      waitingSeconds: (WEEKS * 7 * DAY) / 1000,
+    });
     const { node, sealed } = notified;
     await notified.start();
     const heirs = heirsOn(node);
@@ -25,7 +28,7 @@ describeOnBothEngines('during a long waiting period', (databases) => {
 
   /** Filters reminder numbers to those that this node sends. */
   const ownReminders = (numbers: readonly number[]) =>
-    numbers.filter((number) => reminderSender(claimId, { number, dueAt: 0 }, notified.node.config) === OWN);
+    numbers.filter((number) => reminderSender(claimId, { number, dueAt: 0 }, notified.node.config) === OWN_INDEX);
   /** Advances by each span (ms) and returns its mail by 1-based position. Also checks that nothing repeats. */
   const mailAfterEach = async (spans: readonly number[]) => {
     const found: [number: number, lines: readonly string[]][] = [];
@@ -68,9 +71,9 @@ describeOnBothEngines('during a long waiting period', (databases) => {
 });
 
 describeOnBothEngines('when a federation winds down', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
     await notified.start();
     const { node } = notified;
     for (const index of node.quorum) await node.takeAs(index, 'winding-down', { configId: node.config.id });

@@ -12,7 +12,7 @@ import {
 import { codeOf, EPOCHS, sealFor } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
-import { knowingNothing } from '../../testing/node-under-test.js';
+import { emptyPeers } from '../../testing/node-under-test.js';
 import { listRows } from '../../testing/tables.js';
 import { eventually } from '../../testing/test-federation.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
@@ -44,7 +44,7 @@ describeOnBothEngines('when a node has missed statements', (databases) => {
     const mockQuorumRead = (known: ReadonlyMap<number, readonly string[]>): number[] => {
       const asked: number[] = [];
       node.peers.answer = async (index, path) => {
-        if (path !== '/peer/v1/bearing') return knowingNothing(index, path, undefined);
+        if (path !== '/peer/v1/bearing') return emptyPeers(index, path, undefined);
         asked.push(index);
         const texts = known.get(index);
         if (texts === undefined) throw new Error('peer is down');
@@ -158,7 +158,7 @@ describeOnBothEngines('when a node has missed statements', (databases) => {
         const asked: QuorumReadBody[] = [];
         node.peers.answer = async (index, path, content) => {
           if (path === '/peer/v1/bearing') asked.push(content as QuorumReadBody);
-          return knowingNothing(index, path, content);
+          return emptyPeers(index, path, content);
         };
         expect(await codeOf(() => ask(first()))).toBe('ok');
         const question = asked[0]!;
@@ -182,9 +182,7 @@ describeOnBothEngines('when a node has missed statements', (databases) => {
         await node.approve(built.claim.id);
         let pages = 0;
         node.peers.answer = async (index, path) =>
-          path === '/peer/v1/bearing'
-            ? { statements: [], next: ++pages, end: false }
-            : knowingNothing(index, path, null);
+          path === '/peer/v1/bearing' ? { statements: [], next: ++pages, end: false } : emptyPeers(index, path, null);
         expect(await codeOf(() => ask(first()))).toBe('PEERS_NOT_ASKED');
         expect(pages).toBe(64 * node.others.length);
       });
@@ -195,7 +193,7 @@ describeOnBothEngines('when a node has missed statements', (databases) => {
         node.peers.answer = (index, path, content) =>
           path === '/peer/v1/bearing' && index === stalling
             ? new Promise(() => undefined)
-            : knowingNothing(index, path, content);
+            : emptyPeers(index, path, content);
         expect(await codeOf(() => ask(first()))).toBe('ok');
       });
 

@@ -11,7 +11,7 @@ import { CoordinatorService } from './consensus/coordinator.service.js';
 import { DealerService } from './dealing/dealer.service.js';
 import { enrolOn } from './enrolled.fixture.js';
 import { Lifetime } from './lifetime.fixture.js';
-import { refresh, shownBy } from './refresh.fixture.js';
+import { refresh, newestReshareOn } from './refresh.fixture.js';
 import { ReshareWaitService } from './reshare-wait.service.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
 
@@ -62,7 +62,7 @@ const recordOf = async (reshareId: string) => (await lifetime.first.get(ReshareR
 async function untilErased(reshareId: string): Promise<void> {
   for (const node of lifetime.guardians)
     await eventually(async () => {
-      const view = await shownBy(node);
+      const view = await newestReshareOn(node);
       return view?.reshareId === reshareId && view.erased.length === 3;
     });
 }
@@ -132,7 +132,7 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     const newcomer = started.nodes[0]!;
     const joining = [(await newcomer.admin('GET', '/card')).card];
     ({ reshareId } = await first.admin('POST', '/reshares', { reason: 'loss', leaving: [3], joining }));
-    await eventually(async () => (await shownBy(second))?.reshareId === reshareId);
+    await eventually(async () => (await newestReshareOn(second))?.reshareId === reshareId);
     await second.admin('POST', '/reshares/agree', { reshareId });
     await eventually(async () => (await newcomer.admin('GET', '/invitation')).invitation !== null);
     await newcomer.admin('POST', '/invitation/accept', { reshareId });
@@ -143,8 +143,8 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     const row = await findRow(first.get(Database), 'backups', { manifest_id: ids[1]! });
     const backups = [{ manifestId: ids[1], backupId: row!.backup_id, version: 1, lacking: [2], silent: [3] }];
     for (const node of [first, second]) {
-      await eventually(async () => (await shownBy(node))!.dealt === ids.length - 1);
-      expect(await shownBy(node)).toMatchObject({
+      await eventually(async () => (await newestReshareOn(node))!.dealt === ids.length - 1);
+      expect(await newestReshareOn(node)).toMatchObject({
         stage: 'dealing',
         question: { missing: [], leftBehind: 1, backups },
       });
@@ -157,14 +157,14 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     await first.get(CoordinatorService).lead(record, record.agreed!);
 
     const wait = { what: 'consent', guardians: [2], until: null };
-    expect(await shownBy(first)).toMatchObject({ stage: 'dealing', question: null, waits: [wait] });
+    expect(await newestReshareOn(first)).toMatchObject({ stage: 'dealing', question: null, waits: [wait] });
     for (let check = 0; check < 3; check++) await first.get(ReshareWaitService).logLasting();
     expect(first.lines.filter((line) => line.includes('"what":"consent","guardians":[2]'))).toHaveLength(1);
   });
 
   it('continues without a second question, and notifies the owner of that backup', async () => {
     await second.admin('POST', '/reshares/consent', { reshareId });
-    await eventually(async () => (await shownBy(first))!.erased.includes(1) && mails.length > 0);
+    await eventually(async () => (await newestReshareOn(first))!.erased.includes(1) && mails.length > 0);
     expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup was lost/)]);
   });
 

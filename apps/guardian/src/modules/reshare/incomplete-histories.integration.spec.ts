@@ -16,7 +16,7 @@ import { parseParcels } from '../replication/shared-statement.service.js';
 import { RecordWorker } from '../replication/records/record.worker.js';
 import { DAY, Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
-import { shownBy } from './refresh.fixture.js';
+import { newestReshareOn } from './refresh.fixture.js';
 
 const all = <T>(value: T): T[] => [value, value, value];
 const logOf = (node: FederationNode): string => node.lines.join('');
@@ -73,12 +73,12 @@ describe('when guardians join a federation whose nodes send copies in format 1',
 
   it('tells the operators of the newcomers which backups are locked, and which guardian has to upgrade', async () => {
     for (const node of life.newcomers) {
-      const { transfer } = (await shownBy(node))!;
+      const { transfer } = (await newestReshareOn(node))!;
       expect(transfer).toMatchObject({ missing: 0, locked: 3 });
       expect(transfer?.sources).toContainEqual({ index: 1, cause: 'outdated', code: 'NOT_FOUND' });
       expect(logOf(node)).toContain(`"id":"${renewedWill.backupId}"},"msg":"record is incomplete and locked`);
     }
-    expect((await shownBy(life.first))?.transfer).toBeUndefined();
+    expect((await newestReshareOn(life.first))?.transfer).toBeUndefined();
   });
 
   it('releases only backups whose policy arrived, and the others once one guardian has upgraded', async () => {
@@ -91,7 +91,7 @@ describe('when guardians join a federation whose nodes send copies in format 1',
     expect(await undeleted.statuses()).toEqual(all('committed'));
     upgrade();
     await catchUp();
-    for (const node of life.newcomers) expect((await shownBy(node))?.transfer).toBeUndefined();
+    for (const node of life.newcomers) expect((await newestReshareOn(node))?.transfer).toBeUndefined();
     for (const owner of [renewedWill, addedHeirs, oldChange]) expect(await owner.plans()).toEqual(all('plan 2'));
     await life.pass(30);
     expect(await removed.release()).toEqual(all('EXECUTOR_NOT_NAMED'));
@@ -165,9 +165,9 @@ describe('when guardians supply wrong or incomplete data to newcomers', () => {
     }
     await life.replace(undefined, {
       async during([node]) {
-        await eventually(async () => (await shownBy(node!))?.transfer !== undefined);
+        await eventually(async () => (await newestReshareOn(node!))?.transfer !== undefined);
         const sources = [1, 2, 3].map((index) => ({ index, cause: 'invalid', code: 'WRONG_SIGNER' }));
-        expect((await shownBy(node!))?.transfer).toEqual({ missing: 1, locked: 0, sources });
+        expect((await newestReshareOn(node!))?.transfer).toEqual({ missing: 1, locked: 0, sources });
         expect(logOf(node!)).toMatch(/"code":"WRONG_SIGNER".*guardian cannot supply a backup/);
         isDamaged = false;
       },
@@ -182,8 +182,8 @@ describe('when guardians supply wrong or incomplete data to newcomers', () => {
     const [upgrade] = life.guardians.map(actAsFormat1).toReversed();
     await life.replace(life.guardians, {
       async during([node]) {
-        await eventually(async () => (await shownBy(node!))?.transfer?.missing === 1);
-        expect((await shownBy(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('outdated'));
+        await eventually(async () => (await newestReshareOn(node!))?.transfer?.missing === 1);
+        expect((await newestReshareOn(node!))?.transfer?.sources.map(({ cause }) => cause)).toEqual(all('outdated'));
         upgrade!();
       },
     });

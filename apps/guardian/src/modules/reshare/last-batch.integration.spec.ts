@@ -5,7 +5,7 @@ import { eventually, type NodeFederation, startTestFederation } from '../../test
 import { FederationService } from '../membership/federation.service.js';
 import { enrolOn } from './enrolled.fixture.js';
 import { PartsProgressService } from './consensus/parts-progress.service.js';
-import { refresh, ShiftedClock, shownBy } from './refresh.fixture.js';
+import { refresh, ShiftedClock, newestReshareOn } from './refresh.fixture.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
 
 describe('when a backup is enrolled just before the freeze, and a guardian fails at that moment', () => {
@@ -27,7 +27,7 @@ describe('when a backup is enrolled just before the freeze, and a guardian fails
       return true;
     };
     const reshareId = await refresh(federation.nodes);
-    await eventually(async () => (await shownBy(conductor!))!.stopped.length === 4);
+    await eventually(async () => (await newestReshareOn(conductor!))!.stopped.length === 4);
     clock.shift += 20_000;
     await eventually(async () => {
       const [, batch] = (await conductor!.get(ReshareRecordService).find(reshareId))!.batches.values();
@@ -35,8 +35,8 @@ describe('when a backup is enrolled just before the freeze, and a guardian fails
     });
     clock.shift += 3 * 60_000;
     for (const node of [conductor!, ...others]) {
-      await eventually(async () => (await shownBy(node))!.question !== null);
-      expect((await shownBy(node))!.question).toEqual({ missing: [5], leftBehind: 0 });
+      await eventually(async () => (await newestReshareOn(node))!.question !== null);
+      expect((await newestReshareOn(node))!.question).toEqual({ missing: [5], leftBehind: 0 });
       await node.admin('POST', '/reshares/consent', { reshareId });
     }
     for (const node of [conductor!, ...others]) {

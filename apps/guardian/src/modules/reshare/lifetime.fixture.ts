@@ -10,7 +10,7 @@ import {
 import { RetirementService } from '../backups/retention/retirement.service.js';
 import { ClaimErasureService } from '../claims/retention/claim-erasure.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { ShiftedClock, shownBy } from './refresh.fixture.js';
+import { ShiftedClock, newestReshareOn } from './refresh.fixture.js';
 
 export const DAY = 86_400_000;
 
@@ -76,7 +76,7 @@ export class Lifetime {
       joining: await Promise.all(cards),
     });
     for (const node of others) {
-      await eventually(async () => (await shownBy(node))?.reshareId === reshareId);
+      await eventually(async () => (await newestReshareOn(node))?.reshareId === reshareId);
       await node.admin('POST', '/reshares/agree', { reshareId });
     }
     for (const node of this.newcomers) {
@@ -89,7 +89,7 @@ export class Lifetime {
     await during?.(this.newcomers);
     for (const node of next)
       await eventually(async () => {
-        const view = await shownBy(node);
+        const view = await newestReshareOn(node);
         return view?.reshareId === reshareId && view.stage === 'done';
       });
     await Promise.all(leaving.map((node) => node.stop()));

@@ -16,14 +16,14 @@ export class ShiftedClock extends SystemClock {
 }
 
 /** The newest reshare as a node shows it. */
-export const shownBy = async (node: FederationNode): Promise<ReshareView | undefined> =>
+export const newestReshareOn = async (node: FederationNode): Promise<ReshareView | undefined> =>
   (await node.admin<{ reshares: ReshareView[] }>('GET', '/reshares')).reshares[0];
 
 /** Has the first of some guardians propose new keys for the same ones, and the others agree. */
 export async function refresh([first, ...others]: readonly FederationNode[]): Promise<string> {
   const { reshareId } = await first!.admin<ReshareView>('POST', '/reshares', { reason: 'routine' });
   for (const node of others) {
-    await eventually(async () => (await shownBy(node))?.reshareId === reshareId);
+    await eventually(async () => (await newestReshareOn(node))?.reshareId === reshareId);
     await node.admin('POST', '/reshares/agree', { reshareId });
   }
   return reshareId;

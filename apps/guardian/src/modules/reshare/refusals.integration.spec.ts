@@ -29,7 +29,7 @@ import {
   startTestNodes,
 } from '../../testing/test-federation.js';
 import { enrolOn } from './enrolled.fixture.js';
-import { shownBy } from './refresh.fixture.js';
+import { newestReshareOn } from './refresh.fixture.js';
 
 const UNKNOWN = 'A'.repeat(43);
 
@@ -67,7 +67,7 @@ describe('when operators or peers make invalid reshare requests', () => {
         .finally(() => stranger.stop());
       seats.cardOfMember = async (index, epoch) => (index === 2 ? keys : seatOf(index, epoch));
       const { reshareId } = await proposer.admin<ReshareView>('POST', '/reshares', { reason: 'routine' });
-      await eventually(async () => (await shownBy(victim))?.reshareId === reshareId);
+      await eventually(async () => (await newestReshareOn(victim))?.reshareId === reshareId);
       expect(await codeAt(victim, '/reshares/agree', { reshareId })).toBe('CARD_NOT_INCLUDED');
     } finally {
       await other.stop();

@@ -18,7 +18,7 @@ import { CoordinatorService } from './consensus/coordinator.service.js';
 import { enrolOn } from './enrolled.fixture.js';
 import { ReshareSignerService } from './state/reshare-signer.service.js';
 import { RecipientService } from './dealing/recipient.service.js';
-import { type Nodes, refresh, shownBy } from './refresh.fixture.js';
+import { type Nodes, refresh, newestReshareOn } from './refresh.fixture.js';
 import { ReshareBatchRepository } from './state/reshare-batch.repository.js';
 import { ReshareContentRepository } from './state/reshare-content.repository.js';
 import { nameOf } from './state/reshare-content.service.js';
@@ -44,7 +44,7 @@ describe('when a federation refreshes its keys', () => {
 
   const untilDone = async (epoch: number): Promise<void> => {
     for (const node of nodes) {
-      await eventually(async () => (await shownBy(node))?.erased.length === 3);
+      await eventually(async () => (await newestReshareOn(node))?.erased.length === 3);
       const { config, acting } = await node.admin('GET', '/federation');
       expect([config.epoch, acting]).toEqual([epoch, true]);
       const db = node.get(Database);
@@ -84,7 +84,7 @@ describe('when a federation refreshes its keys', () => {
     const [batch] = (await nodes[0].get(ReshareRecordService).find(reshareId))!.batches.values();
     expect(batch!.complaints.size).toBeGreaterThanOrEqual(2);
     expect(batch!.dealt.liars).toEqual([]);
-    expect((await shownBy(nodes[0]))?.misconduct).toEqual([]);
+    expect((await newestReshareOn(nodes[0]))?.misconduct).toEqual([]);
   });
 
   it('excludes a dealer whose answer does not match its commitment, and keeps the proof', async () => {
@@ -99,7 +99,7 @@ describe('when a federation refreshes its keys', () => {
     };
     await refresh(nodes);
     await untilDone(4);
-    const [proof, ...others] = (await shownBy(nodes[0]))!.misconduct;
+    const [proof, ...others] = (await newestReshareOn(nodes[0]))!.misconduct;
     expect([proof, others]).toMatchObject([{ index: 2, what: 'answering' }, []]);
     const types = proof!.statements.map((text) => parseEnvelope(text).body.type);
     expect(types).toEqual(['reshare-dealing', 'reshare-answer', 'reshare-check']);
@@ -149,7 +149,7 @@ describe('when a federation refreshes its keys', () => {
     await eventually(() => isMaking);
     for (const node of nodes) await node.admin('POST', '/reshares/call-off', { reshareId });
     await eventually(() => isStored);
-    expect((await shownBy(slow))?.stage).toBe('aborted');
+    expect((await newestReshareOn(slow))?.stage).toBe('aborted');
     fetcher.storeMissing = bring;
     // The aborted reshare's data is kept until another reshare completes.
     await refresh(nodes);

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';
 import { utf8 } from '@wardkeep/crypto';
 import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol';
-import { bytesNear, outcomesOf } from '@wardkeep/testing';
+import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import fc from 'fast-check';
 import { BodyReaderService } from './body-reader.service.js';
 
@@ -15,7 +15,7 @@ describe('when the body of a request is framed', () => {
   it.each([false, true])(
     'decodes fuzzed frames as the client does, or throws a coded error (signed: %s)',
     async (isSigned) => {
-      const inputs = fc.tuple(bytesNear(FRAME, FRAME, DEEP), fc.integer({ min: 1, max: 50 }));
+      const inputs = fc.tuple(mutatedBytes(FRAME, FRAME, DEEP), fc.integer({ min: 1, max: 50 }));
       const outcomes = await outcomesOf(inputs, async ([bytes, size]) => {
         const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
           Buffer.from(bytes.subarray(at * size, (at + 1) * size)),

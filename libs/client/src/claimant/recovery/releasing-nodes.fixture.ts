@@ -102,7 +102,9 @@ export async function sealFor(
 }
 
 /** A backup whose owner key has signed another manifest than the one that the memorable information vouches for. */
-export async function sealUnvouched(federation: TestFederation): Promise<{ altered: SealedBackup; held: HeldBackup }> {
+export async function sealWithMismatchedManifest(
+  federation: TestFederation,
+): Promise<{ altered: SealedBackup; held: HeldBackup }> {
   const key = generateSigningKeyPair(systemRng);
   const made = await sealFor(federation, MEMORABLE, key);
   const macs = { recovery: encodeBase64url(new Uint8Array(32)) };

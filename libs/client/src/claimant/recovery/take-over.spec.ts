@@ -9,10 +9,10 @@ import { deviceOf } from '../../epoch-transition.fixture.js';
 import { openOwnBackup, ownerStatementFields } from '../../owner/owner-statement.js';
 import { recover, type RecoverInput } from '../recover.js';
 import { MEMORABLE, sealFor, SECRET, type ReleasingNodes } from './releasing-nodes.fixture.js';
-import { openedClaim, type Kept } from '../opened-claim.fixture.js';
+import { openedClaim, type StoredBackup } from '../opened-claim.fixture.js';
 
 describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, build) => {
-  let kept: Kept;
+  let kept: StoredBackup;
   let nodes: ReleasingNodes;
   let store: DeviceStore;
   let formerKey: SigningKey;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { concatBytes, utf8 } from '@wardkeep/crypto';
-import { bytesNear, outcomesOf } from '@wardkeep/testing';
+import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import { gzipSync, zipSync, type Zippable } from 'fflate';
 import { findShares } from './find-shares.js';
 import { listArchive, newArchiveBudget } from './read-archive.js';
@@ -113,7 +113,7 @@ describe('fuzzed input yields shares or a coded error', () => {
     ['container', container, (bytes: Uint8Array) => utf8(base64(bytes))],
     ['vault', vault, (bytes: Uint8Array) => utf8(base64(messageOf([1, 1], [2, base64(bytes)])))],
   ])('for a mutated %s', async (_, sample, wrap) => {
-    const outcomes = await outcomesOf(bytesNear(sample), (bytes) => count(wrap(bytes), 'a.vult'), 300);
+    const outcomes = await outcomesOf(mutatedBytes(sample), (bytes) => count(wrap(bytes), 'a.vult'), 300);
     expect(outcomes).toEqual(['1', 'VAULT_SHARE_DAMAGED']);
   });
 
@@ -121,7 +121,7 @@ describe('fuzzed input yields shares or a coded error', () => {
     ['zip', [zip(BOTH), zip(BOTH, 0)]],
     ['tar', [tar(BOTH), gzipSync(tar(BOTH), { mtime: 1 })]],
   ])('for a mutated %s archive', async (_, samples) => {
-    const outcomes = await outcomesOf(bytesNear(...samples), (bytes) => count(bytes, 'archive'), 300);
+    const outcomes = await outcomesOf(mutatedBytes(...samples), (bytes) => count(bytes, 'archive'), 300);
     expect(outcomes).toEqual(expect.arrayContaining(['0', '1', '2']));
   });
 });

@@ -13,7 +13,7 @@ import { guardianAt } from '@wardkeep/testing';
 import request from 'supertest';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { forged } from '../../../testing/forged.js';
-import { OWN } from '../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { signPeerHeader } from '../../peers/peer-header.js';
 import { commitOf, EPOCHS, ownerStatement, sealFor, stageOf, versionOf } from './enrolment.fixture.js';
 import { buildNode, type EnrolmentNode } from './enrolment-node.fixture.js';
@@ -50,7 +50,7 @@ describeOnBothEngines('the enrolment routes', (databases) => {
 
   it('stage a version and return a receipt, on the public listener only', async () => {
     const receipt = await stage();
-    verifyReceipt(receipt, node.federation.membership, versionOf(sealed), { index: OWN });
+    verifyReceipt(receipt, node.federation.membership, versionOf(sealed), { index: OWN_INDEX });
     expect(await post('/v1/enrolments/stage', stageOf(sealed))).toMatchObject({ status: 200, body: { receipt } });
     expect((await post('/v1/enrolments/stage', stageOf(sealed), adminUrl)).status).toBe(404);
   });
@@ -137,7 +137,7 @@ describeOnBothEngines('the enrolment routes', (databases) => {
   });
   it('respond to a check-up once per nonce', async () => {
     await stage();
-    const fields = { guardianIndex: OWN, nonce: NONCE };
+    const fields = { guardianIndex: OWN_INDEX, nonce: NONCE };
     const body = { request: ownerStatement(node.federation, 'ada', 'check-up-request', fields) };
     const answer = await post('/v1/owner/check-up', body);
     expect(answer).toMatchObject({ status: 200, body: { claims: [] } });
@@ -151,7 +151,7 @@ describeOnBothEngines('the enrolment routes', (databases) => {
     const commit = commitOf(node.federation, 'ada', sealed, { others: node.others });
     const { type, bytes } = encodeBodyWhole({ ...stageOf(sealed), commit });
     const deliverAs = (index: number, key = guardianAt(node.federation, index).signing) => {
-      const recipientKey = encodeBase64url(guardianAt(node.federation, OWN).signing.publicKey);
+      const recipientKey = encodeBase64url(guardianAt(node.federation, OWN_INDEX).signing.publicKey);
       const signed = { method: 'POST', path, recipientKey, body: bytes };
       const header = signPeerHeader(signed, index, key, node.clock.now(), new Uint8Array(16));
       return request(publicUrl).post(path).set('content-type', type).set(PEER_HEADER, header).send(Buffer.from(bytes));
@@ -163,7 +163,7 @@ describeOnBothEngines('the enrolment routes', (databases) => {
     const answer = await deliverAs(peer);
     expect(answer.status).toBe(200);
     const { receipt } = answer.body as { receipt: string };
-    verifyReceipt(receipt, node.federation.membership, versionOf(sealed), { index: OWN });
+    verifyReceipt(receipt, node.federation.membership, versionOf(sealed), { index: OWN_INDEX });
     expect(await node.find(sealed)).toMatchObject({ status: 'committed' });
   });
 });

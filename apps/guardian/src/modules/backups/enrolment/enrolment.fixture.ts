@@ -35,7 +35,7 @@ import {
   type TestFederation,
 } from '@wardkeep/testing';
 import { builtOnce } from '../../../testing/built-once.js';
-import { OWN } from '../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
 
 /** Nothing else that is drawn has this length. */
 const SALT_BYTES = 16;
@@ -65,7 +65,7 @@ export const EPOCHS: readonly (readonly [name: string, build: Build])[] = [
 
 /** Indexes of the other guardians, rising. All of them make a commit; so do all but one with the node under test. */
 export const othersOf = ({ guardians }: TestFederation): readonly number[] =>
-  guardians.map(({ index }) => index).filter((index) => index !== OWN);
+  guardians.map(({ index }) => index).filter((index) => index !== OWN_INDEX);
 
 /** The salts of all backups are the same, or the fifty owners of a test would cost as many Argon2id calls. */
 function saltedOnce(rng: Rng): Rng {
@@ -115,7 +115,7 @@ export async function sealFor(
 }
 
 /** What the owner's device sends to the node under test, or to another guardian. */
-export function stageOf(sealed: SealedBackup, token?: Uint8Array, index = OWN): StageRequest {
+export function stageOf(sealed: SealedBackup, token?: Uint8Array, index = OWN_INDEX): StageRequest {
   const { federationId, header } = sealed.manifest.body;
   return {
     ...(token === undefined ? {} : { invite: signInviteUse(token, federationId, header.ownerKey) }),

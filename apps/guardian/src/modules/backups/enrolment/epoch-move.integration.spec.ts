@@ -21,7 +21,7 @@ import { ConfigRepository } from '../../membership/config.repository.js';
 import { EpochTransitionService } from '../../membership/epoch-transition.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { OWN } from '../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { insertRow, listRows } from '../../../testing/tables.js';
 import { BackupCopyService } from './backup-copy.service.js';
 import { buildNode, startEnrolmentNode, type EnrolmentNode } from './enrolment-node.fixture.js';
@@ -56,7 +56,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     await db.write(async (tx) => {
       for (const { manifest, epochPart, parcels } of next.backups) {
         await node.get(EpochPartRepository).insert(tx, manifest.id, verifyEpochPart(epochPart, manifest, membership));
-        for (const [path, held] of parcels.get(OWN)!.paths) {
+        for (const [path, held] of parcels.get(OWN_INDEX)!.paths) {
           const part = encryptParts(node.keystore, config.epoch, manifest.id, path, held);
           await node.get(BackupPartRepository).insert(tx, manifest.id, { path, epoch: config.epoch, sealed: part });
         }
@@ -74,7 +74,10 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
   /** The epoch whose shares the node proves in a check-up, or null if it proves none. */
   const provenEpoch = async (owner = 'ada'): Promise<number | null> => {
     const nonce = nonceOf(String(Math.random()));
-    const request = ownerStatement(next.federation.former!, owner, 'check-up-request', { guardianIndex: OWN, nonce });
+    const request = ownerStatement(next.federation.former!, owner, 'check-up-request', {
+      guardianIndex: OWN_INDEX,
+      nonce,
+    });
     const { health, statements } = await node.checkUps.respond(request);
     const [backup] = parseEnvelopeOf(health, 'health').body.backups;
     if (backup?.held !== true) return null;
@@ -82,7 +85,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     const { federationId } = membership;
     const manifest = verifyManifest(statements[0]!, { federationId });
     const epochPart = verifyEpochPart(statements[1]!, manifest, membership);
-    const context = { federationId, nonce, manifestId: manifest.id, path: 'recovery', index: OWN } as const;
+    const context = { federationId, nonce, manifestId: manifest.id, path: 'recovery', index: OWN_INDEX } as const;
     return isHeld(context, backup.paths[0]!, epochPart) ? epochPart.epoch : null;
   };
 
@@ -271,7 +274,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
   });
   it('throws FEDERATION_MOVED once it has left the federation', async () => {
     await commitBackup();
-    const without = nextEpoch(node.federation, { leaving: [OWN], joining: 1, now: NOW });
+    const without = nextEpoch(node.federation, { leaving: [OWN_INDEX], joining: 1, now: NOW });
     await node.get(EpochTransitionService).enter(without.membership);
     await expect(provenEpoch()).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
     const late = stageOf(await sealFor(without, 'bo'), undefined, 2);
@@ -279,7 +282,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
   });
   it('erases its backups and all keys but its signing key after it has left', async () => {
     await commitBackup();
-    const without = nextEpoch(node.federation, { leaving: [OWN], joining: 1, now: NOW });
+    const without = nextEpoch(node.federation, { leaving: [OWN_INDEX], joining: 1, now: NOW });
     await node.get(EpochTransitionService).enter(without.membership);
     const held = () => Promise.all(['backup_parts', 'payloads', 'backups'].map((table) => node.count(table)));
     await restart(without);
@@ -294,7 +297,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     for (const again of [async () => undefined, () => restart(without)]) {
       await again();
       const service = node.get(FederationService);
-      expect(service.ownPosition(await service.current())).toMatchObject({ index: OWN, epoch: 1 });
+      expect(service.ownPosition(await service.current())).toMatchObject({ index: OWN_INDEX, epoch: 1 });
       await expect(provenEpoch()).rejects.toMatchObject({ code: 'FEDERATION_MOVED' });
     }
   });

@@ -16,7 +16,7 @@ import { PeerRepository } from '../../peers/peer.repository.js';
 import { HeldPartsService } from '../../release/held-parts.service.js';
 import { indexOf, Lifetime } from '../../reshare/lifetime.fixture.js';
 import { Owner } from '../../reshare/owners.fixture.js';
-import { shownBy } from '../../reshare/refresh.fixture.js';
+import { newestReshareOn } from '../../reshare/refresh.fixture.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { DamageCheckService } from './damage-check.service.js';
 import { checkUp, compareAfter, flipBit, healthOf, intercepting, scrub } from './health.fixture.js';
@@ -47,7 +47,7 @@ async function restore(file: string, isCheck: boolean) {
 async function awaitEpoch(epoch: number): Promise<void> {
   for (const node of life.guardians)
     await eventually(async () => {
-      const shown = await shownBy(node);
+      const shown = await newestReshareOn(node);
       return shown?.successor.epoch === epoch && shown.erased.length === 3;
     });
 }
@@ -285,7 +285,7 @@ describe('the proposed refresh', () => {
     await Promise.all([first, second].map((node) => node.admin('POST', '/backup-health/repair')));
     await eventually(async () => (await healthOf(first)).repair.waitingFor.length === 1);
     expect((await healthOf(first)).repair).toMatchObject({ stage: 'agreed', waitingFor: [3] });
-    expect(await shownBy(first)).toBeUndefined();
+    expect(await newestReshareOn(first)).toBeUndefined();
     await third.admin('POST', '/backup-health/repair');
     await awaitEpoch(2);
 

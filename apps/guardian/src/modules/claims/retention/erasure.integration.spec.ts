@@ -3,7 +3,7 @@ import { leafHash, merkleRoot, utf8 } from '@wardkeep/crypto';
 import type { BuiltClaim } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { EPOCHS, OPERATOR } from '../../../testing/claimants.fixture.js';
-import { ASKS, DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
 
@@ -99,7 +99,7 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
     });
 
     it('erases a replaced plan after 90 days, unless a certified inheritance claim is waiting', async () => {
-      const sealed = await node.enrol('ada', undefined, { heirs: ASKS });
+      const sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const { backupId } = sealed.manifest.body.header;
       const again = { backupId, number: 2, paths: sealed.policy.body.paths, plan: null, parcelDigests: [] };
       await node.sayAs('ada', 'policy', again);
@@ -113,7 +113,7 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
     });
 
     it('keeps the current plan, and erases it with the backup', async () => {
-      const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
+      const { manifest } = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       await later(400 * DAY);
       expect(await countWithParcels('policy')).toBe(1);
       const now = node.clock.time;

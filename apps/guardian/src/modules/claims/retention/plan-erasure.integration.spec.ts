@@ -4,7 +4,7 @@ import { buildPolicy, copyPlanKey, EMPTY_PLAN, type BuiltClaim, type SealedBacku
 import { codeOf, keyOf } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { HEIR, ASKS, DAY, heirsOn, NOTARY } from '../../../testing/heirs.fixture.js';
+import { HEIR, INHERITANCE_POLICY, DAY, heirsOn, NOTARY } from '../../../testing/heirs.fixture.js';
 import { deleteRows, updateRows } from '../../../testing/tables.js';
 import { PlanKeyService } from '../../backups/policies/plan-key.service.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
@@ -21,7 +21,7 @@ describeOnBothEngines('when the epoch in which a plan was sealed ends', (databas
   let sealed: SealedBackup;
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
-    sealed = await node.enrol('ada', undefined, { heirs: ASKS, plan: PLAN });
+    sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY, plan: PLAN });
   });
   afterEach(() => node.stop());
 

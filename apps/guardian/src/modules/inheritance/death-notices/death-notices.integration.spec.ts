@@ -3,7 +3,7 @@ import { encodeBase64url, systemRng } from '@wardkeep/crypto';
 import { sealDeathNotice, sealedDigest } from '@wardkeep/protocol';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';
-import { ASKS, DAY } from '../../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
 
@@ -15,7 +15,7 @@ describeOnBothEngines('when a death notice is published', (databases) => {
     let backupId: string;
     beforeEach(async () => {
       node = await buildRecoveryNode(await databases.open(), build);
-      const { manifest } = await node.enrol('ada', undefined, { heirs: ASKS });
+      const { manifest } = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       backupId = manifest.body.header.backupId;
     });
     afterEach(() => node.stop());
@@ -46,7 +46,7 @@ describeOnBothEngines('when a death notice is published', (databases) => {
     });
 
     it('counts a check-in on day 13 as an answer for that owner’s backup only', async () => {
-      await node.enrol('mallory', undefined, { heirs: ASKS });
+      await node.enrol('mallory', undefined, { heirs: INHERITANCE_POLICY });
       await publishNotice();
       await later(13 * DAY);
       await node.sayAs('ada', 'check-in', { backupId, nonce: encodeBase64url(systemRng.bytes(32)) });

@@ -12,7 +12,7 @@ import { flipBit, scrub } from '../../backups/health/health.fixture.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import type { Owner } from '../../reshare/owners.fixture.js';
-import { ShiftedClock, shownBy } from '../../reshare/refresh.fixture.js';
+import { ShiftedClock, newestReshareOn } from '../../reshare/refresh.fixture.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
 import { conditionsOf, type Inbox, pass, raisedOn, startInbox } from './conditions.fixture.js';
 import { ConditionsService } from './conditions.service.js';
@@ -134,12 +134,13 @@ describe('when stored data needs attention', () => {
   });
 
   it('clears all three with the reshare, which outdates the share file', async () => {
-    const { reshareId } = (await shownBy(first)) as ReshareView;
+    const { reshareId } = (await newestReshareOn(first)) as ReshareView;
     for (const node of [second, third]) {
-      await eventually(async () => (await shownBy(node))?.reshareId === reshareId);
+      await eventually(async () => (await newestReshareOn(node))?.reshareId === reshareId);
       await node.admin('POST', '/reshares/agree', { reshareId });
     }
-    for (const node of [first, second, third]) await eventually(async () => (await shownBy(node))?.erased.length === 3);
+    for (const node of [first, second, third])
+      await eventually(async () => (await newestReshareOn(node))?.erased.length === 3);
     await scrub(first);
     await pass(clock, 60, first);
     expect((await conditionsOf(first)).raised).toMatchObject([

@@ -6,11 +6,11 @@ import { DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';
 import type { MailServer } from '../../../testing/mail-server.js';
 import { ReleaseRepository } from '../../claims/status/release.repository.js';
 import { BounceService } from '../../inheritance/bounce.service.js';
-import { headerOf, type Notified, startNotified } from '../notified.fixture.js';
+import { headerOf, type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
 
 describeOnBothEngines('when mail that the server accepted for an owner bounces', (databases) => {
-  let notified: Notified;
-  let node: Notified['node'];
+  let notified: MailingNode;
+  let node: MailingNode['node'];
   let heirs: ReturnType<typeof heirsOn>;
   let server: MailServer;
   let built: BuiltClaim;
@@ -18,7 +18,7 @@ describeOnBothEngines('when mail that the server accepted for an owner bounces',
   let start: number;
 
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
     ({ node } = notified);
     ({ backupId } = notified.sealed.manifest.body.header);
     heirs = heirsOn(node);

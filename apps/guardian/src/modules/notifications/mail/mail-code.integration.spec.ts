@@ -3,17 +3,17 @@ import { encodeBase64url, systemRng } from '@wardkeep/crypto';
 import { signAsOwner } from '@wardkeep/testing';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { OWN } from '../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { CheckUpService } from '../../backups/enrolment/check-up.service.js';
 import { MailService } from './mail.service.js';
 import { keyOf } from '../../../testing/claimants.fixture.js';
 import { DAY } from '../../../testing/heirs.fixture.js';
-import { headerOf, type Notified, startNotified } from '../notified.fixture.js';
+import { headerOf, type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
 
 describeOnBothEngines('when an owner requests a mail confirmation code', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
   });
   afterEach(() => notified.stop());
 
@@ -21,7 +21,7 @@ describeOnBothEngines('when an owner requests a mail confirmation code', (databa
     const { node, sealed } = notified;
     const mailCode = { policyId: sealed.policy.id, code };
     const nonce = encodeBase64url(systemRng.bytes(32));
-    const fields = { issuedAt: node.clock.now(), guardianIndex: OWN, nonce, mailCode };
+    const fields = { issuedAt: node.clock.now(), guardianIndex: OWN_INDEX, nonce, mailCode };
     const { text } = signAsOwner(node.federation, keyOf(owner), 'check-up-request', fields);
     return (await node.get(CheckUpService).respond(text)).mailCode;
   };

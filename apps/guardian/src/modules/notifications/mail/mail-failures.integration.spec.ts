@@ -5,15 +5,15 @@ import type { SmtpStep } from '../../../testing/mail-server.js';
 import { eventually } from '../../../testing/test-federation.js';
 import { MailService } from './mail.service.js';
 import { DroppedMailService } from './dropped-mail.service.js';
-import { type Notified, startNotified } from '../notified.fixture.js';
+import { type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
 
 const CONSOLE = { kind: 'operator', name: 'console', role: 'admin', via: 'console' } as const;
 const WARNING = 'ada@example.org: Wardkeep: Someone is trying to recover your backup';
 
 describeOnBothEngines('when the mail server does not accept a warning', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
   });
   afterEach(() => notified.stop());
 

@@ -5,12 +5,12 @@ import { operatorOf } from '../../../testing/claimants.fixture.js';
 import { eventually } from '../../../testing/test-federation.js';
 import { OperatorsRepository } from '../../auth/operators.repository.js';
 import { VoteService } from '../../claims/voting/vote.service.js';
-import { headerOf, type Notified, startNotified } from '../notified.fixture.js';
+import { headerOf, type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
 
 describeOnBothEngines('mail about the tasks in an inheritance', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
   });
   afterEach(async () => {
     jest.restoreAllMocks();

@@ -3,21 +3,21 @@ import { encodeBase64url, systemRng } from '@wardkeep/crypto';
 import { buildPolicy, EMPTY_PLAN, type Plan } from '@wardkeep/protocol';
 import { signAsOwner } from '@wardkeep/testing';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { OWN } from '../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { CheckUpService } from '../../backups/enrolment/check-up.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { keyOf } from '../../../testing/claimants.fixture.js';
-import { ASKS, DAY, heirsOn } from '../../../testing/heirs.fixture.js';
-import { type Notified, startNotified } from '../notified.fixture.js';
+import { INHERITANCE_POLICY, DAY, heirsOn } from '../../../testing/heirs.fixture.js';
+import { type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
 
 const IN_CONTACT = { contact: '+41 44 555 01 01 or ada@example.org', mail: null, language: 'en' };
 
 describeOnBothEngines('the address at which an owner is warned', (databases) => {
-  let notified: Notified;
+  let notified: MailingNode;
   afterEach(() => notified.stop());
 
   const start = async (owner: Plan['owner']) => {
-    notified = await startNotified(await databases.open(), ASKS, owner);
+    notified = await startMailingNode(await databases.open(), INHERITANCE_POLICY, owner);
     await notified.start();
   };
   const recipients = async () => (await notified.read()).map((line) => line.split(':')[0]);
@@ -37,7 +37,11 @@ describeOnBothEngines('the address at which an owner is warned', (databases) => 
   };
   const warnsByMail = async (owner = 'ada') => {
     const { node } = notified;
-    const fields = { issuedAt: node.clock.now(), guardianIndex: OWN, nonce: encodeBase64url(systemRng.bytes(32)) };
+    const fields = {
+      issuedAt: node.clock.now(),
+      guardianIndex: OWN_INDEX,
+      nonce: encodeBase64url(systemRng.bytes(32)),
+    };
     const { text } = signAsOwner(node.federation, keyOf(owner), 'check-up-request', fields);
     return (await node.get(CheckUpService).respond(text)).warnsByMail;
   };

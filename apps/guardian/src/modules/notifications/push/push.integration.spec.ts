@@ -6,11 +6,11 @@ import { EMPTY_PLAN, pushEndpointField, type SealedBackup } from '@wardkeep/prot
 import { signAsOwner } from '@wardkeep/testing';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { OWN } from '../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { eventually } from '../../../testing/test-federation.js';
 import { CheckUpService } from '../../backups/enrolment/check-up.service.js';
 import { IDENTITY, keyOf, OPERATOR } from '../../../testing/claimants.fixture.js';
-import { ASKS, heirsOn } from '../../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, heirsOn } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
 import { MailService } from '../mail/mail.service.js';
@@ -42,7 +42,7 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
     status = 201;
     headers = {};
     node = await buildRecoveryNode(await databases.open(), undefined, [NotificationsModule]);
-    sealed = await node.enrol('ada', undefined, { heirs: ASKS, plan: EMPTY_PLAN });
+    sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY, plan: EMPTY_PLAN });
     server = createServer((request, response) => {
       let bytes = 0;
       request.on('data', (chunk: Buffer) => (bytes += chunk.length));
@@ -62,7 +62,7 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
 
   const subscribe = (push: string, owner = 'ada') => {
     const nonce = encodeBase64url(systemRng.bytes(32));
-    const fields = { issuedAt: node.clock.now(), guardianIndex: OWN, nonce, push };
+    const fields = { issuedAt: node.clock.now(), guardianIndex: OWN_INDEX, nonce, push };
     return node
       .get(CheckUpService)
       .respond(signAsOwner(node.federation, keyOf(owner), 'check-up-request', fields).text);

@@ -6,7 +6,7 @@ import { CoordinatorService } from './coordinator.service.js';
 import { DealerService } from '../dealing/dealer.service.js';
 import { enrolOn } from '../enrolled.fixture.js';
 import { Lifetime } from '../lifetime.fixture.js';
-import { refresh, shownBy } from '../refresh.fixture.js';
+import { refresh, newestReshareOn } from '../refresh.fixture.js';
 import { ReshareRecordService } from '../state/reshare-record.service.js';
 
 const lifetime = new Lifetime();
@@ -33,7 +33,8 @@ describe('a coordinator that receives no dealing from the others for ten minutes
     expect((await record()).call).toBeNull();
 
     isSilent = false;
-    for (const node of lifetime.guardians) await eventually(async () => (await shownBy(node))?.stage === 'done');
+    for (const node of lifetime.guardians)
+      await eventually(async () => (await newestReshareOn(node))?.stage === 'done');
     expect((await record()).course?.leftBehind).toEqual([]);
   });
 });

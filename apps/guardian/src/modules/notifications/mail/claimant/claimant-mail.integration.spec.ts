@@ -3,13 +3,13 @@ import { systemRng } from '@wardkeep/crypto';
 import { buildClaim, type BuiltClaim, claimantMailTurns, type ClaimMailResponse, EMPTY_PLAN } from '@wardkeep/protocol';
 import { IDENTITY, OPERATOR } from '../../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../../testing/databases.js';
-import { ASKS, DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
+import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
 import type { MailServer } from '../../../../testing/mail-server.js';
-import { OWN } from '../../../../testing/node-under-test.js';
+import { OWN_INDEX } from '../../../../testing/node-under-test.js';
 import { eventually } from '../../../../testing/test-federation.js';
 import { BounceService } from '../../../inheritance/bounce.service.js';
 import { PeerUnreachableError } from '../../../peers/transport.js';
-import { headerOf, type Notified, startNotified } from '../../notified.fixture.js';
+import { headerOf, type MailingNode, startMailingNode } from '../../mailing-node.fixture.js';
 import { ClaimantTurnService } from './claimant-turn.service.js';
 
 const ADMITTED = 'A guardian has accepted your claim for review';
@@ -18,15 +18,15 @@ const READY = 'Your inheritance is ready to open';
 const MINUTE = 60_000;
 
 describeOnBothEngines('mail to a claimant', (databases) => {
-  let notified: Notified;
-  let node: Notified['node'];
+  let notified: MailingNode;
+  let node: MailingNode['node'];
   let heirs: ReturnType<typeof heirsOn>;
   let server: MailServer;
   let peersSay: Partial<ClaimMailResponse> | null;
   let texts: string[];
 
   beforeEach(async () => {
-    notified = await startNotified(await databases.open());
+    notified = await startMailingNode(await databases.open());
     ({ node } = notified);
     heirs = heirsOn(node);
     server = await notified.start('nobody@example.org');
@@ -113,7 +113,7 @@ describeOnBothEngines('mail to a claimant', (databases) => {
   });
 
   it('does not count as reaching the owner', async () => {
-    const unreachable = { heirs: ASKS, plan: EMPTY_PLAN };
+    const unreachable = { heirs: INHERITANCE_POLICY, plan: EMPTY_PLAN };
     const sealed = await node.enrol('ada-again', undefined, unreachable);
     const built = await admitted();
     await heirs.certify(built, sealed);
@@ -133,7 +133,8 @@ describeOnBothEngines('mail to a claimant', (databases) => {
 
   it('waits ten minutes for each guardian before this one', async () => {
     peersSay = { canSend: true };
-    const aheadOf = ({ claim }: BuiltClaim) => claimantMailTurns(claim.id, [OWN, ...node.others]).indexOf(OWN);
+    const aheadOf = ({ claim }: BuiltClaim) =>
+      claimantMailTurns(claim.id, [OWN_INDEX, ...node.others]).indexOf(OWN_INDEX);
     let built = await heirs.claim(HEIR, {}, 'bruno@example.org');
     while (aheadOf(built) === 0) built = await heirs.claim(HEIR, {}, 'bruno@example.org');
     await heirs.admitAs(node.others[0]!, built);

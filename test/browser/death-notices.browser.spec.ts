@@ -1,0 +1,169 @@
+/** Admin app tasks about a death, other than voting: death notices, country checklists and owner key overrides. */
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { checkIn, veto, type ClientContext } from '@wardkeep/client';
+import type { BackupId } from '@wardkeep/protocol';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { caseOn, type TestClaim } from '../e2e/claims/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import {
+  addOperator,
+  approveHeirs,
+  findUntranslated,
+  hold,
+  launchChromium,
+  Person,
+  Reviewer,
+  signIn,
+  stepUp,
+} from './harness/index.js';
+import { claimEstate, DEAD, enrolEstate, HEIR } from './harness/estate.js';
+
+const DIED = '2026-11-02';
+
+let browser: Browser;
+let federation: RunningFederation;
+let owner: { readonly device: ClientContext; readonly backupId: BackupId };
+let claim: TestClaim;
+const people: Person[] = [];
+const reviewer = new Reviewer();
+/** Of a case officer of guardian 1. */
+let page: Page;
+
+const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const section = (name: string | RegExp): Locator =>
+  page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
+
+async function typeIdentity(part: Locator, identity: typeof DEAD): Promise<void> {
+  await part.getByLabel('Surname').fill(identity.surname);
+  await part.getByLabel('Given names').fill(identity.givenNames);
+  await part.getByLabel('Date of birth').fill(identity.dateOfBirth);
+}
+
+async function pageOf(name: string, path: string): Promise<Page> {
+  const person = await Person.with(browser);
+  people.push(person);
+  return signIn(person, federation.at(1), path, name);
+}
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+  ]);
+  await addOperator(federation.at(1), 'paul', 'case-officer');
+  await addOperator(federation.at(1), 'vera', 'viewer');
+  owner = await enrolEstate(federation);
+  claim = await claimEstate(federation, HEIR);
+  page = await pageOf('paul', '/cases');
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+describe('when an operator reports a death', () => {
+  it('sends the death notice to the other guardians, and clears the form', async () => {
+    await page.getByRole('link', { name: 'Report a death' }).click();
+    await expectText('No death notices.');
+    const form = section('New death notice');
+    expect(await form.getByRole('button', { name: 'Hold to send notice' }).isDisabled()).toBe(true);
+    await typeIdentity(form, DEAD);
+    await form.getByLabel('Who told you').fill('Her neighbour, +41 44 333 33 33');
+    await reviewer.look(page, 'deaths-typed');
+    await hold(page, 'Hold to send notice');
+    await stepUp(page);
+    await expect(section('Reported deaths').getByText('SAMPLE, ADA MARIA')).toBeVisible();
+    await expectText('Reported by: Her neighbour, +41 44 333 33 33');
+    await expectText(/^No response yet. If this person has a backup, the people they named will be notified on /);
+    expect(await form.getByLabel('Surname').inputValue()).toBe('');
+    await waitFor('guardian 2 to hear of it', async () => {
+      const { notices } = await federation.at(2).get('/admin/v1/death-notices');
+      return (notices as unknown[]).length === 1;
+    });
+  });
+
+  it("shows the same notice for a person without a backup, and marks an owner's check-in", async () => {
+    const identity = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
+    await federation.at(2).post('/admin/v1/death-notices', { identity });
+    await expect(section('Reported deaths').getByText('NOBODY, NILS')).toBeVisible();
+    expect(await page.getByText(/^No response yet/).count()).toBe(2);
+    await checkIn(owner.device, owner.backupId);
+    await page.reload();
+    await expectText(/^The owner responded on /);
+    expect(await page.getByText(/^No response yet/).count()).toBe(1);
+    await reviewer.look(page, 'deaths-answered');
+  });
+
+  it('shows the notices read-only to a viewer, in Spanish', async () => {
+    const visitor = await pageOf('vera', '/deaths');
+    await visitor.getByRole('banner').getByLabel('Language').selectOption('es');
+    await expect(visitor.getByText('NOBODY, NILS')).toBeVisible();
+    expect(await findUntranslated(visitor, 'apps/admin')).toEqual([]);
+    expect(await visitor.getByRole('textbox').count()).toBe(0);
+  });
+});
+
+describe('when a node has its own country checklists', () => {
+  const write = async (name: string, content: object): Promise<void> => {
+    const folder = join(federation.at(1).folder, 'checklists');
+    await mkdir(folder, { recursive: true });
+    await writeFile(join(folder, name), JSON.stringify(content));
+  };
+  const source = { name: 'Service public', url: 'https://www.service-public.fr/' };
+
+  it('lists them with the built-in ones, and names an invalid file', async () => {
+    await write('fr.json', { lines: [{ text: 'Appelez la mairie.', source }] });
+    await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
+    await page.getByLabel('Country').selectOption('FR');
+    await expectText('Appelez la mairie.');
+    await page.getByLabel('Country').selectOption('CH');
+    await write('it.json', { lines: [] });
+    await page.reload();
+    const fault = page.getByRole('alert').filter({ hasText: 'A checklist on your node is invalid' });
+    await fault.getByText('Details', { exact: true }).click();
+    await expect(fault.getByText('checklists/it.json')).toBeVisible();
+    await page.getByLabel('Country').selectOption('CH');
+  });
+});
+
+describe("when a claim is vetoed with the deceased's owner key", () => {
+  it('signs an override with a compromise date, which defaults to the date of death', async () => {
+    for (const index of [1, 2]) await approveHeirs(federation, index, claim.claimId, { dead: DEAD, heir: HEIR });
+    await waitFor('the backup to be found', async () => {
+      return (await caseOn(federation, 1, claim.claimId)).backups.length === 1;
+    });
+    await veto(owner.device, { claimId: claim.claimId, backupId: owner.backupId });
+    await page.getByRole('button', { name: 'Override the owner key' }).click();
+    const backups = section('Backups');
+    await expect(backups.getByText(/ 90 days after enough guardians/)).toBeVisible();
+    await typeIdentity(backups, HEIR);
+    await backups.getByLabel('Met in person').check();
+    await backups.getByLabel('Passport').check();
+    const since = backups.getByLabel('Key compromised since');
+    expect(await since.inputValue()).toBe(DIED);
+    await reviewer.look(page, 'heirs-override');
+    await since.fill('2026-11-05');
+    await hold(backups, 'Hold to sign override');
+    await expectText(/^Guardian 1 signed an override .* Compromised since Nov 5, 2026\.$/);
+    const { overrides } = await caseOn(federation, 1, claim.claimId);
+    expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05') }]);
+  });
+
+  it('asks the other approver to sign too, with the form at the top', async () => {
+    await addOperator(federation.at(2));
+    const other = await signIn(people[0]!, federation.at(2), `/cases/${claim.claimId}`);
+    await expect(other.getByText('override to review')).toBeVisible();
+    expect(await other.getByRole('heading', { level: 2 }).first().innerText()).toBe('Override the owner key');
+    await reviewer.look(other, 'override-task');
+  });
+});
+
+describe('after all screens were shown', () => {
+  it('found no overflow and no serious axe violation', () => expect(reviewer.faults).toEqual([]));
+
+  it('logged no browser error and contacted no external host', () => {
+    expect(people.flatMap(({ pageErrors, externalRequests }) => [...pageErrors, ...externalRequests])).toEqual([]);
+  });
+});
