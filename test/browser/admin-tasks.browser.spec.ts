@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { join } from '@wardkeep/client';
+import { join } from '@wardkeep/client/internal';
 import { readFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import Sqlite from 'libsql';

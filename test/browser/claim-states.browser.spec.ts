@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { ClientContext } from '@wardkeep/client';
-import { encodePaperCode, parseInvite } from '@wardkeep/protocol';
+import type { ClientContext } from '@wardkeep/client/internal';
+import { encodePaperCode, parseInvite } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import {
   approve,

@@ -1,7 +1,7 @@
 /** Admin app tasks about a death, other than voting: death notices, country checklists and owner key overrides. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkIn, veto, type ClientContext } from '@wardkeep/client';
-import type { BackupId } from '@wardkeep/protocol';
+import { checkIn, veto, type ClientContext } from '@wardkeep/client/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, portalDigest, type PortalResponse } from '@wardkeep/protocol';
+import { parseEnvelopeOf, portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
 import type { Browser, Page, Worker } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';

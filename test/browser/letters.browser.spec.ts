@@ -1,8 +1,8 @@
 /** Print layout of letters and recovery kits. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { parsePaperCode } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { parsePaperCode } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { joinedDevice } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';

@@ -1,6 +1,12 @@
 /** QR codes that hold links: each is scanned from the screen, and its link is opened in another browser. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeClaimCode, encodeInvite, encodePaperCode, parseInvite, verificationWords } from '@wardkeep/protocol';
+import {
+  encodeClaimCode,
+  encodeInvite,
+  encodePaperCode,
+  parseInvite,
+  verificationWords,
+} from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation, World } from '../e2e/harness/index.js';
 import { makeCertificate } from '../faults/self-signed.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { openClaim, recover, sendEvidence, veto } from '@wardkeep/client';
-import { cryptoReady, utf8 } from '@wardkeep/crypto';
-import { type IdentityInput, verificationWords } from '@wardkeep/protocol';
+import { openClaim, recover, sendEvidence, veto } from '@wardkeep/client/internal';
+import { cryptoReady, utf8 } from '@wardkeep/crypto/internal';
+import { type IdentityInput, verificationWords } from '@wardkeep/protocol/internal';
 import type { Browser, Locator, Page } from 'playwright-core';
 import {
   approve,

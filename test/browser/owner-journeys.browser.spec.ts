@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { generateSecretPhrase } from '@wardkeep/client';
+import { generateSecretPhrase } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { encodeInvite, encodePaperCode, parseInvite } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { encodeInvite, encodePaperCode, parseInvite } from '@wardkeep/protocol/internal';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';

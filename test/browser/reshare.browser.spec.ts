@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { ReshareView } from '@wardkeep/protocol';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import type { Browser, Locator, Page, Route } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { RESTORE_PIECE_BYTES } from '@wardkeep/protocol';
+import { RESTORE_PIECE_BYTES } from '@wardkeep/protocol/internal';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
-import { NONCE_MARK, pageAsBuilt, portalDigest } from '@wardkeep/protocol';
+import { NONCE_MARK, pageAsBuilt, portalDigest } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { firstLoad } from './harness/first-load.js';

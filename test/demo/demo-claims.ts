@@ -1,4 +1,4 @@
-import { caseView } from '@wardkeep/protocol';
+import { caseView } from '@wardkeep/protocol/internal';
 import { mustSucceed } from '../e2e/wardkeep.js';
 import type { DemoFamily, Relative } from './demo-family.js';
 import { until, type DevFederation } from './dev-federation.js';

@@ -1,4 +1,4 @@
-import { systemRng, wordsFromEntropy } from '@wardkeep/crypto';
+import { systemRng, wordsFromEntropy } from '@wardkeep/crypto/internal';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 

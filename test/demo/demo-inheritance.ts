@@ -1,4 +1,4 @@
-import { readState } from '@wardkeep/client';
+import { readState } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { EXIT } from '@wardkeep/cli/dist/command/exit-codes.js';
 import { readFile } from 'node:fs/promises';

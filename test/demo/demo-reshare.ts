@@ -1,4 +1,10 @@
-import { cardResponse, invitationResponse, resharesResponse, reshareView, type ReshareView } from '@wardkeep/protocol';
+import {
+  cardResponse,
+  invitationResponse,
+  resharesResponse,
+  reshareView,
+  type ReshareView,
+} from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';

@@ -1,4 +1,4 @@
-import { federationStatus } from '@wardkeep/protocol';
+import { federationStatus } from '@wardkeep/protocol/internal';
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';

@@ -1,5 +1,5 @@
 import { EXIT } from '@wardkeep/cli/dist/command/exit-codes.js';
-import { caseView, createdInvite } from '@wardkeep/protocol';
+import { caseView, createdInvite } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

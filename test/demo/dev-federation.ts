@@ -1,4 +1,4 @@
-import { cardResponse, federationStatus, proposalView, proposalsResponse } from '@wardkeep/protocol';
+import { cardResponse, federationStatus, proposalView, proposalsResponse } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,6 +1,6 @@
 import { qrLines } from '@wardkeep/cli/dist/terminal/qr.js';
 import { table } from '@wardkeep/cli/dist/terminal/table.js';
-import { createdInvite, loginResponse, setupCompletedResponse } from '@wardkeep/protocol';
+import { createdInvite, loginResponse, setupCompletedResponse } from '@wardkeep/protocol/internal';
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-import { mailResponse } from '@wardkeep/protocol';
+import { mailResponse } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { buffer } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';

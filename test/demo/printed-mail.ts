@@ -1,5 +1,5 @@
 /** Reads the plain-text mail that nodes send, and formats it for a terminal. */
-import { escapeControls } from '@wardkeep/protocol';
+import { escapeControls } from '@wardkeep/protocol/internal';
 
 interface Mail {
   readonly subject: string;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { encodeBase64url, generateSigningKeyPair, systemRng, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, generateSigningKeyPair, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, recover, veto } from '@wardkeep/client';
+import { checkUp, recover, veto } from '@wardkeep/client/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { claimAs, enrolPerson, textOf, untilKnown, untilReleasable } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';

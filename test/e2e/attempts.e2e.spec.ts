@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, fetchTransport, readState, recover, WrongMemorableError } from '@wardkeep/client';
-import { alphaDigestOf, parseEnvelopeOf, verifyTicket } from '@wardkeep/protocol';
+import { claimStatus, fetchTransport, readState, recover, WrongMemorableError } from '@wardkeep/client/internal';
+import { alphaDigestOf, parseEnvelopeOf, verifyTicket } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import {
   caseOn,

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, deleteBackup, recover, sendEvidence, type ClientContext } from '@wardkeep/client';
-import { utf8 } from '@wardkeep/crypto';
+import { checkUp, deleteBackup, recover, sendEvidence, type ClientContext } from '@wardkeep/client/internal';
+import { utf8 } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   PUBLIC_ROUTES,
   type PeerStatement,
   type CommitRequest,
   type StageRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { CorruptGuardian, openNode } from '../faults/corrupt-guardian.js';
 import { signPeerRequest } from '../faults/peer-request.js';

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import type { ClaimQueryResponse } from '@wardkeep/protocol';
+import type { ClaimQueryResponse } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import type { Rule } from '../faults/lying-proxy.js';
 import {

@@ -1,5 +1,12 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { decodeBase64url, encodeBase64url, evaluate, multiplyBase, parsePoint, systemRng } from '@wardkeep/crypto';
+import {
+  decodeBase64url,
+  encodeBase64url,
+  evaluate,
+  multiplyBase,
+  parsePoint,
+  systemRng,
+} from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   parseEnvelopeOf,
@@ -7,7 +14,7 @@ import {
   sealReleasedParts,
   type EvaluateBody,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CorruptGuardian } from '../faults/corrupt-guardian.js';

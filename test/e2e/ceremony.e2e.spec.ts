@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { join, openFederation } from '@wardkeep/client';
+import { join, openFederation } from '@wardkeep/client/internal';
 import '@wardkeep/testing';
 import {
   collectCards,

@@ -1,13 +1,21 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, enrol, nameExecutors, openClaim, recover, veto, type ClientContext } from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import {
+  claimStatus,
+  enrol,
+  nameExecutors,
+  openClaim,
+  recover,
+  veto,
+  type ClientContext,
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   type BackupId,
   type SealedConfig,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import {
   approve,

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, openClaim, recover } from '@wardkeep/client';
+import { claimStatus, openClaim, recover } from '@wardkeep/client/internal';
 import '@wardkeep/testing';
 import {
   approve,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, openFederation } from '@wardkeep/client';
-import { parseEnvelope, type SealedConfig } from '@wardkeep/protocol';
+import { checkUp, openFederation } from '@wardkeep/client/internal';
+import { parseEnvelope, type SealedConfig } from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import { expectRecoverable } from './claims/expect-recoverable.js';
 import { enrolPerson, type Person } from './claims/index.js';
@@ -110,7 +110,7 @@ describe('when a coordinator sends two conflicting commit plans to different gua
       await untilStage(federation.nodes, reshareId, 'done');
       for (const node of federation.nodes) node.shiftClock(0);
       expect((await checkUp(person.device)).backups).toMatchObject([{ healthy: 5 }]);
-      await federation.freezeAll([1, 2]);
+      await federation.stopAll([1, 2]);
       await expectRecoverable(federation, person, [3, 4, 5]);
     },
     4 * MINUTE,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, recover } from '@wardkeep/client';
+import { checkUp, recover } from '@wardkeep/client/internal';
 import { claimAs, enrolPerson, type Person, textOf, untilApproved, untilReleasable } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
 import { openNode } from '../faults/corrupt-guardian.js';

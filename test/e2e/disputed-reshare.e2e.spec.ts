@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, openFederation } from '@wardkeep/client';
-import { membershipOf, parseEnvelope, type SealedConfig, verifyGuardianStatement } from '@wardkeep/protocol';
+import { checkUp, openFederation } from '@wardkeep/client/internal';
+import { membershipOf, parseEnvelope, type SealedConfig, verifyGuardianStatement } from '@wardkeep/protocol/internal';
 import { CorruptGuardian, queryNode } from '../faults/corrupt-guardian.js';
 import { stealFiles, tryToOpen } from '../faults/thief.js';
 import { expectRecoverable } from './claims/expect-recoverable.js';

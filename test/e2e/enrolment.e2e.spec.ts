@@ -15,8 +15,8 @@ import {
   type ClientContext,
   type EnrolmentResult,
   type ProgressEvent,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';
 import {
   claimAs,

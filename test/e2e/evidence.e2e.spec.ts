@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { addEvidence, openClaim, sendEvidence, UnreachableError } from '@wardkeep/client';
-import { encodeBase64url, generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
-import { FRAME_TYPE, parseEnvelopeOf, sealEvidence, type SealingKeyText } from '@wardkeep/protocol';
+import { addEvidence, openClaim, sendEvidence, UnreachableError } from '@wardkeep/client/internal';
+import { encodeBase64url, generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
+import { FRAME_TYPE, parseEnvelopeOf, sealEvidence, type SealingKeyText } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { readFile, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';

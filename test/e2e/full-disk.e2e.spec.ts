@@ -7,8 +7,8 @@ import {
   recover,
   type ClientContext,
   type EnrolmentResult,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';
 import { cpSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus } from '@wardkeep/client';
+import { claimStatus } from '@wardkeep/client/internal';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import {
   claimAs,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { join, readState } from '@wardkeep/client';
-import { verifyFreshnessProof, type Membership } from '@wardkeep/protocol';
+import { join, readState } from '@wardkeep/client/internal';
+import { verifyFreshnessProof, type Membership } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { existsSync } from 'node:fs';

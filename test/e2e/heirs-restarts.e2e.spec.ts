@@ -9,9 +9,9 @@ import {
   recover,
   sendEvidence,
   type ClientContext,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { approveHeirs, caseOn, findCase, matchHeirs, newIdentity, SharedTime, textOf } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, enrol, openClaim, recover, rotate, WrongMemorableError } from '@wardkeep/client';
-import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { lookupId, normalizeIdentity, parseMrzName, type IdentityInput } from '@wardkeep/protocol';
+import { claimStatus, enrol, openClaim, recover, rotate, WrongMemorableError } from '@wardkeep/client/internal';
+import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { lookupId, normalizeIdentity, parseMrzName, type IdentityInput } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import {
   approve,

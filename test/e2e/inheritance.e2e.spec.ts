@@ -12,9 +12,9 @@ import {
   veto,
   type ClientContext,
   type HeirsBackupStatus,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { findSecrets, type Place } from '../faults/secret-scan.js';
 import {

@@ -10,8 +10,8 @@ import {
   rotate,
   type ClientContext,
   type EnrolmentResult,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';
 import { claimAs, newIdentity, textOf, untilApproved, type TestClaim } from './claims/index.js';
 import { CrashingDevice, isDeviceCrash, type CrashPoint } from './enrolling/index.js';

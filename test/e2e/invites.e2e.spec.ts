@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, enrol, join, recover, resumeEnrolment, rotate, type ClientContext } from '@wardkeep/client';
-import { SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
-import { encodeInvite, parseInvite, type Invite } from '@wardkeep/protocol';
+import { checkUp, enrol, join, recover, resumeEnrolment, rotate, type ClientContext } from '@wardkeep/client/internal';
+import { SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { encodeInvite, parseInvite, type Invite } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { claimAs, failureOf, newIdentity, textOf, untilReleasable } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, join, readState } from '@wardkeep/client';
+import { claimStatus, join, readState } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp } from '@wardkeep/client';
+import { checkUp } from '@wardkeep/client/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expectRecoverable } from './claims/expect-recoverable.js';
 import { enrolPerson, type Person } from './claims/index.js';

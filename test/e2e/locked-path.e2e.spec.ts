@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, recover, WrongMemorableError } from '@wardkeep/client';
+import { claimStatus, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import '@wardkeep/testing';
 import { writeFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { openFederation, readState, recover, resumeEnrolment, type TransportRequest } from '@wardkeep/client';
-import { decodeBase64url, equalBytes, leafHash, merkleRoot, utf8, verifyCheckpoint } from '@wardkeep/crypto';
-import { encodeBodyWhole, parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol';
+import { openFederation, readState, recover, resumeEnrolment, type TransportRequest } from '@wardkeep/client/internal';
+import { decodeBase64url, equalBytes, leafHash, merkleRoot, utf8, verifyCheckpoint } from '@wardkeep/crypto/internal';
+import { encodeBodyWhole, parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { request as httpRequest } from 'node:http';
 import { openNode } from '../faults/corrupt-guardian.js';

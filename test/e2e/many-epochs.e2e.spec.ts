@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, recover } from '@wardkeep/client';
-import { sha256, utf8 } from '@wardkeep/crypto';
+import { checkUp, recover } from '@wardkeep/client/internal';
+import { sha256, utf8 } from '@wardkeep/crypto/internal';
 import { approveOn, claimAs, enrolPerson, textOf, untilReleasable, type Person } from './claims/index.js';
 import {
   acceptAll,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, readState, recover, type ClientContext } from '@wardkeep/client';
+import { checkUp, readState, recover, type ClientContext } from '@wardkeep/client/internal';
 import '@wardkeep/testing';
 import {
   claimAs,

@@ -9,8 +9,8 @@ import {
   recover,
   veto,
   type ClientContext,
-} from '@wardkeep/client';
-import { fingerprintOf, parseInvite, printableCode } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { fingerprintOf, parseInvite, printableCode } from '@wardkeep/protocol/internal';
 import { cpSync, writeFileSync } from 'node:fs';
 import { approveOn, claimAs, enrolPerson, newIdentity, textOf, untilReleasable } from './claims/index.js';
 import type { Person, TestClaim } from './claims/index.js';

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp } from '@wardkeep/client';
+import { checkUp } from '@wardkeep/client/internal';
 import { expectRecoverable } from './claims/expect-recoverable.js';
 import { enrolPerson, type Person } from './claims/index.js';
 import { agreeAll, type GuardianNode, RunningFederation, reshareViewOn, waitFor } from './harness/index.js';

@@ -7,8 +7,8 @@ import {
   recover,
   type ClientContext,
   type GuardianTransport,
-} from '@wardkeep/client';
-import { FRAME_TYPE, type IdentityInput } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { FRAME_TYPE, type IdentityInput } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { execFile } from 'node:child_process';

@@ -10,9 +10,9 @@ import {
   veto,
   WrongMemorableError,
   type ClientContext,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { parseEnvelopeOf } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import {
   approve,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, fetchTransport, recover, type GuardianTransport } from '@wardkeep/client';
-import type { IdentityInput } from '@wardkeep/protocol';
+import { checkUp, fetchTransport, recover, type GuardianTransport } from '@wardkeep/client/internal';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { expectRecoverable } from './claims/expect-recoverable.js';
 import {
   approveOn,

@@ -11,8 +11,8 @@ import {
   type GuardianTransport,
   type RetryPolicy,
   veto,
-} from '@wardkeep/client';
-import { EMPTY_PLAN } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { queryNode } from '../faults/corrupt-guardian.js';
 import { expectRecoverable } from './claims/expect-recoverable.js';
 import {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, recover } from '@wardkeep/client';
+import { checkUp, recover } from '@wardkeep/client/internal';
 import { queryNode } from '../faults/corrupt-guardian.js';
 import { approveOn, claimAs, enrolPerson, textOf, untilReleasable, type Person } from './claims/index.js';
 import { ignoreCodes, type GuardianNode, RunningFederation, waitFor, type Answer } from './harness/index.js';

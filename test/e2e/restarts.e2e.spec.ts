@@ -1,5 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, claimStatus, openClaim, recover, WrongMemorableError, type ClientContext } from '@wardkeep/client';
+import {
+  checkUp,
+  claimStatus,
+  openClaim,
+  recover,
+  WrongMemorableError,
+  type ClientContext,
+} from '@wardkeep/client/internal';
 import '@wardkeep/testing';
 import {
   approve,

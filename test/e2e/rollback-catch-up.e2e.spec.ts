@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, recover, type RefusedError } from '@wardkeep/client';
-import { parseEnvelopeOf } from '@wardkeep/protocol';
+import { checkUp, recover, type RefusedError } from '@wardkeep/client/internal';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { queryNode } from '../faults/corrupt-guardian.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { enrol, openFederation, readState } from '@wardkeep/client';
+import { enrol, openFederation, readState } from '@wardkeep/client/internal';
 import {
   encodeBase64url,
   SecretBytes,
@@ -7,7 +7,7 @@ import {
   systemRng,
   type ScalarBytes,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   LIMITS,
   openParcel,
@@ -17,7 +17,7 @@ import {
   type Body,
   type HeldParts,
   type StageRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomBytes } from 'node:crypto';
-import { enrol, readState, recover, resumeEnrolment, type ProgressEvent } from '@wardkeep/client';
-import { SecretBytes } from '@wardkeep/crypto';
+import { enrol, readState, recover, resumeEnrolment, type ProgressEvent } from '@wardkeep/client/internal';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import { ThrottledLink } from '../faults/throttled-link.js';
 import { claimAs, joinedDevice, newIdentity, untilReleasable } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';

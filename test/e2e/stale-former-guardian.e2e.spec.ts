@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, join } from '@wardkeep/client';
+import { checkUp, join } from '@wardkeep/client/internal';
 import { enrolPerson, type Person } from './claims/index.js';
 import {
   acceptAll,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, recover, type ClientContext } from '@wardkeep/client';
-import type { IdentityInput } from '@wardkeep/protocol';
+import { checkUp, recover, type ClientContext } from '@wardkeep/client/internal';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import {
   approve,

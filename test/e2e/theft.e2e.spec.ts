@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { decodeBase64url, fromUtf8, sha256 } from '@wardkeep/crypto';
-import { lookupId, normalizeIdentity, parseEnvelopeOf } from '@wardkeep/protocol';
+import { decodeBase64url, fromUtf8, sha256 } from '@wardkeep/crypto/internal';
+import { lookupId, normalizeIdentity, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { cp, writeFile } from 'node:fs/promises';
 import { openNode } from '../faults/corrupt-guardian.js';

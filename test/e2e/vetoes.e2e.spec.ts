@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, claimStatus, recover, veto } from '@wardkeep/client';
+import { checkUp, claimStatus, recover, veto } from '@wardkeep/client/internal';
 import '@wardkeep/testing';
 import {
   approve,

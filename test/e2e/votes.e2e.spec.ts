@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, recover } from '@wardkeep/client';
-import { generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
-import { parseEnvelopeOf, type Body } from '@wardkeep/protocol';
+import { claimStatus, recover } from '@wardkeep/client/internal';
+import { generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, type Body } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import type { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import {

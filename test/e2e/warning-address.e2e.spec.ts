@@ -1,7 +1,7 @@
 /** One backup's warning address across renewals, a restore, recoveries and a reshare. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { changeOwnerContact, checkUp, readPolicy, recover, rotate } from '@wardkeep/client';
-import type { BackupId } from '@wardkeep/protocol';
+import { changeOwnerContact, checkUp, readPolicy, recover, rotate } from '@wardkeep/client/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import { approveOn, claimAs, newIdentity, untilReleasable, type TestClaim } from './claims/index.js';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from './harness/index.js';

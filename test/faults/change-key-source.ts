@@ -1,6 +1,6 @@
-import { systemRng } from '@wardkeep/crypto';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { KeySource } from '@wardkeep/guardian/dist/platform/keystore/index.js';
-import type { KeySourceRequest } from '@wardkeep/protocol';
+import type { KeySourceRequest } from '@wardkeep/protocol/internal';
 import { join } from 'node:path';
 
 /*

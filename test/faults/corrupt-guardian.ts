@@ -1,4 +1,4 @@
-import { encodeBase64url, type SealingKeyPair, type SecretBytes, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type SealingKeyPair, type SecretBytes, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
   signStatement,
@@ -6,7 +6,7 @@ import {
   type GuardianStatementType,
   type SealedConfig,
   type StatementType,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';

@@ -1,4 +1,4 @@
-import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol';
+import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol/internal';
 import {
   createServer,
   request as httpRequest,

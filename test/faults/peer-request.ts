@@ -1,5 +1,5 @@
-import { encodeBase64url, sha256, systemRng, utf8, type SigningKey } from '@wardkeep/crypto';
-import { encodeBodyWhole, PEER_HEADER, peerSigningText, PROTOCOL_VERSION } from '@wardkeep/protocol';
+import { encodeBase64url, sha256, systemRng, utf8, type SigningKey } from '@wardkeep/crypto/internal';
+import { encodeBodyWhole, PEER_HEADER, peerSigningText, PROTOCOL_VERSION } from '@wardkeep/protocol/internal';
 
 /** A request as one guardian would sign it to another; what it says can be made wrong before it is sent. */
 export interface PeerRequest {

@@ -1,4 +1,4 @@
-import { SecretBytes, type ScalarBytes } from '@wardkeep/crypto';
+import { SecretBytes, type ScalarBytes } from '@wardkeep/crypto/internal';
 import { openNode } from './corrupt-guardian.js';
 
 const SCALAR_BYTES = 32;

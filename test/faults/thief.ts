@@ -6,8 +6,14 @@ import {
   evaluateWhole,
   parseScalar,
   type ScalarBytes,
-} from '@wardkeep/crypto';
-import { isProtocolError, normalizeMemorable, openBackup, parseEnvelopeOf, stretchMemorable } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import {
+  isProtocolError,
+  normalizeMemorable,
+  openBackup,
+  parseEnvelopeOf,
+  stretchMemorable,
+} from '@wardkeep/protocol/internal';
 import { cp } from 'node:fs/promises';
 import { readStolenNode, type StolenNode } from './stolen-files.js';
 

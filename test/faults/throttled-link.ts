@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fetchTransport, type GuardianTransport } from '@wardkeep/client';
+import { fetchTransport, type GuardianTransport } from '@wardkeep/client/internal';
 
 /** Connections take turns in slices of this size, and so share the line equally. */
 const SLICE_BYTES = 8 * 1024;

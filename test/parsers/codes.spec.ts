@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeBech32m, encodeBech32m, utf8 } from '@wardkeep/crypto';
+import { decodeBech32m, encodeBech32m, utf8 } from '@wardkeep/crypto/internal';
 import {
   encodeClaimCode,
   encodeInvite,
@@ -13,7 +13,7 @@ import {
   readKitLines,
   splitKit,
   type KitRead,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { mutatedBytes, outcomesOf, seededRng, mutatedText } from '@wardkeep/testing';
 import fc from 'fast-check';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { concatBytes, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { openShareFile, writeShareFile, type ShareFileHeader } from '@wardkeep/protocol';
+import { concatBytes, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { openShareFile, writeShareFile, type ShareFileHeader } from '@wardkeep/protocol/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 
 const PASSPHRASE = 'seven otters';

@@ -1,4 +1,4 @@
-import { type ClientContext, TooFewGuardiansError } from '@wardkeep/client';
+import { type ClientContext, TooFewGuardiansError } from '@wardkeep/client/internal';
 import type { Coverage } from './coverage.js';
 import { audit } from './invariants/audit.js';
 import { checkDeparted } from './invariants/holdings.js';

@@ -1,6 +1,6 @@
 // The people of a life. Their records extend the oracle's with what only the real system needs: devices, ids and secrets.
-import type { ClientContext } from '@wardkeep/client';
-import type { BackupId, Plan, StatementId } from '@wardkeep/protocol';
+import type { ClientContext } from '@wardkeep/client/internal';
+import type { BackupId, Plan, StatementId } from '@wardkeep/protocol/internal';
 import type { Backup, Claim, Kind, Version } from './oracle/history.js';
 import type { Guardian } from './world/guardian.js';
 

@@ -1,5 +1,5 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
-import type { ReshareStage } from '@wardkeep/protocol';
+import type { ReshareStage } from '@wardkeep/protocol/internal';
 import { open } from './commands/claim.js';
 import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';

@@ -6,7 +6,7 @@ import {
   entropyFromWords,
   sixWords,
   wordsFromEntropy,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 
 describe('BIP-39, its English vectors of 128 bits', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeHex, noteKeyHash, signatureLine, signingKeyPairFromSeed } from '@wardkeep/crypto';
+import { encodeHex, noteKeyHash, signatureLine, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 
 /** The example keys and note of golang.org/x/mod/sumdb/note, which C2SP signed-note describes. */
 const seed = Buffer.from('AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz', 'base64').subarray(1);

@@ -20,7 +20,7 @@ import {
   verifyCheckpoint,
   verifyScalarProof,
   type Rng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 
 const counting: Rng = { bytes: (length) => Uint8Array.from({ length }, (_, i) => i + 1) };
 

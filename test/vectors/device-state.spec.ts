@@ -7,7 +7,7 @@ import {
   openFederation,
   readState,
   type DeviceStore,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 import { seededRng } from '@wardkeep/testing';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

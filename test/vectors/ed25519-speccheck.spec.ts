@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeHex } from '@wardkeep/crypto';
+import { decodeHex } from '@wardkeep/crypto/internal';
 import * as browser from '../../libs/crypto/src/ed25519/browser.js';
 import * as node from '../../libs/crypto/src/ed25519/node.js';
 

@@ -9,7 +9,7 @@ import {
   evaluateWhole,
   fromUtf8,
   sealingKeyPairFromSeed,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   deriveKek,
   derivePathKeys,
@@ -26,7 +26,7 @@ import {
   verifyManifestMac,
   type HeldParts,
   type VerifiedEnrolment,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 const vector = JSON.parse(readFileSync(join(import.meta.dirname, 'wardkeep/enrolment.json'), 'utf8'));
 

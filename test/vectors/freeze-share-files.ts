@@ -1,5 +1,5 @@
-import { cryptoReady } from '@wardkeep/crypto';
-import { SHARE_FILE_FORMAT } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { SHARE_FILE_FORMAT } from '@wardkeep/protocol/internal';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';

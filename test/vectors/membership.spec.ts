@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   membershipRecord,
   toMembershipRecord,
@@ -11,7 +11,7 @@ import {
   type FederationId,
   type Membership,
   type MembershipRecord,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 interface Vector {
   readonly federationId: FederationId;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodePaperCode, type Invite, parseInvite, parsePaperCode } from '@wardkeep/protocol';
+import { encodePaperCode, type Invite, parseInvite, parsePaperCode } from '@wardkeep/protocol/internal';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';

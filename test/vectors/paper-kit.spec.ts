@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { openKit, parsePaperKit, readKitCode, readKitLines, type KitSheet, type PaperKit } from '@wardkeep/protocol';
+import {
+  openKit,
+  parsePaperKit,
+  readKitCode,
+  readKitLines,
+  type KitSheet,
+  type PaperKit,
+} from '@wardkeep/protocol/internal';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';

@@ -7,7 +7,7 @@ import {
   MerkleFrontier,
   merkleRoot,
   verifyInclusion,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 
 /** The reference tree of the Certificate Transparency project: entries, and the root of each size from 0. */
 const entries = [

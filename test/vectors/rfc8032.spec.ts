@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeHex, encodeHex, sha512, utf8 } from '@wardkeep/crypto';
+import { decodeHex, encodeHex, sha512, utf8 } from '@wardkeep/crypto/internal';
 import * as browser from '../../libs/crypto/src/ed25519/browser.js';
 import * as node from '../../libs/crypto/src/ed25519/node.js';
 

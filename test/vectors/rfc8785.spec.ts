@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { canonicalize, encodeHex, parseCanonical, utf8 } from '@wardkeep/crypto';
+import { canonicalize, encodeHex, parseCanonical, utf8 } from '@wardkeep/crypto/internal';
 
 describe('RFC 8785', () => {
   it('§3.2.2 and §3.2.4: literals and strings, without the sample’s numbers', () => {

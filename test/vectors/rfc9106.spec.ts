@@ -1,6 +1,6 @@
 import argon2 from 'argon2';
 import { describe, expect, it } from '@jest/globals';
-import { encodeHex, utf8 } from '@wardkeep/crypto';
+import { encodeHex, utf8 } from '@wardkeep/crypto/internal';
 import { argon2idRaw as inBrowser } from '../../libs/crypto/src/argon2id/browser.js';
 import { argon2idRaw as onNode } from '../../libs/crypto/src/argon2id/node.js';
 

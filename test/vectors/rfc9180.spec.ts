@@ -7,7 +7,7 @@ import {
   hpkeOpen,
   hpkeSeal,
   sealingKeyPairFromSeed,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 
 /** RFC 9180 A.2.1: base mode, DHKEM(X25519, HKDF-SHA256), HKDF-SHA256, ChaCha20Poly1305; its first encryption. */
 const vector = {

@@ -20,7 +20,7 @@ import {
   systemRng,
   verifyEvaluation,
   type Rng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { generateDleqProof, verifyDleqProof } from '../../libs/crypto/src/dleq.js';
 import { describeWithFixtures, readFixture } from './outside-fixtures.js';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
-import { encodeBase64url, fromUtf8 } from '@wardkeep/crypto';
-import { openShareFile, SHARE_FILE_FORMAT, type IdentityInput } from '@wardkeep/protocol';
+import { encodeBase64url, fromUtf8 } from '@wardkeep/crypto/internal';
+import { openShareFile, SHARE_FILE_FORMAT, type IdentityInput } from '@wardkeep/protocol/internal';
 import { gunzipSync } from 'node:zlib';
 
 interface Frozen {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { decodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto';
+import { decodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import {
   isSignedBy,
   parseEnvelope,
@@ -9,7 +9,7 @@ import {
   STATEMENT_SCHEMAS,
   type Body,
   type StatementType,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 /** One frozen statement: what was signed, by which seeds, and what came out. Never changes once released. */
 interface StatementVector {

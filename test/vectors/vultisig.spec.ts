@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from '@jest/globals';
-import { openAesGcm, pbkdf2Sha256, utf8 } from '@wardkeep/crypto';
+import { openAesGcm, pbkdf2Sha256, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';
 import { readVaultShare } from '../../libs/client/src/owner/vault-share/read-vault-share.js';
 import {

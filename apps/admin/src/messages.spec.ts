@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { STATEMENT_SCHEMAS } from '@wardkeep/protocol';
+import { STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
 import { findMessageFaults } from '@wardkeep/ui/testing';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

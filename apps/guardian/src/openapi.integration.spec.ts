@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Validator } from '@seriousme/openapi-schema-validator';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import express, { type Response } from 'express';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';

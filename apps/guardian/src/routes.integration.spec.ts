@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { ADMIN_ROUTES } from '@wardkeep/protocol';
+import { ADMIN_ROUTES } from '@wardkeep/protocol/internal';
 import { describeCaller, listRoutes, type Route } from './platform/http/routes.js';
 import { ROUTES } from './routes.table.js';
 import { FakeClock } from './testing/fake-clock.js';

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { cryptoReady, fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { parseEnvelopeOf, type SealedBackup } from '@wardkeep/protocol';
+import { cryptoReady, fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, type SealedBackup } from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   drop,

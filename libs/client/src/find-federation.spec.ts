@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { fingerprintOf, parseInvite } from '@wardkeep/protocol';
+import { fingerprintOf, parseInvite } from '@wardkeep/protocol/internal';
 import { buildFederation, FakeClock, guardianAt, honestNodes, scriptedTransport, seededRng } from '@wardkeep/testing';
 import { clientContext, memoryStore } from './internal/index.js';
 import { findFederation } from './find-federation.js';

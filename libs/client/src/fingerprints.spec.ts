@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { fingerprintOf } from '@wardkeep/protocol';
+import { fingerprintOf } from '@wardkeep/protocol/internal';
 import { buildFederation, nextEpoch, type TestFederation } from '@wardkeep/testing';
 import { membershipView } from './browser/views.js';
 import { findFingerprint } from './fingerprints.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseInvite } from '@wardkeep/protocol';
+import { parseInvite } from '@wardkeep/protocol/internal';
 import { buildFederation, honestNodes, nextEpoch, scriptedTransport, type TestFederation } from '@wardkeep/testing';
 import { memoryStore, readState } from './internal/index.js';
 import { inviteVia } from './invite-via.js';

@@ -1,6 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto';
-import { collectWindingDown, encodeInvite, isWindingDown, signStatement, type Invite } from '@wardkeep/protocol';
+import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
+import {
+  collectWindingDown,
+  encodeInvite,
+  isWindingDown,
+  signStatement,
+  type Invite,
+} from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   FakeClock,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { merkleRoot, sha256, utf8 } from '@wardkeep/crypto';
-import { toMembershipRecord, verifyMembership, type FederationResponse } from '@wardkeep/protocol';
+import { merkleRoot, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { toMembershipRecord, verifyMembership, type FederationResponse } from '@wardkeep/protocol/internal';
 import {
   agreeConfig,
   buildFederation,

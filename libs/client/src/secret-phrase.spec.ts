@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { ENGLISH_MNEMONICS, type Rng } from '@wardkeep/crypto';
+import { ENGLISH_MNEMONICS, type Rng } from '@wardkeep/crypto/internal';
 import { checkSecretPhrase, generateSecretPhrase } from './secret-phrase.js';
 
 /** Frozen: phrases on paper must stay valid. */

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   EMPTY_PLAN,
   parseEnvelope,
@@ -9,7 +9,7 @@ import {
   type BackupId,
   type StatementId,
   type SubmitStatementsRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   drop,

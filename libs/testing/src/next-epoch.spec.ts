@@ -7,7 +7,7 @@ import {
   verifyPart,
   combineShards,
   sha256,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   membershipOf,
   normalizeMemorable,
@@ -19,7 +19,7 @@ import {
   verifyGuardianStatement,
   verifyMembership,
   verifySuccessorConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import {
   agreeConfig,
   buildFederation,

@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseEnvelope, STATEMENT_SCHEMAS, verifyFoundingConfig, verifyGuardianStatement } from '@wardkeep/protocol';
+import {
+  parseEnvelope,
+  STATEMENT_SCHEMAS,
+  verifyFoundingConfig,
+  verifyGuardianStatement,
+} from '@wardkeep/protocol/internal';
 import {
   buildFederation,
   delay,

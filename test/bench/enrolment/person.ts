@@ -1,5 +1,5 @@
-import { enrol, join, joinAndEnrol, openClaim, recover, type ClientContext } from '@wardkeep/client';
-import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { enrol, join, joinAndEnrol, openClaim, recover, type ClientContext } from '@wardkeep/client/internal';
+import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   lookupId,
   normalizeIdentity,
@@ -7,7 +7,7 @@ import {
   stretchMemorable,
   type IdentityInput,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { ignoreCodes, waitFor, type GuardianNode } from '../../e2e/harness/index.js';
 import type { BenchFederation } from '../federation/bench-federation.js';
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
-import { clientContext, memoryStore, type ClientContext } from '@wardkeep/client';
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
-import { encodeInvite } from '@wardkeep/protocol';
+import { clientContext, memoryStore, type ClientContext } from '@wardkeep/client/internal';
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeInvite } from '@wardkeep/protocol/internal';
 import { holdCeremony, World, type GuardianNode } from '../../e2e/harness/index.js';
 import { sealOffline } from './seal-offline.js';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { encodeBase64url, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   cosignConfig,
   LIMITS,
@@ -9,7 +9,7 @@ import {
   type Body,
   type FederationPolicies,
   type ProposedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import Sqlite from 'libsql';
 import type { GuardianNode, ShownProposal } from '../../e2e/harness/index.js';
 import { openNode } from '../../faults/corrupt-guardian.js';

@@ -20,7 +20,7 @@ import {
   requirePayload,
   verifyEpochPart,
   verifyManifest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import Sqlite from 'libsql';
 import { peakMemoryOf } from '../frame/peak-memory.js';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import Sqlite from 'libsql';
 import { type GuardianNode, RunningFederation } from '../../e2e/harness/index.js';
 import { median } from '../frame/median.js';

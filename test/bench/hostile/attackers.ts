@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { constants, setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cryptoReady, decodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import { CORRUPT } from '../../e2e/hostile/federation-under-attack.js';
 import { holdOpen, Outsider } from '../../e2e/hostile/outsider.js';
 import { sendRaw } from '../../e2e/enrolling/index.js';

@@ -7,9 +7,9 @@ import {
   openClaim,
   recover,
   type ClientContext,
-} from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import { approveHeirs, matchHeirs, newIdentity, textOf } from '../../e2e/claims/index.js';
 import { waitFor } from '../../e2e/harness/index.js';
 import type { BenchFederation } from '../federation/bench-federation.js';

@@ -1,5 +1,5 @@
-import { systemRng, utf8 } from '@wardkeep/crypto';
-import { LIMITS, sealEvidence } from '@wardkeep/protocol';
+import { systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { LIMITS, sealEvidence } from '@wardkeep/protocol/internal';
 import { settle } from '../federation/settle.js';
 import { argonOfMemorable } from '../enrolment/person.js';
 import { Samples } from '../enrolment/samples.js';

@@ -1,4 +1,4 @@
-import { parseEnvelope } from '@wardkeep/protocol';
+import { parseEnvelope } from '@wardkeep/protocol/internal';
 import { databaseOf } from '../throughput/databases.js';
 import { openDriver } from '../throughput/floor/driver.js';
 import type { Deployment } from './deployment.js';

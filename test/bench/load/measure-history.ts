@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type CheckUpResponse, type ClaimQueryResponse, PUBLIC_ROUTES } from '@wardkeep/protocol';
+import { type CheckUpResponse, type ClaimQueryResponse, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import { median } from '../frame/median.js';
 import { signerOf } from '../solo/synthetic-backup.js';
 import { databaseOf } from '../throughput/databases.js';

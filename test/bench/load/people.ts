@@ -1,6 +1,6 @@
 // Owners and claimants of the load, and the requests that they send.
-import { blind, decodeBase64url, encodeBase64url, sha256, systemRng, utf8 } from '@wardkeep/crypto';
-import * as protocol from '@wardkeep/protocol';
+import { blind, decodeBase64url, encodeBase64url, sha256, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import * as protocol from '@wardkeep/protocol/internal';
 import { waitFor } from '../../e2e/harness/index.js';
 import { commitOf, type SyntheticBackup, makeBackup, signerOf } from '../solo/synthetic-backup.js';
 import type { SimulatedGuardian } from '../solo/simulated-guardian.js';

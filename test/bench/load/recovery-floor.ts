@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
-import * as crypto from '@wardkeep/crypto';
-import * as protocol from '@wardkeep/protocol';
+import * as crypto from '@wardkeep/crypto/internal';
+import * as protocol from '@wardkeep/protocol/internal';
 import { signerOf } from '../solo/synthetic-backup.js';
 import { NODE_INDEX } from '../solo/solo-federation.js';
 import type { Driver, Statement } from '../throughput/floor/driver.js';

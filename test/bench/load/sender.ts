@@ -1,5 +1,5 @@
 import { Agent, request } from 'node:http';
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 
 /** Bounds the generator. Further requests wait for a connection, and that wait counts as latency. */
 const MAX_CONNECTIONS = 400;

@@ -13,7 +13,7 @@ await import(LIGHT_ARGON2);
 process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${LIGHT_ARGON2}`;
 process.env.WARDKEEP_POSTGRES_DURABLE = '1';
 
-const { cryptoReady } = await import('@wardkeep/crypto');
+const { cryptoReady } = await import('@wardkeep/crypto/internal');
 const { measureHistory } = await import('./measure-history.js');
 const { measureLoad } = await import('./measure-load.js');
 await cryptoReady();

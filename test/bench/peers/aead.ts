@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { openAead, sealAead, systemRng } from '@wardkeep/crypto';
+import { openAead, sealAead, systemRng } from '@wardkeep/crypto/internal';
 import sodiumWasm from 'libsodium-wrappers-sumo';
 import sodiumNative from 'sodium-native';
 import type { Row } from '../frame/row.js';

@@ -1,8 +1,8 @@
 import { Buffer } from 'node:buffer';
 import { hashRaw } from '@node-rs/argon2';
 import { argon2idAsync } from '@noble/hashes/argon2.js';
-import { argon2id, utf8 } from '@wardkeep/crypto';
-import { PATH_KDF } from '@wardkeep/protocol';
+import { argon2id, utf8 } from '@wardkeep/crypto/internal';
+import { PATH_KDF } from '@wardkeep/protocol/internal';
 import { argon2id as argon2idWasm } from 'hash-wasm';
 import type { Row } from '../frame/row.js';
 import type { BenchOptions } from '../frame/section.js';

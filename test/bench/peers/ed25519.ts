@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, createPublicKey, randomBytes, sign, verify } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
-import { signingKeyPairFromSeed, verifyEd25519 } from '@wardkeep/crypto';
+import { signingKeyPairFromSeed, verifyEd25519 } from '@wardkeep/crypto/internal';
 import sodiumWasm from 'libsodium-wrappers-sumo';
 import sodiumNative from 'sodium-native';
 import nacl from 'tweetnacl';

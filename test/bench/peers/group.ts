@@ -10,7 +10,7 @@ import {
   systemRng,
   utf8,
   verifyEvaluation,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import sodium from 'libsodium-wrappers-sumo';
 import type { Row } from '../frame/row.js';
 import type { BenchOptions } from '../frame/section.js';

@@ -3,7 +3,7 @@ import { Chacha20Poly1305 } from '@hpke/chacha20poly1305';
 import { CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
 import { DhkemX25519HkdfSha256 as NobleDhkem } from '@hpke/dhkem-x25519';
 import { AEAD_ChaCha20Poly1305, KEM_DHKEM_X25519_HKDF_SHA256 as nobleKem } from '@panva/hpke-noble';
-import { concatBytes, hpkeOpen, hpkeSeal, sealingKeyPairFromSeed, utf8 } from '@wardkeep/crypto';
+import { concatBytes, hpkeOpen, hpkeSeal, sealingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import {
   CipherSuite as PanvaSuite,
   KDF_HKDF_SHA256,

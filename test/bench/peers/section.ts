@@ -1,4 +1,4 @@
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
 import { measureAead } from './aead.js';

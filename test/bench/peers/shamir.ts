@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { combineShards, splitShards } from '@wardkeep/crypto';
+import { combineShards, splitShards } from '@wardkeep/crypto/internal';
 import secretsGrempe from 'secrets.js-grempe';
 import { combine, split } from 'shamir-secret-sharing';
 import shamirs from 'shamirs-secret-sharing';

@@ -18,8 +18,8 @@ import {
   verifyPart,
   type PointBytes,
   type ScalarBytes,
-} from '@wardkeep/crypto';
-import type { HeldParts, PathCommitments } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import type { HeldParts, PathCommitments } from '@wardkeep/protocol/internal';
 import type { HeldBatch } from './held-batch.js';
 
 const NOTHING = new Uint8Array();

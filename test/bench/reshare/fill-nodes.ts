@@ -1,11 +1,11 @@
-import { verifyFoundingConfig, type ParsedStatement, type SealedConfig } from '@wardkeep/protocol';
+import { verifyFoundingConfig, type ParsedStatement, type SealedConfig } from '@wardkeep/protocol/internal';
 import { encryptLookup, encryptParts } from '@wardkeep/guardian/dist/modules/backups/storage/parts-at-rest.js';
 import type { Database, Tx } from '@wardkeep/guardian/dist/platform/database/database.js';
 import { openDatabase } from '@wardkeep/guardian/dist/platform/database/open-database.js';
 import { kysely, selectRows } from '@wardkeep/guardian/dist/platform/database/query.js';
 import { Keystore } from '@wardkeep/guardian/dist/platform/keystore/keystore.js';
 import { RootKey } from '@wardkeep/guardian/dist/platform/keystore/root-key.js';
-import { systemRng } from '@wardkeep/crypto';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { join } from 'node:path';
 import type { GuardianNode } from '../../e2e/harness/index.js';
 import { commitOf, makeBackup, type SyntheticBackup } from '../solo/synthetic-backup.js';

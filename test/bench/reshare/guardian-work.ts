@@ -1,5 +1,5 @@
 /** What one guardian does for a batch, as its node does: it deals it, checks what all have dealt, and makes its new parts. */
-import { encodeBase64url, SecretBytes, sealAead, systemRng, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, SecretBytes, sealAead, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {
   atRestAad,
   dealBatch,
@@ -9,7 +9,7 @@ import {
   prepareBackup,
   verifyDealing,
   type Dealing,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { HeldBatch } from './held-batch.js';
 
 const STORAGE_KEY = systemRng.bytes(32);

@@ -1,6 +1,6 @@
 /** A reshare of one batch without nodes: both configs, and all that the guardians of the old one hold. */
 import { setImmediate } from 'node:timers/promises';
-import { encodeBase64url, systemRng, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   cosignConfig,
   LIMITS,
@@ -19,7 +19,7 @@ import {
   type SealedConfig,
   type SealingKeyText,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { makeBackup } from '../solo/synthetic-backup.js';
 import { makeSimulatedGuardian, type SimulatedGuardian } from '../solo/simulated-guardian.js';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { cryptoReady } from '@wardkeep/crypto';
-import { FederationSize } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { buildCommit } from '../../compatibility/build-commit.js';
 import { measureInterleaved } from '../frame/interleave.js';
 import { rowOf, type Row } from '../frame/row.js';

@@ -1,6 +1,6 @@
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import { World } from '../../e2e/harness/index.js';
 import { type Figure, rowOf, type Row } from '../frame/row.js';
 import type { BenchOptions, Section } from '../frame/section.js';

@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
-import { decryptAge, encryptAge, utf8 } from '@wardkeep/crypto';
+import { decryptAge, encryptAge, utf8 } from '@wardkeep/crypto/internal';
 import { SHARED_TABLES } from '@wardkeep/guardian/dist/modules/share-files/share-contents.js';
 import { backUpNode } from '@wardkeep/guardian/dist/node/back-up-node.js';
 import { restoreNode } from '@wardkeep/guardian/dist/node/restore-node.js';

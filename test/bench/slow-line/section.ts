@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { clientContext, enrol, join, memoryStore, recover, type ClientContext } from '@wardkeep/client';
-import { SecretBytes } from '@wardkeep/crypto';
-import { LIMITS, maxSecretBytes } from '@wardkeep/protocol';
+import { clientContext, enrol, join, memoryStore, recover, type ClientContext } from '@wardkeep/client/internal';
+import { SecretBytes } from '@wardkeep/crypto/internal';
+import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
 import { claimAs, newIdentity, untilReleasable } from '../../e2e/claims/index.js';
 import { RunningFederation } from '../../e2e/harness/index.js';
 import { ThrottledLink } from '../../faults/throttled-link.js';

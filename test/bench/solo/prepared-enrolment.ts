@@ -1,5 +1,5 @@
-import { systemRng, type SigningKey } from '@wardkeep/crypto';
-import { sealParcel, type SealedConfig, type StageRequest } from '@wardkeep/protocol';
+import { systemRng, type SigningKey } from '@wardkeep/crypto/internal';
+import { sealParcel, type SealedConfig, type StageRequest } from '@wardkeep/protocol/internal';
 import { commitOf, makeBackup } from './synthetic-backup.js';
 import type { SimulatedGuardian } from './simulated-guardian.js';
 

@@ -5,7 +5,7 @@ import {
   systemRng,
   type SealingKeyPair,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   signStatement,
   verifyCard,
@@ -13,7 +13,7 @@ import {
   type Body,
   type CardBundle,
   type SigningKeyText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 /** A guardian without a node, whose keys the measurement holds. */
 export interface SimulatedGuardian {

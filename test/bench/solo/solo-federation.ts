@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { encodeCardBundle, type SealedConfig } from '@wardkeep/protocol';
+import { encodeCardBundle, type SealedConfig } from '@wardkeep/protocol/internal';
 import { collectCards, propose, untilSealed, type GuardianNode, type World } from '../../e2e/harness/index.js';
 import { CosigningPeers } from './cosigning-peers.js';
 import { useInstalledPostgres } from './installed-postgres.js';

@@ -9,7 +9,7 @@ import {
   systemRng,
   SecretBytes,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   backupIdOf,
   identityDigest,
@@ -24,7 +24,7 @@ import {
   type SealedConfig,
   type SigningKeyText,
   type StatementType,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 const E_BYTES = 72;
 const NONCE_BYTES = 32;

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { decodeBase64url, encodeBase64url, MerkleFrontier, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, MerkleFrontier, utf8 } from '@wardkeep/crypto/internal';
 import Sqlite from 'libsql';
 
 /** In a transaction: SQLite writes all that is in one twice. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { buildClaim, PUBLIC_ROUTES, type ClaimQueryResponse, type IdentityInput } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { buildClaim, PUBLIC_ROUTES, type ClaimQueryResponse, type IdentityInput } from '@wardkeep/protocol/internal';
 import { ignoreCodes, waitFor, type World } from '../../e2e/harness/index.js';
 import { signerOf } from '../solo/synthetic-backup.js';
 import { prepareEnrolment } from '../solo/prepared-enrolment.js';

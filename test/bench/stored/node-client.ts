@@ -1,4 +1,4 @@
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { Agent, request } from 'node:http';
 import { performance } from 'node:perf_hooks';
 

@@ -1,4 +1,4 @@
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import { World } from '../../e2e/harness/index.js';
 import { median } from '../frame/median.js';
 import { rowOf, type Row } from '../frame/row.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { performance } from 'node:perf_hooks';
-import { FRAME_TYPE } from '@wardkeep/protocol';
+import { FRAME_TYPE } from '@wardkeep/protocol/internal';
 import type { PreparedRequest } from './request-file.js';
 
 /*

@@ -1,7 +1,7 @@
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cryptoReady } from '@wardkeep/crypto';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import { World } from '../../e2e/harness/index.js';
 import { median } from '../frame/median.js';
 import { type Figure, rowOf, type Row } from '../frame/row.js';

@@ -1,5 +1,5 @@
 import { appendFile } from 'node:fs/promises';
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { PreparedEnrolment } from '../solo/prepared-enrolment.js';
 
 /** Bodies of requests as they are sent; those of stage requests in base64. */

@@ -1,4 +1,4 @@
-import type { IdentityInput } from '@wardkeep/protocol';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Locator, Page } from 'playwright-core';
 import type { GuardianNode } from '../../e2e/harness/index.js';
 import { hold, type Person } from './tab.js';

@@ -1,7 +1,14 @@
 /** Somebody has left a backup to named people, who claim it from devices of their own. */
-import { addEvidence, enrol, joinClaim, nameExecutors, sendEvidence, type ClientContext } from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol';
+import {
+  addEvidence,
+  enrol,
+  joinClaim,
+  nameExecutors,
+  sendEvidence,
+  type ClientContext,
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import { claimAs, findCase, joinedDevice, untilKnown, type TestClaim } from '../../e2e/claims/index.js';
 import { waitFor, type RunningFederation } from '../../e2e/harness/index.js';
 

@@ -1,6 +1,6 @@
-import { enrol, nameExecutors, type ClientContext } from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol';
+import { enrol, nameExecutors, type ClientContext } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
 import { joinedDevice } from '../../e2e/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';

@@ -1,6 +1,11 @@
-import { type ClientContext, enrol, nameExecutors } from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput, type InheritancePolicy } from '@wardkeep/protocol';
+import { type ClientContext, enrol, nameExecutors } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import {
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  type IdentityInput,
+  type InheritancePolicy,
+} from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
 import { EXECUTOR_PHRASE } from './owner-with-heirs.js';
 

@@ -1,5 +1,5 @@
-import { exportPlainState, type ClientContext } from '@wardkeep/client';
-import type { IdentityInput } from '@wardkeep/protocol';
+import { exportPlainState, type ClientContext } from '@wardkeep/client/internal';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
 import type { Person } from './tab.js';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { parseInvite } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { parseInvite } from '@wardkeep/protocol/internal';
 import type Axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, joinedDevice } from '../../e2e/claims/index.js';

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join, normalize } from 'node:path';
-import { ANY_GUARDIAN, pagePolicy } from '@wardkeep/protocol';
+import { ANY_GUARDIAN, pagePolicy } from '@wardkeep/protocol/internal';
 
 const TYPES: Readonly<Record<string, string>> = {
   html: 'text/html',

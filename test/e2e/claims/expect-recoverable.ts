@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import { recover } from '@wardkeep/client';
+import { recover } from '@wardkeep/client/internal';
 import type { RunningFederation } from '../harness/index.js';
 import { claimAs, textOf, untilReleasable, type Person } from './people.js';
 

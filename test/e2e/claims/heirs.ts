@@ -1,4 +1,4 @@
-import type { IdentityInput } from '@wardkeep/protocol';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { waitFor, type Answer } from '../harness/index.js';
 import { findCase, type Guardians } from './people.js';
 

@@ -1,6 +1,6 @@
-import { recover, rotate, type Recovered } from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import type { StatementId } from '@wardkeep/protocol';
+import { recover, rotate, type Recovered } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import type { LyingProxy, ProxiedRequest, Rule } from '../../faults/lying-proxy.js';
 import { RunningFederation } from '../harness/index.js';

@@ -6,9 +6,9 @@ import {
   type ClientContext,
   type EnrolRequest,
   type OpenClaimInput,
-} from '@wardkeep/client';
-import { fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto';
-import type { BackupId, BackupSecret, IdentityInput, StatementId } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import type { BackupId, BackupSecret, IdentityInput, StatementId } from '@wardkeep/protocol/internal';
 import { ignoreCodes, waitFor, type Answer, type GuardianNode, type RunningFederation } from '../harness/index.js';
 
 /** Whatever runs a few nodes. */

@@ -5,7 +5,7 @@ import {
   type ClientContext,
   type GuardianApi,
   type JoinedFederation,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 import {
   blind,
   cryptoReady,
@@ -15,7 +15,7 @@ import {
   systemRng,
   utf8,
   type Blinded,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildAttemptRequest,
@@ -26,7 +26,7 @@ import {
   type ClaimSession,
   type SigningKeyText,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { ignoreCodes, waitFor } from '../harness/index.js';
 
 /** Refusals that end by themselves, and spend no guess. */

@@ -1,4 +1,4 @@
-import { systemClock, type ClientContext } from '@wardkeep/client';
+import { systemClock, type ClientContext } from '@wardkeep/client/internal';
 import { queryNode } from '../../faults/corrupt-guardian.js';
 import { waitFor, type Answer, type RunningFederation } from '../harness/index.js';
 

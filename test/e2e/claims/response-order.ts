@@ -1,4 +1,4 @@
-import type { ClientContext, TransportRequest } from '@wardkeep/client';
+import type { ClientContext, TransportRequest } from '@wardkeep/client/internal';
 
 /**
  * The same device, but it judges the responses of some guardians before it receives those of the others. A client stops at a quorum

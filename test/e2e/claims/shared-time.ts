@@ -1,4 +1,4 @@
-import { systemClock, type ClientContext, type Clock } from '@wardkeep/client';
+import { systemClock, type ClientContext, type Clock } from '@wardkeep/client/internal';
 import type { RunningFederation } from '../harness/index.js';
 import { joinedDevice } from './people.js';
 

@@ -1,5 +1,5 @@
-import { readState, type ClientContext } from '@wardkeep/client';
-import { encodeBase64url, signingKeyPairFromSeed, systemRng, type SigningKey } from '@wardkeep/crypto';
+import { readState, type ClientContext } from '@wardkeep/client/internal';
+import { encodeBase64url, signingKeyPairFromSeed, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
   signStatement,
@@ -7,7 +7,7 @@ import {
   type BackupId,
   type RecoveryPolicy,
   type SigningKeyText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 
 type OwnerType = 'veto' | 'policy' | 'deletion' | 'check-in';
 type OwnFields<T extends OwnerType> = Omit<

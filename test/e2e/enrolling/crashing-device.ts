@@ -1,4 +1,4 @@
-import { fetchTransport, type DeviceStore, type GuardianTransport } from '@wardkeep/client';
+import { fetchTransport, type DeviceStore, type GuardianTransport } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 
 type FileStore = Awaited<ReturnType<typeof fileStore>>;

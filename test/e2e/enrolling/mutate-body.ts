@@ -1,4 +1,4 @@
-import { canonicalize } from '@wardkeep/crypto';
+import { canonicalize } from '@wardkeep/crypto/internal';
 
 /** A request body made wrong in one place. */
 interface Mutation {

@@ -3,7 +3,7 @@ import {
   type GuardianTransport,
   type TransportResponse,
   type TransportRequest,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 import { contentOf, sendRaw, type RawAnswer } from './raw-http.js';
 import { mutateBody } from './mutate-body.js';
 

@@ -1,4 +1,4 @@
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 
 /** What a node answered to a request that no client would send. */
 export interface RawAnswer {

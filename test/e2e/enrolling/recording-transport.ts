@@ -3,7 +3,7 @@ import {
   type GuardianTransport,
   type TransportResponse,
   type TransportRequest,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 
 /** Passes requests on, and keeps the bodies of some for later. */
 export class RecordingTransport implements GuardianTransport {

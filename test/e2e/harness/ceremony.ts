@@ -1,4 +1,4 @@
-import type { FederationPolicies, PreflightFailure } from '@wardkeep/protocol';
+import type { FederationPolicies, PreflightFailure } from '@wardkeep/protocol/internal';
 import type { GuardianNode } from './guardian-node.js';
 import { waitFor } from './wait.js';
 

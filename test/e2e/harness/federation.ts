@@ -5,9 +5,9 @@ import {
   memoryStore,
   type RetryPolicy,
   systemClock,
-} from '@wardkeep/client';
-import { decodeBase64url } from '@wardkeep/crypto';
-import { encodeInvite } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeInvite } from '@wardkeep/protocol/internal';
 import { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import type { LyingProxy } from '../../faults/lying-proxy.js';
 import { holdCeremony, type FoundingPlan, type ShownProposal } from './ceremony.js';

@@ -1,4 +1,4 @@
-import { parseEnvelope } from '@wardkeep/protocol';
+import { parseEnvelope } from '@wardkeep/protocol/internal';
 import { queryNode } from '../../faults/corrupt-guardian.js';
 import type { GuardianNode } from './guardian-node.js';
 import type { Answer } from './node-console.js';

@@ -1,4 +1,4 @@
-import { encodeBase64url, generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import {
   sealedDigest,
   signStatement,
@@ -6,7 +6,7 @@ import {
   type PeerStatement,
   type SealedConfig,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 
 const SEALED_BYTES = 1100;

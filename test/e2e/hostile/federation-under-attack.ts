@@ -1,5 +1,5 @@
-import { openFederation, recover } from '@wardkeep/client';
-import type { PeerStatement, SealedConfig } from '@wardkeep/protocol';
+import { openFederation, recover } from '@wardkeep/client/internal';
+import type { PeerStatement, SealedConfig } from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import { signPeerRequest } from '../../faults/peer-request.js';
 import { claimAs, enrolPerson, joinedDevice, textOf, untilReleasable } from '../claims/index.js';

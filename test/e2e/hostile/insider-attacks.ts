@@ -1,7 +1,7 @@
 // Floods of validly signed statements, from an enrolled owner and from one corrupt guardian.
 import { expect, it } from '@jest/globals';
-import { recover, veto } from '@wardkeep/client';
-import { parseEnvelope, type PeerStatement } from '@wardkeep/protocol';
+import { recover, veto } from '@wardkeep/client/internal';
+import { parseEnvelope, type PeerStatement } from '@wardkeep/protocol/internal';
 import { queryNode } from '../../faults/corrupt-guardian.js';
 import {
   caseOn,

@@ -1,7 +1,7 @@
 // Unauthenticated floods from the internet.
 import { afterAll, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto';
-import { buildClaim, buildEvidenceList, PUBLIC_ROUTES, sealEvidence, signInviteUse } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { buildClaim, buildEvidenceList, PUBLIC_ROUTES, sealEvidence, signInviteUse } from '@wardkeep/protocol/internal';
 import type { Socket } from 'node:net';
 import { joinedDevice, newIdentity } from '../claims/index.js';
 import { contentOf, sendRaw } from '../enrolling/index.js';

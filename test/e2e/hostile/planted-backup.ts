@@ -1,4 +1,4 @@
-import { openFederation, type ClientContext } from '@wardkeep/client';
+import { openFederation, type ClientContext } from '@wardkeep/client/internal';
 import {
   encodeBase64url,
   generateSigningKeyPair,
@@ -6,7 +6,7 @@ import {
   systemRng,
   utf8,
   type SigningKey,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   backupIdOf,
   newOrigin,
@@ -22,7 +22,7 @@ import {
   type SealedBackup,
   type SigningKeyText,
   type StageRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { contentOf } from '../enrolling/index.js';
 import { type FederationUnderAttack, CORRUPT } from './federation-under-attack.js';
 import { Outsider } from './outsider.js';

@@ -1,8 +1,8 @@
 // Information leaks: what an attacker can learn from responses.
 import { expect, it } from '@jest/globals';
-import { checkUp, claimStatus } from '@wardkeep/client';
-import { decodeBase64url, generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
-import { LIMITS, lookupId, normalizeIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol';
+import { checkUp, claimStatus } from '@wardkeep/client/internal';
+import { decodeBase64url, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
+import { LIMITS, lookupId, normalizeIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
 import { connect } from 'node:net';
 import { approve, claimAs, enrolPerson, joinedDevice, newIdentity, untilApproved } from '../claims/index.js';
 import { sendRaw } from '../enrolling/index.js';

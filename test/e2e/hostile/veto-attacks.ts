@@ -1,8 +1,8 @@
 // Attacks on the owner's veto: a temporary rejection must not become permanent.
 import { expect, it } from '@jest/globals';
-import { fetchTransport, openClaim, recover, rotate, veto, type GuardianTransport } from '@wardkeep/client';
-import { encodeBase64url, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
-import { PUBLIC_ROUTES, type SigningKeyText } from '@wardkeep/protocol';
+import { fetchTransport, openClaim, recover, rotate, veto, type GuardianTransport } from '@wardkeep/client/internal';
+import { encodeBase64url, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { PUBLIC_ROUTES, type SigningKeyText } from '@wardkeep/protocol/internal';
 import {
   approve,
   caseOn,

@@ -1,7 +1,15 @@
-import { enrol, join, openClaim, readState, recover, WrongMemorableError, type ClientContext } from '@wardkeep/client';
+import {
+  enrol,
+  join,
+  openClaim,
+  readState,
+  recover,
+  WrongMemorableError,
+  type ClientContext,
+} from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
-import { cryptoReady, decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { lookupId, normalizeIdentity } from '@wardkeep/protocol';
+import { cryptoReady, decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { lookupId, normalizeIdentity } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { stealFiles } from '../../faults/thief.js';

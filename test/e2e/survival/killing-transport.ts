@@ -3,7 +3,7 @@ import {
   type GuardianTransport,
   type TransportResponse,
   type TransportRequest,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { GuardianNode, RunningFederation } from '../harness/index.js';
 

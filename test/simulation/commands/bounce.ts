@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import { OperatorError } from '../world/guardian.js';
 import { command } from './command.js';

@@ -1,4 +1,4 @@
-import { changePolicy } from '@wardkeep/client';
+import { changePolicy } from '@wardkeep/client/internal';
 import { command } from './command.js';
 import { activeOwners, draftPolicy, hasWill, TERMS } from './owner-key.js';
 

@@ -1,4 +1,4 @@
-import { checkIn as sendCheckIn } from '@wardkeep/client';
+import { checkIn as sendCheckIn } from '@wardkeep/client/internal';
 import { command, NO_ARGS } from './command.js';
 import { activeOwners, actOf } from './owner-key.js';
 

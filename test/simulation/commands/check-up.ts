@@ -1,4 +1,4 @@
-import { checkUp as runCheckUp } from '@wardkeep/client';
+import { checkUp as runCheckUp } from '@wardkeep/client/internal';
 import { readHoldings } from '../invariants/holdings.js';
 import { newestOf } from '../people.js';
 import { command, NO_ARGS } from './command.js';

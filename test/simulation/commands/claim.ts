@@ -1,4 +1,4 @@
-import { openClaim, sendEvidence } from '@wardkeep/client';
+import { openClaim, sendEvidence } from '@wardkeep/client/internal';
 import fc from 'fast-check';
 import { EVIDENCE } from '../invariants/cases.js';
 import type { Life } from '../life.js';

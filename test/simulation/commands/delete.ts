@@ -1,4 +1,4 @@
-import { deleteBackup } from '@wardkeep/client';
+import { deleteBackup } from '@wardkeep/client/internal';
 import { command, NO_ARGS } from './command.js';
 import { activeOwners, actOf } from './owner-key.js';
 

@@ -1,4 +1,4 @@
-import { ClientError, recover, WrongMemorableError } from '@wardkeep/client';
+import { ClientError, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import fc from 'fast-check';
 import { checkReleases } from '../invariants/releases.js';
 import { expectation, GUESS_LIMIT } from '../oracle/release.js';

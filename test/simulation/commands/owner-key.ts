@@ -1,7 +1,7 @@
 // What the commands have in common that are signed with an owner key, by the owner or by a thief.
-import { enrol, nameExecutors, rotate } from '@wardkeep/client';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol';
+import { enrol, nameExecutors, rotate } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import type { Life } from '../life.js';
 import { standingOverrides } from '../oracle/decisions.js';

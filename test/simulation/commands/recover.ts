@@ -1,5 +1,5 @@
-import { ClientError, recover as runRecovery, type Recovered } from '@wardkeep/client';
-import { fromUtf8 } from '@wardkeep/crypto';
+import { ClientError, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
+import { fromUtf8 } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
 import { explain } from '../invariants/releases.js';

@@ -1,4 +1,4 @@
-import type { ReshareStage } from '@wardkeep/protocol';
+import type { ReshareStage } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import type { Life } from '../life.js';
 import type { Guardian } from '../world/guardian.js';

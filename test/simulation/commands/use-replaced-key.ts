@@ -1,4 +1,4 @@
-import { ClientError, deleteBackup } from '@wardkeep/client';
+import { ClientError, deleteBackup } from '@wardkeep/client/internal';
 import { command, NO_ARGS } from './command.js';
 
 /** A thief tries to delete a backup with a key that a recovery has replaced. The oracle records nothing, so it must have no effect. */

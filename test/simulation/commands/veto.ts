@@ -1,4 +1,4 @@
-import { veto as sendVeto } from '@wardkeep/client';
+import { veto as sendVeto } from '@wardkeep/client/internal';
 import { checkReleases } from '../invariants/releases.js';
 import { THIEF } from '../people.js';
 import { command, NO_ARGS } from './command.js';

@@ -1,4 +1,4 @@
-import { withdrawClaim as sendWithdrawal } from '@wardkeep/client';
+import { withdrawClaim as sendWithdrawal } from '@wardkeep/client/internal';
 import { command, NO_ARGS } from './command.js';
 
 export const withdrawClaim = command({

@@ -1,5 +1,5 @@
 // Redundancy returns without the owner: operators do no more than accept the repair that their nodes offer.
-import type { ReshareView } from '@wardkeep/protocol';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
 import { DAY, HOUR } from '../oracle/history.js';
 import { mustBeRepaired } from '../oracle/retention.js';

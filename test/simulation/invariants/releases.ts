@@ -1,7 +1,7 @@
 // Safety, liveness and the guess limit, for each guardian by itself: a quorum would hide one guardian that enforces the wrong rules.
-import { readState } from '@wardkeep/client';
-import { signingKeyPairFromSeed } from '@wardkeep/crypto';
-import { buildAttemptRequest, encodeBodyWhole, type SealedConfig, type StatementId } from '@wardkeep/protocol';
+import { readState } from '@wardkeep/client/internal';
+import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { buildAttemptRequest, encodeBodyWhole, type SealedConfig, type StatementId } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
 import { type Expectation, expectation, GUESS_LIMIT } from '../oracle/release.js';
 import { type RealClaim, type RealVersion, targetOf } from '../people.js';

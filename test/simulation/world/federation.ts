@@ -1,4 +1,4 @@
-import { type ClientContext, findFederation, join } from '@wardkeep/client';
+import { type ClientContext, findFederation, join } from '@wardkeep/client/internal';
 import { Violation } from '../invariants/violation.js';
 import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';

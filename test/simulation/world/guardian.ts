@@ -1,7 +1,7 @@
 import { copyFileSync, cpSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { type Request, type Response, serve } from './http.js';
 import { allowLies, type Lie } from './misreport.js';
 import type { Network } from './network.js';

@@ -2,7 +2,7 @@
 import { IncomingMessage, type RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { PassThrough } from 'node:stream';
-import { decodeFrame, FRAME_TYPE } from '@wardkeep/protocol';
+import { decodeFrame, FRAME_TYPE } from '@wardkeep/protocol/internal';
 import { encodeProblem, overloaded, tagRequest } from './product.js';
 
 export interface Request {

@@ -1,5 +1,5 @@
-import { clientContext, type ClientContext, memoryStore, TransportError } from '@wardkeep/client';
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { clientContext, type ClientContext, memoryStore, TransportError } from '@wardkeep/client/internal';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { Guardian } from './guardian.js';
 import { type Request, type Response, shedResponse } from './http.js';
 import { isReport } from './misreport.js';

@@ -1,4 +1,4 @@
-import { RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/protocol';
+import { RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/protocol/internal';
 import { Violation } from '../invariants/violation.js';
 import type { Federation } from './federation.js';
 import { type Guardian, OperatorError } from './guardian.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/protocol';
+import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/protocol/internal';
 import { countFederationTasks } from './federation-tasks.js';
 
 const statusOf = (changes: object = {}) =>

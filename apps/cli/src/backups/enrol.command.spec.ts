@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { VaultShareInspection } from '@wardkeep/client';
+import type { VaultShareInspection } from '@wardkeep/client/internal';
 import { vaultShareLines } from './enrol.command.js';
 
 const vault = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { BackupHealthResponse } from '@wardkeep/protocol';
+import type { BackupHealthResponse } from '@wardkeep/protocol/internal';
 import { healthLines, repairLines } from './health.view.js';
 
 const repair: BackupHealthResponse['repair'] = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol';
+import type { CaseView } from '@wardkeep/protocol/internal';
 import type { NodeConsole } from '../node/node-console.js';
 import { chooseBackup, findCase } from './find-case.js';
 

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { clientContext, memoryStore } from '@wardkeep/client';
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
-import { encodeInvite, fingerprintOf, parseInvite, type StatementId } from '@wardkeep/protocol';
+import { clientContext, memoryStore } from '@wardkeep/client/internal';
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeInvite, fingerprintOf, parseInvite, type StatementId } from '@wardkeep/protocol/internal';
 import { readFileSync } from 'node:fs';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
 import { inviteFor } from './claim-target.js';

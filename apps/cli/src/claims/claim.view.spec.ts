@@ -4,7 +4,7 @@ import {
   SeveralVersionsError,
   type ClaimedBackupStatus,
   type ClaimStatusReport,
-} from '@wardkeep/client';
+} from '@wardkeep/client/internal';
 import { failureOf } from '../command/failure.js';
 import { adviceOn } from '../command/advice.js';
 import { claimStatusLines } from './claim.view.js';

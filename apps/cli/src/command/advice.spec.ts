@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { PROTOCOL_ERROR_CODES } from '@wardkeep/protocol';
+import { PROTOCOL_ERROR_CODES } from '@wardkeep/protocol/internal';
 import { adviceOn } from './advice.js';
 
 describe('when a command fails', () => {

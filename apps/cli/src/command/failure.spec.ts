@@ -9,8 +9,8 @@ import {
   UnreachableError,
   WrongMemorableError,
   type Outcome,
-} from '@wardkeep/client';
-import { ProtocolError } from '@wardkeep/protocol';
+} from '@wardkeep/client/internal';
+import { ProtocolError } from '@wardkeep/protocol/internal';
 import { CLI_ERROR_CODES, CliError, NodeError, type CliErrorCode } from './cli-error.js';
 import { failureOf } from './failure.js';
 

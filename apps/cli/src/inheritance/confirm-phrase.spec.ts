@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { generateSecretPhrase } from '@wardkeep/client';
+import { generateSecretPhrase } from '@wardkeep/client/internal';
 import { confirmPhrase } from './confirm-phrase.js';
 
 const PHRASE = generateSecretPhrase();

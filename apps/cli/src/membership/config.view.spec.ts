@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ConfigView } from '@wardkeep/protocol';
+import type { ConfigView } from '@wardkeep/protocol/internal';
 import { configLines, windingDownLines } from './config.view.js';
 
 describe('when a federation winds down', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { CONDITIONS, type ConditionId, type ConditionView } from '@wardkeep/protocol';
+import { CONDITIONS, type ConditionId, type ConditionView } from '@wardkeep/protocol/internal';
 import { conditionLines } from './conditions.view.js';
 
 const view = (id: ConditionId, isClearing = false): ConditionView => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { mailResponse } from '@wardkeep/protocol';
+import { mailResponse } from '@wardkeep/protocol/internal';
 import { mailProblemLines, mailStatusLines } from './mail-queue.view.js';
 
 const settings = { host: 'smtp.example.org', port: 465, security: 'tls', user: '', from: 'g@example.org' };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { pauseBefore } from './wait-for-release.js';
 
 const END = 1_000_000;

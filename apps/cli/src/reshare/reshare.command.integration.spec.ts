@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/protocol';
+import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/protocol/internal';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';

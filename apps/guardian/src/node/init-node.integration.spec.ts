@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { describeDatabase } from '../platform/database/database-url.js';
 import { describeOnBothEngines } from '../testing/databases.js';
 import { initNode } from './init-node.js';

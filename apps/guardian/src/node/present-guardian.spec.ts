@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ShareFileHeader } from '@wardkeep/protocol';
+import type { ShareFileHeader } from '@wardkeep/protocol/internal';
 import { requireSuccessor } from './present-guardian.js';
 
 const FEDERATION = 'A'.repeat(43) as NonNullable<ShareFileHeader['place']>['federationId'];

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it } from '@jest/globals';
-import { encryptShareFile } from '@wardkeep/protocol';
+import { encryptShareFile } from '@wardkeep/protocol/internal';
 import { loadConfig } from '../platform/config/node-config.js';
 import { describeOnBothEngines } from '../testing/databases.js';
 import {

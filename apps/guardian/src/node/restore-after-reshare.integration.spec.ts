@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { FederationStatus } from '@wardkeep/protocol';
+import type { FederationStatus } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { AnnouncementRepository } from '../modules/membership/announcement.repository.js';
 import { FederationService } from '../modules/membership/federation.service.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { TooFewGuardiansError } from '@wardkeep/client';
+import { TooFewGuardiansError } from '@wardkeep/client/internal';
 import { missingFrom } from './missing-guardians.js';
 
 const guardian = (index: number, name: string) => ({ index, name, contact: '', signingKey: '', urls: [] });

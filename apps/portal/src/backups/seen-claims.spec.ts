@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CheckUpResult } from '@wardkeep/client';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { liveClaims } from './seen-claims.js';
 
 const id = (byte: number): string => encodeBase64url(new Uint8Array(32).fill(byte));

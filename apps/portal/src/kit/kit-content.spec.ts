@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { parseInvite, parsePaperCode } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { parseInvite, parsePaperCode } from '@wardkeep/protocol/internal';
 import { codeOnPaper, kitContent, plainInvite } from './kit-content.js';
 
 const id = (byte: number): string => encodeBase64url(new Uint8Array(32).fill(byte));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeInvite, encodePaperCode } from '@wardkeep/protocol';
+import { encodeInvite, encodePaperCode } from '@wardkeep/protocol/internal';
 import { findPaper } from './scanned-paper.js';
 
 const id = new Uint8Array(32);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
 import {
   claimStage,
   guessesLeft,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ClaimStatusReport } from '@wardkeep/client';
+import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { claimTimeline } from './claim-timeline.js';
 
 const decision = (guardian: number, decidedAt: number, decided: 'approve' | 'reject' = 'approve') => ({

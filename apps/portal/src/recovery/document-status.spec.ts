@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { EvidenceReport } from '@wardkeep/client';
+import type { EvidenceReport } from '@wardkeep/client/internal';
 import { documentsStatus } from './document-status.js';
 
 describe("the status of a claim's documents", () => {

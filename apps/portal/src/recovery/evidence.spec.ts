@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { LIMITS } from '@wardkeep/protocol';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { readEvidence } from './evidence.js';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { asText, fileNameOf, hasHiddenSpace, seedWordsOf } from './secret-display.js';
 
 const secret = (kind: string, label: string, bytes: Uint8Array = utf8('text')) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ClaimSummary } from '@wardkeep/client';
+import type { ClaimSummary } from '@wardkeep/client/internal';
 import { voteStatus } from './vote-status.js';
 
 function votesOf(status: ClaimSummary['status']): string[] {

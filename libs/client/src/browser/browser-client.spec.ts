@@ -1,6 +1,6 @@
 import { describe, expect, it, jest } from '@jest/globals';
-import { decodeBase64url } from '@wardkeep/crypto';
-import { encodeInvite } from '@wardkeep/protocol';
+import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { encodeInvite } from '@wardkeep/protocol/internal';
 import { buildFederation, guardianAt, honestNodes, scriptedTransport } from '@wardkeep/testing';
 import { memoryStore, InvalidAnswerError, type GuardianTransport, type ProgressEvent } from '../internal/index.js';
 import { connectClient, type WorkerEnd } from './browser-client.js';

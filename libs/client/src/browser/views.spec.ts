@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE } from '@wardkeep/protocol';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE } from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes } from '@wardkeep/testing';
 import { memoryStore } from '../internal/index.js';
 import { enrol } from '../owner/enrol.js';

@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, toMembershipRecord, verificationWords, type StatementId } from '@wardkeep/protocol';
+import { parseEnvelopeOf, toMembershipRecord, verificationWords, type StatementId } from '@wardkeep/protocol/internal';
 import { EPOCHS, guardianAt, nextGeneration, problem, signAsGuardian } from '@wardkeep/testing';
 import { claimStatus } from './claim-status.js';
 import { changeState, memoryStore, readState, type DeviceStore } from '../internal/index.js';

@@ -6,14 +6,14 @@ import {
   fromUtf8,
   generateSigningKeyPair,
   systemRng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   type AttemptFields,
   encodeInvite,
   parseEnvelopeOf,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { EPOCHS, problem, type TestFederation } from '@wardkeep/testing';
 import { claimStatus } from './claim-status.js';
 import { clientContext, memoryStore, readState, type ClientContext, type DeviceStore } from '../internal/index.js';

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { openEvidence, parseEnvelopeOf, type NameEvidenceRequest } from '@wardkeep/protocol';
+import { openEvidence, parseEnvelopeOf, type NameEvidenceRequest } from '@wardkeep/protocol/internal';
 import { buildFederation, problem, signAsGuardian } from '@wardkeep/testing';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { claimStatus } from './claim-status.js';
 import { memoryStore, readState, type DeviceStore } from '../internal/index.js';
 import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';

@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, verifyWithdrawal } from '@wardkeep/protocol';
+import { parseEnvelopeOf, verifyWithdrawal } from '@wardkeep/protocol/internal';
 import { drop, EPOCHS, type Fault } from '@wardkeep/testing';
 import { readState, type DeviceStore } from '../internal/index.js';
 import { deviceOf } from '../epoch-transition.fixture.js';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { concatBytes, encryptAge, fromUtf8, type Chunks } from '@wardkeep/crypto';
-import type { ShareFileHeader } from '@wardkeep/protocol';
+import { concatBytes, encryptAge, fromUtf8, type Chunks } from '@wardkeep/crypto/internal';
+import type { ShareFileHeader } from '@wardkeep/protocol/internal';
 import { buildFederation, nextGeneration, reshare } from '@wardkeep/testing';
 import {
   IDENTITY,

@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeClaimCode, parseEnvelopeOf, verificationWords } from '@wardkeep/protocol';
+import { encodeClaimCode, parseEnvelopeOf, verificationWords } from '@wardkeep/protocol/internal';
 import { EPOCHS } from '@wardkeep/testing';
 import { claimStatus } from '../claimant/claim-status.js';
 import { memoryStore, readState, type DeviceStore } from '../internal/index.js';

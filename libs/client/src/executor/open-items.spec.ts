@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { StatementId } from '@wardkeep/protocol';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import type { RecalledGuess } from '../claimant/recall-guess.js';
 import { WrongMemorableError } from '../internal/index.js';
 import { openItems, type InheritedItem } from './open-items.js';

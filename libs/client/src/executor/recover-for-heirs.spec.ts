@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { cryptoReady, decodeBase64url, fromUtf8 } from '@wardkeep/crypto';
-import { encodeInvite } from '@wardkeep/protocol';
+import { cryptoReady, decodeBase64url, fromUtf8 } from '@wardkeep/crypto/internal';
+import { encodeInvite } from '@wardkeep/protocol/internal';
 import { EPOCHS } from '@wardkeep/testing';
 import { claimStatus } from '../claimant/claim-status.js';
 import { clientContext, memoryStore } from '../internal/index.js';

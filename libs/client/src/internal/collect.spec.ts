@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { ProtocolError } from '@wardkeep/protocol';
+import { ProtocolError } from '@wardkeep/protocol/internal';
 import { FakeClock, seededRng } from '@wardkeep/testing';
 import { collect, type CollectOptions, type GuardianCall } from './collect.js';
 import { clientContext, type ClientContext } from './context.js';

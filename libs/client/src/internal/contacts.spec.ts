@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Guardian, signStatement, type UrlAnnouncement } from '@wardkeep/protocol';
+import { type Guardian, signStatement, type UrlAnnouncement } from '@wardkeep/protocol/internal';
 import { EPOCHS, guardianAt, scriptedTransport } from '@wardkeep/testing';
 import { federationOf } from './federation.js';
 import { learnAnnouncements } from './announcements.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol';
+import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol/internal';
 import { drop, problem, scriptedTransport, withFaults, type NodeScript } from '@wardkeep/testing';
 import { GuardianApi } from './guardian-api.js';
 import { fetchTransport } from './transport.js';

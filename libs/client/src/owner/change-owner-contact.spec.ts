@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import { generateSigningKeyPair, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
-import { buildPolicy, DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol';
+import { generateSigningKeyPair, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { buildPolicy, DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, inMemoryNodes, type Fault } from '@wardkeep/testing';
 import { changeOwnerContact } from './change-owner-contact.js';
 import { changeState, memoryStore, type ClientContext } from '../internal/index.js';

@@ -1,6 +1,12 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, type BackupId, type Plan } from '@wardkeep/protocol';
+import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import {
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  parseEnvelopeOf,
+  type BackupId,
+  type Plan,
+} from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes, type InMemoryNodes, type TestFederation } from '@wardkeep/testing';
 import { memoryStore, readState, type ClientContext, type DeviceStore, type StoredBackup } from '../internal/index.js';
 import { enrol } from './enrol.js';

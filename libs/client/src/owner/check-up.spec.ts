@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { buildFederation, inMemoryNodes, problem, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { checkUp } from './check-up.js';
 import { memoryStore, type ClientContext, type DeviceStore } from '../internal/index.js';

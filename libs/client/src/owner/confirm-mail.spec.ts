@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { EMPTY_PLAN, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { EMPTY_PLAN, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes } from '@wardkeep/testing';
 import { deviceOverview } from '../browser/views.js';
 import { changeOwnerContact } from './change-owner-contact.js';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto';
-import { encodeInvite, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol';
+import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { encodeInvite, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import {
   drop,
   dropResponse,

@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { buildFederation, inMemoryNodes } from '@wardkeep/testing';
 import { zipSync } from 'fflate';
 import { changeState, memoryStore, readState, type DeviceStore } from '../internal/index.js';

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { cryptoReady } from '@wardkeep/crypto';
-import { parseEnvelopeOf, verifyParsed, type BackupId } from '@wardkeep/protocol';
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, verifyParsed, type BackupId } from '@wardkeep/protocol/internal';
 import {
   drop,
   EPOCHS,

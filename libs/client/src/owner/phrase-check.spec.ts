@@ -8,7 +8,7 @@ import {
   systemRng,
   utf8,
   type Rng,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import {
   backupIdOf,
   lookupId,
@@ -19,7 +19,7 @@ import {
   sealBackup,
   type BackupId,
   type SigningKeyText,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { buildFederation, EPOCHS, inMemoryNodes, type InMemoryNodes } from '@wardkeep/testing';
 import { openedClaim } from '../claimant/opened-claim.fixture.js';
 import { recover } from '../claimant/recover.js';

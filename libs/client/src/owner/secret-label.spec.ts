@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { lineField } from '@wardkeep/protocol';
+import { lineField } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import { toLabel, withExtension } from './secret-label.js';
 

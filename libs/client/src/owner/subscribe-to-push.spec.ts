@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf } from '@wardkeep/protocol';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes, type TestFederation } from '@wardkeep/testing';
 import { memoryStore } from '../internal/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import type { SigningKeyText } from '../statements/fields.js';
 import { backupIdOf, newOrigin } from './backup-id.js';

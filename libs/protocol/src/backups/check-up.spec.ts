@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { addScalars, cryptoReady, scalarFromNumber, SecretBytes } from '@wardkeep/crypto';
+import { addScalars, cryptoReady, scalarFromNumber, SecretBytes } from '@wardkeep/crypto/internal';
 import { EPOCHS } from '../membership/members.fixture.js';
 import { isHeld, proveHeld, type HeldPath, type ProofContext } from './check-up.js';
 import { backupOf, requestOf, seatOf, seededRng } from './enrolment.fixture.js';

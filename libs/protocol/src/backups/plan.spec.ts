@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, generateSealingKeyPair, SecretBytes } from '@wardkeep/crypto';
+import { encodeBase64url, generateSealingKeyPair, SecretBytes } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 import { reshared } from '../membership/members.fixture.js';
 import { buildPolicy, DEFAULT_INHERITANCE, planKeyOf, type PolicyToSign } from './build-policy.js';

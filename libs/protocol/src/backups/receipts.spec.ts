@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import {
   backupOf,
   federationOf,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { SecretBytes } from '@wardkeep/crypto';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import { normalizeMemorable } from '../encryption/memorable/normalize-memorable.js';
 import { backupOf, federationOf, ISSUED_AT, seededRng } from './enrolment.fixture.js';
 import { guardianStatement, reshared } from '../membership/members.fixture.js';

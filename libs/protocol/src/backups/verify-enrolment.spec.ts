@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeBase64url, encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import { normalizeMemorable } from '../encryption/memorable/normalize-memorable.js';
 import { backupOf, federationOf, flipped, OWNER, requestOf, resigned, seatOf, seededRng } from './enrolment.fixture.js';
 import { reshared } from '../membership/members.fixture.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { canonicalize } from '@wardkeep/crypto';
+import { canonicalize } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, codeOf } from '../claims/claims.fixture.js';
 import { nextSeats, reshared, type Federation } from '../membership/members.fixture.js';
 import { LIMITS } from '../limits.js';

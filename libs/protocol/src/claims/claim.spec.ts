@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeBase64url, encodeBase64url, padToBlock, utf8 } from '@wardkeep/crypto';
+import { decodeBase64url, encodeBase64url, padToBlock, utf8 } from '@wardkeep/crypto/internal';
 import { EPOCHS, FIRST, flipBitOf, SECOND, type Federation } from '../membership/members.fixture.js';
 import type { Membership } from '../membership/membership.js';
 import { sealTo } from '../encryption/hpke-seal.js';

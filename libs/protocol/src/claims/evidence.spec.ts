@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import { EPOCHS, FIRST, flipBitOf, SECOND } from '../membership/members.fixture.js';
 import { LIMITS } from '../limits.js';
 import { sealTo } from '../encryption/hpke-seal.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { canonicalize } from '@wardkeep/crypto';
+import { canonicalize } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import {
   EPOCHS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { aeadOverhead, padmeLength, SecretBytes } from '@wardkeep/crypto';
+import { aeadOverhead, padmeLength, SecretBytes } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { encodeBundle, maxSecretBytes } from './bundle.js';
 import { backupOf, federationOf } from '../backups/enrolment.fixture.js';

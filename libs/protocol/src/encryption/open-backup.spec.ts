@@ -12,7 +12,7 @@ import {
   fromUtf8,
   SecretBytes,
   verifyEvaluation,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { derivePathKeys } from './path-keys.js';
 import { stretchMemorable, type StretchedMemorable } from './stretch.js';
 import { normalizeMemorable } from './memorable/normalize-memorable.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { FIRST, guardianStatement } from '../membership/members.fixture.js';
 import { LIMITS } from '../limits.js';
 import { parseEnvelopeOf } from '../statements/envelope.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto/internal';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import { assembleEnvelope, signStatement, type ParsedStatement } from '../statements/envelope.js';
 import type { Body } from '../statements/registry.js';

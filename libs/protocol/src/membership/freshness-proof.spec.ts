@@ -1,4 +1,4 @@
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { describe, expect, it } from '@jest/globals';
 import type { ProtocolErrorCode } from '../errors.js';
 import { assembleCurrentConfig, verifyFreshnessProof } from './freshness-proof.js';

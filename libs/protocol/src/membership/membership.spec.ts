@@ -13,7 +13,7 @@ import {
   successorText,
 } from './members.fixture.js';
 import { parseGuardianIndex } from './federation-size.js';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { hasGuardian, Membership, type SignedBy } from './membership.js';
 
 const THIRD = reshared(SECOND);

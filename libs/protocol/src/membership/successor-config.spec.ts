@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, type SigningKey } from '@wardkeep/crypto';
+import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, codeOf } from '../claims/claims.fixture.js';
 import { LIMITS } from '../limits.js';
 import { signStatement } from '../statements/envelope.js';

@@ -7,7 +7,7 @@ import {
   commitmentAt,
   randomScalar,
   shareScalar,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { CLAIM_ID, codeOf, countingRng, OTHER_CLAIM_ID } from '../claims/claims.fixture.js';
 import { EPOCHS, FIRST, guardianStatement, restored, SECOND } from '../membership/members.fixture.js';
 import { alphaDigestOf, type AttemptFields } from './attempt.js';

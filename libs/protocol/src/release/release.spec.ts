@@ -7,7 +7,7 @@ import {
   SecretBytes,
   sha256,
   shareScalar,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { CLAIM_ID, codeOf, countingRng, keyOf, NOW, OTHER_CLAIM_ID, textOf } from '../claims/claims.fixture.js';
 import { EPOCHS, FIRST, flipBitOf, guardianStatement, SECOND } from '../membership/members.fixture.js';
 import { sealedDigest, sealTo } from '../encryption/hpke-seal.js';

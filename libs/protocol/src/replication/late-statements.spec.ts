@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { FIRST, guardianStatement, restored, SECOND } from '../membership/members.fixture.js';
 import { verifyGuardianStatement } from '../membership/guardian-statement.js';
 import { acknowledgedAt } from '../membership/instances.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { SigningKey } from '@wardkeep/crypto';
+import type { SigningKey } from '@wardkeep/crypto/internal';
 import { FIRST, generationKey, memberOf, nextSeats } from '../membership/members.fixture.js';
 import { agreementStatus, type ReshareAgreement } from './agreement.js';
 import { agreementTo, proposalTo } from './proposal.fixture.js';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, decodeBase64url, encodeBase64url, utf8, type ScalarBytes } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url, encodeBase64url, utf8, type ScalarBytes } from '@wardkeep/crypto/internal';
 import { toParcelFields } from '../encryption/parcel.js';
 import { sealedDigest, sealTo } from '../encryption/hpke-seal.js';
 import type { StatementId } from '../statements/fields.js';

@@ -1,5 +1,12 @@
 import { beforeAll, expect, it } from '@jest/globals';
-import { combineParts, cryptoReady, encodeBase64url, leafHash, multiplyBase, type ScalarBytes } from '@wardkeep/crypto';
+import {
+  combineParts,
+  cryptoReady,
+  encodeBase64url,
+  leafHash,
+  multiplyBase,
+  type ScalarBytes,
+} from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { encodeCertifiedPart, epochPartBytes, verifyEpochPart } from '../backups/verify-epoch-part.js';
 import { reshared } from '../membership/members.fixture.js';

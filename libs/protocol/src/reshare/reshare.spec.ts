@@ -7,7 +7,7 @@ import {
   multiplyBase,
   sha256,
   type ScalarBytes,
-} from '@wardkeep/crypto';
+} from '@wardkeep/crypto/internal';
 import { combineEncryptedKey } from '../encryption/open-backup.js';
 import { requireParts } from '../backups/verify-enrolment.js';
 import { encodeCertifiedPart, epochPartBytes, verifyEpochPart } from '../backups/verify-epoch-part.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { concatBytes, decryptAge, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { concatBytes, decryptAge, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { shareFileName, type ShareFileHeader } from './header.js';
 import { openShareFile } from './read-share-file.js';
 import { writeShareFile, type ShareCell, type ShareTable } from './write-share-file.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { canonicalize, encodeBase64url, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto';
+import { canonicalize, encodeBase64url, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import { conflictKey } from './conflict.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { LIMITS } from '../limits.js';
 import { base64urlOf, base64urlUpTo, lineField } from './fields.js';

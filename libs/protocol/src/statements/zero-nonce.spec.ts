@@ -1,5 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import { concatBytes, decodeHex, encodeBase64url, sha256, sha512, utf8, type SigningKey } from '@wardkeep/crypto';
+import {
+  concatBytes,
+  decodeHex,
+  encodeBase64url,
+  sha256,
+  sha512,
+  utf8,
+  type SigningKey,
+} from '@wardkeep/crypto/internal';
 import { CLAIM_ID, keyOf, NOW, textOf } from '../claims/claims.fixture.js';
 import { verifyCard } from '../membership/card.js';
 import { verifyVeto } from '../recovery/veto.js';

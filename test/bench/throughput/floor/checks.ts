@@ -6,7 +6,7 @@ import {
   type Body,
   type PathHeader,
   type StageRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import canonicalize from 'canonicalize';
 import sodium from 'libsodium-wrappers-sumo';
 import type { Libraries } from './libraries.js';

@@ -1,5 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto';
-import { conflictKey, type AnyBody, type Body } from '@wardkeep/protocol';
+import { conflictKey, type AnyBody, type Body } from '@wardkeep/protocol/internal';
 import { checkCommit, checkStage, type FloorSeat } from './checks.js';
 import type { Driver } from './driver.js';
 import type { Libraries } from './libraries.js';

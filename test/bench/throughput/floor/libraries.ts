@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import { hpkeOpen, sealingKeyPairFromSeed } from '@wardkeep/crypto';
+import { hpkeOpen, sealingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import sodiumNative from 'sodium-native';
 
 /* The cryptographic libraries that a node uses to check an enrolment, called directly. */

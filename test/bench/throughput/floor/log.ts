@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import { encodeBase64url, MerkleFrontier, decodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url, MerkleFrontier, decodeBase64url } from '@wardkeep/crypto/internal';
 import type { Driver } from './driver.js';
 import type { Libraries } from './libraries.js';
 import { insert } from './writes.js';

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import { parseCanonical } from '@wardkeep/crypto';
-import { STATEMENT_SCHEMAS, type Body, type StatementType } from '@wardkeep/protocol';
+import { parseCanonical } from '@wardkeep/crypto/internal';
+import { STATEMENT_SCHEMAS, type Body, type StatementType } from '@wardkeep/protocol/internal';
 import canonicalize from 'canonicalize';
 import type { Libraries } from './libraries.js';
 

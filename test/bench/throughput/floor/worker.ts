@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto';
+import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
 import type { PreparedRequest } from '../request-file.js';
 import type { FloorSeat } from './checks.js';
 import { openDriver } from './driver.js';

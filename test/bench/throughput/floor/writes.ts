@@ -1,4 +1,4 @@
-import type { AnyBody } from '@wardkeep/protocol';
+import type { AnyBody } from '@wardkeep/protocol/internal';
 import type { CheckedStage } from './checks.js';
 import type { Statement, Value } from './driver.js';
 import type { Checked } from './statements.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { verificationWords } from '@wardkeep/protocol';
+import { verificationWords } from '@wardkeep/protocol/internal';
 import { appointmentFile } from './appointment-file.js';
 import { findVideoLink } from './appointment.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseSummary } from '@wardkeep/protocol';
+import type { CaseSummary } from '@wardkeep/protocol/internal';
 import { arrangeCases, type ColumnName, NEWEST_FIRST } from './arrange-cases.js';
 
 const CASES = [

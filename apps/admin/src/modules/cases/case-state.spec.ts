@@ -1,5 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { CASE_STAGES, CASE_TASKS, type CaseBackup, type CaseView, type HeirsRejectionCode } from '@wardkeep/protocol';
+import {
+  CASE_STAGES,
+  CASE_TASKS,
+  type CaseBackup,
+  type CaseView,
+  type HeirsRejectionCode,
+} from '@wardkeep/protocol/internal';
 import en from '../../messages/cases.en.json' with { type: 'json' };
 import { hasReleaseDate, isUnderWay, noonOf } from './case-state.js';
 

@@ -1,4 +1,4 @@
-import { utf8 } from '@wardkeep/crypto';
+import { utf8 } from '@wardkeep/crypto/internal';
 import { describe, expect, it } from '@jest/globals';
 import { evidenceBlob, matchesMediaType } from './evidence-blob.js';
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, encodeBase64url, generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
-import { type Body, signStatement } from '@wardkeep/protocol';
+import { cryptoReady, encodeBase64url, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
+import { type Body, signStatement } from '@wardkeep/protocol/internal';
 import { checkSignature, checkSignatures } from './verify-signed.js';
 
 const id = (letter: string): string => encodeBase64url(new Uint8Array(32).fill(letter.charCodeAt(0)));

@@ -7,8 +7,8 @@ import {
   signCheckpoint,
   systemRng,
   utf8,
-} from '@wardkeep/crypto';
-import { type Body, signStatement } from '@wardkeep/protocol';
+} from '@wardkeep/crypto/internal';
+import { type Body, signStatement } from '@wardkeep/protocol/internal';
 import { verifyLog } from './verify-log.js';
 
 beforeAll(() => cryptoReady());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { sha256, utf8 } from '@wardkeep/crypto';
+import { sha256, utf8 } from '@wardkeep/crypto/internal';
 import { selectLoginCredentials } from './login-credentials.js';
 
 const passkeysOf = (operators: number, each: number) =>

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { SecretBytes, systemRng } from '@wardkeep/crypto';
+import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import type { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { RootKey } from '../../platform/keystore/root-key.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { CASE_NOTES } from '@wardkeep/protocol';
+import { CASE_NOTES } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { codeOf, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { type BuiltClaim, type SealedBackup, statementIdField } from '@wardkeep/protocol';
+import { type BuiltClaim, type SealedBackup, statementIdField } from '@wardkeep/protocol/internal';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';

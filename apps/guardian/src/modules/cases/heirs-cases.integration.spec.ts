@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import type { BuiltClaim } from '@wardkeep/protocol';
+import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { INHERITANCE_POLICY, heirsOn } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { blind, systemRng, utf8 } from '@wardkeep/crypto';
-import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol';
+import { blind, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import type { GuardianType } from '@wardkeep/testing';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { guessesOf, otherAlpha } from '../release/attempts/guesses.fixture.js';

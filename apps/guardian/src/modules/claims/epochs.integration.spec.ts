@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
+import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildEvidenceList,
@@ -17,7 +17,7 @@ import {
   type BuiltClaim,
   type SealedBackup,
   type VoteRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { moveOf, nextEpoch, type TestFederation } from '@wardkeep/testing';
 import { codeOf, DELAY, IDENTITY, OPERATOR, textOf, keyOf } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { nextEpoch, type TestFederation } from '@wardkeep/testing';
 import { claimOf, codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { BackupId, BuiltClaim, SealedBackup } from '@wardkeep/protocol';
+import type { BackupId, BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { codeOf, EPOCHS, keyOf, textOf } from '../../testing/claimants.fixture.js';

@@ -1,6 +1,6 @@
 // Tests statement bounds of docs/reference/limits.md up to the last accepted statement. Nearby specs cover other types.
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
   buildReleaseRequest,
@@ -8,7 +8,7 @@ import {
   verifyReceipt,
   type BuiltClaim,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { announceUrls, guardianAt, type GuardianType } from '@wardkeep/testing';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { OWN_INDEX } from '../../testing/node-under-test.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, IDENTITY, keyOf, OPERATOR, sealFor, textOf } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';

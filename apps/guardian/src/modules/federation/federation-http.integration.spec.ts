@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { verifyCard, verifyFreshnessProof, verifyMembership } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { verifyCard, verifyFreshnessProof, verifyMembership } from '@wardkeep/protocol/internal';
 import request from 'supertest';
 import { type FederationNode, startTestFederation, type NodeFederation } from '../../testing/test-federation.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { parseInvite, type TermsProposalView } from '@wardkeep/protocol';
+import { parseInvite, type TermsProposalView } from '@wardkeep/protocol/internal';
 import {
   eventually,
   type FederationNode,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { parseEnvelopeOf, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';

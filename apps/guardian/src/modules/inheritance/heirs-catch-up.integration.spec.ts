@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildClaim, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildClaim, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { codeOf, EPOCHS, IDENTITY, START } from '../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildClaim, buildOwnerKey, type BuiltClaim } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildClaim, buildOwnerKey, type BuiltClaim } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, keyOf, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { claimQueryResponse, MAX_JOINS, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { claimQueryResponse, MAX_JOINS, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { RecipientsService } from '../notifications/queue/recipients.service.js';
 import { codeOf, EPOCHS } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';

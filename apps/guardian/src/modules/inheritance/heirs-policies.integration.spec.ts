@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
-import { digestField, type BuiltClaim, type InheritancePolicy, type SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { digestField, type BuiltClaim, type InheritancePolicy, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS } from '../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';

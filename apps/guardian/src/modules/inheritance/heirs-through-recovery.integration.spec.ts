@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { EPOCHS } from '../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';

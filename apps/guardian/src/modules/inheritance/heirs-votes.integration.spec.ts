@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { backupIdField, parseEnvelopeOf, type BuiltClaim, type VoteRequest } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { backupIdField, parseEnvelopeOf, type BuiltClaim, type VoteRequest } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildJoin, MAX_JOINS, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildJoin, MAX_JOINS, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { signAsClaimant } from '@wardkeep/testing';
 import { codeOf, EPOCHS, foundingEpoch } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildJoin, type BuiltClaim } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildJoin, type BuiltClaim } from '@wardkeep/protocol/internal';
 import { IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { decodeBase64url, leafHash, merkleRoot, verifyCheckpoint, utf8 } from '@wardkeep/crypto';
-import { type LogExportLine, logExportLine, membersResponse } from '@wardkeep/protocol';
+import { decodeBase64url, leafHash, merkleRoot, verifyCheckpoint, utf8 } from '@wardkeep/crypto/internal';
+import { type LogExportLine, logExportLine, membersResponse } from '@wardkeep/protocol/internal';
 import { type FederationNode, startTestFederation, type NodeFederation } from '../../testing/test-federation.js';
 
 describe('the log in the admin API', () => {

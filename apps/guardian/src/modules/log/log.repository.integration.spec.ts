@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { cryptoReady, encodeBase64url, SecretBytes, systemRng, verifyCheckpoint } from '@wardkeep/crypto';
+import { cryptoReady, encodeBase64url, SecretBytes, systemRng, verifyCheckpoint } from '@wardkeep/crypto/internal';
 import type { Database, NewRow } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { RootKey } from '../../platform/keystore/root-key.js';

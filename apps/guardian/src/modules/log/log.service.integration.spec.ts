@@ -1,6 +1,6 @@
 import { expect, it, jest } from '@jest/globals';
 import { Logger } from '@nestjs/common';
-import { SecretBytes, systemRng } from '@wardkeep/crypto';
+import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import { buildFederation, sampleStatements } from '@wardkeep/testing';
 import { SystemClock } from '../../platform/clock/clock.js';
 import type { Database } from '../../platform/database/index.js';

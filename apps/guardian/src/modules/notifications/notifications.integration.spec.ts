@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { SealedBackup } from '@wardkeep/protocol';
+import type { SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { eventually } from '../../testing/test-federation.js';
 import { keyOf, textOf } from '../../testing/claimants.fixture.js';

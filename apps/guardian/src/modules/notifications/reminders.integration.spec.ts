@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { reminderSender } from '@wardkeep/protocol';
+import { reminderSender } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { OWN_INDEX } from '../../testing/node-under-test.js';
 import { INHERITANCE_POLICY, DAY, heirsOn } from '../../testing/heirs.fixture.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto';
-import { signStatement, verifyCard } from '@wardkeep/protocol';
+import { encodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { signStatement, verifyCard } from '@wardkeep/protocol/internal';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { HelloClient } from './hello.client.js';
 import { NodeClient } from './node.client.js';

@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { encodeBodyWhole } from '@wardkeep/protocol';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { HttpPeerTransport } from './http-peer.transport.js';
 
 const at = (publicUrl: string, guardianNetworks: readonly string[] = []) =>

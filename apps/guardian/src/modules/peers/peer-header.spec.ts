@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import { isSignedPeerRequest, parsePeerHeader, signPeerHeader, versionOfPeerHeader } from './peer-header.js';
 
 const key = signingKeyPairFromSeed(new Uint8Array(32).fill(1));

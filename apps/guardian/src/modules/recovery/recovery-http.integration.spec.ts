@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto';
+import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildReleaseRequest,
@@ -10,7 +10,7 @@ import {
   type BuiltClaim,
   type ReleaseResponse,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import request from 'supertest';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { forged } from '../../testing/forged.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
-import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
+import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   type AttemptFields,
@@ -8,7 +8,7 @@ import {
   type PeerStatement,
   type SealedBackup,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, sealFor } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';

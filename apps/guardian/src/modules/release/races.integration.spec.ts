@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
+import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
 import {
   buildEvidenceList,
   sealEvidence,
   type BuiltClaim,
   type SealedBackup,
   type SealedEvidence,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';

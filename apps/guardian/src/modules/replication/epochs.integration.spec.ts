@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   PEER_HEADER,
@@ -7,7 +7,7 @@ import {
   verifyMembership,
   type Membership,
   type SealedConfig,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { agreeOnNext, announceAgreed, commitTo, moveNode } from '../../testing/move-nodes.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { type Body, signStatement } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { type Body, signStatement } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import {
   eventually,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { buildPolicy, parseEnvelopeOf } from '@wardkeep/protocol';
-import { systemRng } from '@wardkeep/crypto';
+import { buildPolicy, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';
 import { problem } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, generateSealingKeyPair, systemRng } from '@wardkeep/crypto';
-import type { SealedConfig } from '@wardkeep/protocol';
+import { encodeBase64url, generateSealingKeyPair, systemRng } from '@wardkeep/crypto/internal';
+import type { SealedConfig } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { countWhere } from '../../testing/tables.js';

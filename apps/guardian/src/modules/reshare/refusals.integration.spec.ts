@@ -9,7 +9,7 @@ import {
   type ReshareView,
   type Signature,
   verifyCard,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { buildFederation, buildGuardian, guardianAt, seededRng, signAsGuardian } from '@wardkeep/testing';
 import { Database } from '../../platform/database/index.js';
 import { FederationService } from '../membership/federation.service.js';

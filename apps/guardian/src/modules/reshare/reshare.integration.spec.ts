@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { parseEnvelope, type StatementId } from '@wardkeep/protocol';
+import { parseEnvelope, type StatementId } from '@wardkeep/protocol/internal';
 import {
   eventually,
   type FederationNode,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
-import type { ReshareAction } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import type { ReshareAction } from '@wardkeep/protocol/internal';
 import { ReshareWorker } from './reshare.worker.js';
 
 const publicKey = new Uint8Array(32);

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { encodeBech32m, systemRng } from '@wardkeep/crypto';
+import { encodeBech32m, systemRng } from '@wardkeep/crypto/internal';
 import { initNode } from '../../node/init-node.js';
 import { type RunningNode, startNode } from '../../node/start-node.js';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { openShareFile } from '@wardkeep/protocol';
+import { openShareFile } from '@wardkeep/protocol/internal';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';
 import { FederationService } from '../membership/federation.service.js';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';
-import { utf8 } from '@wardkeep/crypto';
-import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol';
+import { utf8 } from '@wardkeep/crypto/internal';
+import { decodeFrame, encodeBodyWhole, FRAME_TYPE } from '@wardkeep/protocol/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import fc from 'fast-check';
 import { BodyReaderService } from './body-reader.service.js';

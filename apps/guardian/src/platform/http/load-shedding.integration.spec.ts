@@ -1,7 +1,7 @@
 import { request } from 'node:http';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { FRAME_TYPE, PUBLIC_ROUTES } from '@wardkeep/protocol';
+import { FRAME_TYPE, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import { foundingEpoch, keyOf, sealFor } from '../../testing/claimants.fixture.js';
 import { signAsOwner } from '@wardkeep/testing';
 import { StagingService } from '../../modules/backups/enrolment/staging.service.js';

@@ -2,7 +2,7 @@ import { chmod, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, SecretBytes, systemRng, utf8, verifyEd25519 } from '@wardkeep/crypto';
+import { cryptoReady, SecretBytes, systemRng, utf8, verifyEd25519 } from '@wardkeep/crypto/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { listRows } from '../../testing/tables.js';
 import type { Database } from '../database/index.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { SecretBytes, systemRng } from '@wardkeep/crypto';
+import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { RootKey } from './root-key.js';
 import { readSecret, sizeOf, unwrapKey, WrappedKey, wrapKey } from './wrapped-key.js';

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { countWhere, findRow, updateRows } from '../../testing/tables.js';
 import { SystemClock } from '../clock/clock.js';

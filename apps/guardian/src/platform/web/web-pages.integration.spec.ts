@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { portalDigest } from '@wardkeep/protocol';
+import { portalDigest } from '@wardkeep/protocol/internal';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';
 
 const PAGE = '<!doctype html><meta name="csp-nonce" content="__NONCE__"><script type="module" src="./assets/a.js">';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { otherMnemonicLists } from '@wardkeep/crypto';
+import { otherMnemonicLists } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { checkSeedPhrase, mayBeForeign } from './seed-phrase.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, type Plan } from '@wardkeep/protocol';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type Plan } from '@wardkeep/protocol/internal';
 import { dayOf, startOf } from './days.js';
 import { faultOf } from './draft-fault.js';
 import { draftOf, executorsIn, signedOf, unreadableExecutors, pendingChanges } from './family-draft.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { BackupId, IdentityInput } from '@wardkeep/protocol';
+import type { BackupId, IdentityInput } from '@wardkeep/protocol/internal';
 import { forHeirs, type HeirsChoice, heirsOf } from './heirs-choice.js';
 import { BEN, EVA, FEDERATION, itemOf, nameExecutors, NOW, plansWith } from './plans.fixture.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';
-import { DEFAULT_INHERITANCE, type IdentityInput, type InheritancePolicy, LIMITS } from '@wardkeep/protocol';
+import { DEFAULT_INHERITANCE, type IdentityInput, type InheritancePolicy, LIMITS } from '@wardkeep/protocol/internal';
 import { letterFacts, lettersOf } from './letters.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 

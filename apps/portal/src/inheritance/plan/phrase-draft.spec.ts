@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { SecretPhraseTest } from '@wardkeep/client';
+import type { SecretPhraseTest } from '@wardkeep/client/internal';
 import { generateSecretPhrase } from '@wardkeep/client/browser';
 import { firstPhraseDraft, type PhraseDraft, settlePhrase } from './phrase-draft.js';
 import { BEN, itemOf, plansWith } from './plans.fixture.js';

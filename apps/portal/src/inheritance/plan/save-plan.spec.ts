@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { OwnPolicy, PolicyChange } from '@wardkeep/client';
+import type { OwnPolicy, PolicyChange } from '@wardkeep/client/internal';
 import { draftOf, type FamilyDraft, pendingChanges } from './family-draft.js';
 import { BEN, itemOf, nameExecutors, NOW } from './plans.fixture.js';
 import type { PlanItem } from './plans.js';

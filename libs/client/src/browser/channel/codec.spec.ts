@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { CryptoError, SecretBytes } from '@wardkeep/crypto';
-import { ProtocolError } from '@wardkeep/protocol';
+import { CryptoError, SecretBytes } from '@wardkeep/crypto/internal';
+import { ProtocolError } from '@wardkeep/protocol/internal';
 import {
   ClaimClosedError,
   InputError,

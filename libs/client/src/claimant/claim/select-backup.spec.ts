@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { FederationSize } from '@wardkeep/protocol';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { describeVersion, selectBackup } from './select-backup.js';
 import type { AgreedBackup } from './query-claim.js';
 

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { cryptoReady, fromUtf8, generateSigningKeyPair, systemRng, type SigningKey } from '@wardkeep/crypto';
-import { openOwnPlan, parseEnvelopeOf, planKeyOf, signStatement, verifyOwnerKey } from '@wardkeep/protocol';
+import { cryptoReady, fromUtf8, generateSigningKeyPair, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
+import { openOwnPlan, parseEnvelopeOf, planKeyOf, signStatement, verifyOwnerKey } from '@wardkeep/protocol/internal';
 import { drop, EPOCHS, problem, type Fault } from '@wardkeep/testing';
 import { changeOwnerContact } from '../../owner/change-owner-contact.js';
 import { checkIn } from '../../owner/check-in.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { argon2id, encodeBase64url, padPadme, sealAead, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto';
-import { KDF_FLOOR, toMembershipRecord } from '@wardkeep/protocol';
+import { argon2id, encodeBase64url, padPadme, sealAead, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { KDF_FLOOR, toMembershipRecord } from '@wardkeep/protocol/internal';
 import { buildFederation, sampleStatements, seededRng } from '@wardkeep/testing';
 import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
 import { exportPlainState, exportState, importState } from '../../export-state.js';

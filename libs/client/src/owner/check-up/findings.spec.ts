@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { FederationSize, statementIdField, type BackupId } from '@wardkeep/protocol';
+import { FederationSize, statementIdField, type BackupId } from '@wardkeep/protocol/internal';
 import { takeOverOf, releasedToHeirs, deathReports, mailSendersOf, findAttendedRestores } from './findings.js';
 import type { ReportedClaim } from './result.js';
 

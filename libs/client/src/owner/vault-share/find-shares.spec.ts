@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { concatBytes, utf8 } from '@wardkeep/crypto';
+import { concatBytes, utf8 } from '@wardkeep/crypto/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import { gzipSync, zipSync, type Zippable } from 'fflate';
 import { findShares } from './find-shares.js';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, decodeHex, encodeHex, sha256 } from '@wardkeep/crypto';
+import { cryptoReady, decodeHex, encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import { readFileSync } from 'node:fs';
 import { parseCanonicalIdentity } from './canonical-identity.js';
 import { identityDigest, LOOKUP_KDF, LOOKUP_VERSION, lookupId, parseLookupId } from './lookup-id.js';

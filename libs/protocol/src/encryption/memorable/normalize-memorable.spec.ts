@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
-import { encodeHex } from '@wardkeep/crypto';
+import { encodeHex } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import {
   MEMORABLE_MAXIMUM_BYTES,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decodeHex, encodeBech32m, utf8 } from '@wardkeep/crypto';
+import { decodeHex, encodeBech32m, utf8 } from '@wardkeep/crypto/internal';
 import { encodeInvite, encodeInviteParts, encodeUint, parseInvite, type TaggedPart } from './invite-code.js';
 import { INVITE_LIMITS, type Invite } from './invite.js';
 import { bytes, invite, required, withCode } from './invites.fixture.js';

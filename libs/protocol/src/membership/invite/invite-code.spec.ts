@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
-import { decodeHex, encodeBech32m, encodeHex } from '@wardkeep/crypto';
+import { decodeHex, encodeBech32m, encodeHex } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { encodeInvite, encodeInviteParts, encodeUint, parseInvite } from './invite-code.js';
 import { INVITE_LIMITS, type Invite } from './invite.js';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, encodeBase64url } from '@wardkeep/crypto';
+import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import type { FederationId } from '../../statements/fields.js';
 import { inviteKeyOf, inviteUse, signInviteUse, verifyInviteUse } from './invite-use.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { utf8 } from '@wardkeep/crypto';
+import { utf8 } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { ProtocolError } from '../../errors.js';
 import { encodeInvite, encodeInviteParts, parseInvite, type TaggedPart } from './invite-code.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { sealAead, sha256, splitShards, systemRng } from '@wardkeep/crypto';
+import { sealAead, sha256, splitShards, systemRng } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { writeLine } from './kit-line.js';
 import { KitError } from './paper-kit.js';

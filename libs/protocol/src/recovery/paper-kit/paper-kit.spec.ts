@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { systemRng, utf8 } from '@wardkeep/crypto';
+import { systemRng, utf8 } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { encodePaperKit, KitError, parsePaperKit } from './paper-kit.js';
 import { linesOnSheet, missingLine, openKit, readKitCode, readKitLines, type KitRead } from './read-kit.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { DEFAULT_INHERITANCE, type SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { insertRow, listRows } from '../../../testing/tables.js';
 import {

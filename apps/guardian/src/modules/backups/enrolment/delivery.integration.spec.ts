@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   deliveryHead,
   isHeld,
@@ -9,7 +9,7 @@ import {
   verifyReceipt,
   type DeliveryBody,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Database } from '../../../platform/database/index.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { findRow, insertRow, listRows } from '../../../testing/tables.js';

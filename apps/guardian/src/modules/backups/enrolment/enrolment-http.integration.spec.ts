@@ -1,6 +1,6 @@
 import { Agent, request as httpRequest } from 'node:http';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   encodeBodyWhole,
   FRAME_TYPE,
@@ -8,7 +8,7 @@ import {
   PEER_HEADER,
   verifyReceipt,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { guardianAt } from '@wardkeep/testing';
 import request from 'supertest';
 import { describeOnBothEngines } from '../../../testing/databases.js';

@@ -1,6 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
-import { isHeld, parseEnvelopeOf, verifyEpochPart, verifyManifest, type SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+import {
+  isHeld,
+  parseEnvelopeOf,
+  verifyEpochPart,
+  verifyManifest,
+  type SealedBackup,
+} from '@wardkeep/protocol/internal';
 import {
   agreeConfig,
   moveOf,

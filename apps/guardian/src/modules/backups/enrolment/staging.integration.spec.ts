@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto';
-import { inviteKeyOf, parseEnvelopeOf, parseLookupId, verifyReceipt } from '@wardkeep/protocol';
+import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { inviteKeyOf, parseEnvelopeOf, parseLookupId, verifyReceipt } from '@wardkeep/protocol/internal';
 import { DiskCapacityService } from '../../../platform/health/disk-capacity.service.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { findRow, insertRow, listRows } from '../../../testing/tables.js';

@@ -1,7 +1,7 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { evidenceDigest, parseEnvelope, ProtocolError } from '@wardkeep/protocol';
+import { evidenceDigest, parseEnvelope, ProtocolError } from '@wardkeep/protocol/internal';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { restoreNode } from '../../../node/restore-node.js';
 import { loadConfig } from '../../../platform/config/node-config.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import {
   buildEvidenceList,
   LIMITS,
@@ -7,7 +7,7 @@ import {
   type BuiltClaim,
   type EvidenceList,
   type SealedEvidence,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { heldPayload } from '../../../testing/held-payload.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';

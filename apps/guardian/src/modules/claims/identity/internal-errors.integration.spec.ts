@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildEvidenceList, sealEvidence } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildEvidenceList, sealEvidence } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { heldPayload } from '../../../testing/held-payload.js';
 import { eventually } from '../../../testing/test-federation.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import type { BuiltClaim } from '@wardkeep/protocol';
+import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildEvidenceList, sealEvidence, type BuiltClaim } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildEvidenceList, sealEvidence, type BuiltClaim } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { heldPayload } from '../../../testing/held-payload.js';
 import { codeOf, IDENTITY } from '../../../testing/claimants.fixture.js';

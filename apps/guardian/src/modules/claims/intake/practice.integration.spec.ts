@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildClaim } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildClaim } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { eventually, startTestFederation, type NodeFederation } from '../../../testing/test-federation.js';
 import { codeOf, IDENTITY } from '../../../testing/claimants.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { blind, systemRng, utf8 } from '@wardkeep/crypto';
-import type { BuiltClaim, SealedBackup, VoteRequest } from '@wardkeep/protocol';
+import { blind, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import type { BuiltClaim, SealedBackup, VoteRequest } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { leafHash, merkleRoot, utf8 } from '@wardkeep/crypto';
-import type { BuiltClaim } from '@wardkeep/protocol';
+import { leafHash, merkleRoot, utf8 } from '@wardkeep/crypto/internal';
+import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { EPOCHS, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { encodeBase64url, generateSealingKeyPair, SecretBytes, systemRng } from '@wardkeep/crypto';
-import { buildPolicy, copyPlanKey, EMPTY_PLAN, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url, generateSealingKeyPair, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
+import { buildPolicy, copyPlanKey, EMPTY_PLAN, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, keyOf } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import type { BuiltClaim } from '@wardkeep/protocol';
+import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { insertRow } from '../../../testing/tables.js';

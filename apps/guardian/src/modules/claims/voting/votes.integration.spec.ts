@@ -6,7 +6,7 @@ import {
   type CasesQuery,
   type StatementId,
   type VoteRequest,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { codeOf, DELAY, EPOCHS, IDENTITY, keyOf, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';

@@ -1,7 +1,7 @@
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { generateSigningKeyPair, systemRng } from '@wardkeep/crypto';
+import { generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import {
   type GuardianCard,
   parseCardBundle,
@@ -9,8 +9,8 @@ import {
   signStatement,
   verifyCard,
   verifyMembership,
-} from '@wardkeep/protocol';
-import { encodeBase64url } from '@wardkeep/crypto';
+} from '@wardkeep/protocol/internal';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import {
   eventually,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { MembershipRepository } from '../../membership/membership.repository.js';
 import { foundingEpoch } from '../../../testing/claimants.fixture.js';

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { restoreNode } from '../../../node/restore-node.js';

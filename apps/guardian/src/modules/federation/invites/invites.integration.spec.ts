@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto';
-import { inviteKeyOf, parseInvite } from '@wardkeep/protocol';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { inviteKeyOf, parseInvite } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { findRow } from '../../../testing/tables.js';
 import {

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { getGuardian } from '@wardkeep/protocol';
+import { getGuardian } from '@wardkeep/protocol/internal';
 import { startTestFederation, type NodeFederation } from '../../../testing/test-federation.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PortalMonitorWorker } from './portal-monitor.worker.js';

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { collectWindingDown, isWindingDown, verifyMembership } from '@wardkeep/protocol';
+import { collectWindingDown, isWindingDown, verifyMembership } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { eventually, startTestFederation, type NodeFederation } from '../../../testing/test-federation.js';
 import { codeOf } from '../../../testing/claimants.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { sealDeathNotice, sealedDigest } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { sealDeathNotice, sealedDigest } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY } from '../../../testing/heirs.fixture.js';

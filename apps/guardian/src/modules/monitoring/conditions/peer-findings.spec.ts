@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { FederationSize } from '@wardkeep/protocol';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { observePeers, type ProbedPeer } from './peer-findings.js';
 
 const DOWN = { problem: 'CONNECTION_FAILED' };

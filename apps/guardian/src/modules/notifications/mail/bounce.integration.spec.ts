@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import type { BackupId, BuiltClaim } from '@wardkeep/protocol';
+import type { BackupId, BuiltClaim } from '@wardkeep/protocol/internal';
 import { codeOf, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';

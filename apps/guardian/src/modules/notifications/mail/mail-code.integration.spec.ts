@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { signAsOwner } from '@wardkeep/testing';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import type { MailQueueName } from '@wardkeep/protocol';
+import type { MailQueueName } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import type { SmtpStep } from '../../../testing/mail-server.js';
 import { eventually } from '../../../testing/test-federation.js';

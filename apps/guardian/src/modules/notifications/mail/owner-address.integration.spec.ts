@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { buildPolicy, EMPTY_PLAN, type Plan } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { buildPolicy, EMPTY_PLAN, type Plan } from '@wardkeep/protocol/internal';
 import { signAsOwner } from '@wardkeep/testing';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { CLAIMANT_EVENTS, DEATH_NOTICE_STATUSES, CLAIM_NOTIFICATION_EVENTS } from '@wardkeep/protocol';
+import { CLAIMANT_EVENTS, DEATH_NOTICE_STATUSES, CLAIM_NOTIFICATION_EVENTS } from '@wardkeep/protocol/internal';
 import { en } from './messages/en.js';
 import { es } from './messages/es.js';
 import { type MailContext, renderClaimantStep, renderGuardianChange, renderNotification } from './templates.js';

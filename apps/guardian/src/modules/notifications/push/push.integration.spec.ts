@@ -1,8 +1,8 @@
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto';
-import { EMPTY_PLAN, pushEndpointField, type SealedBackup } from '@wardkeep/protocol';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { EMPTY_PLAN, pushEndpointField, type SealedBackup } from '@wardkeep/protocol/internal';
 import { signAsOwner } from '@wardkeep/testing';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

@@ -1,7 +1,7 @@
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { webhookRequest } from '@wardkeep/protocol';
+import { webhookRequest } from '@wardkeep/protocol/internal';
 import { Webhook } from 'standardwebhooks';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
-import { verifyTicket, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
+import { verifyTicket, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { codeOf, DELAY, EPOCHS, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';

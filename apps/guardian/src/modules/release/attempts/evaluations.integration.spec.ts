@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
+import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
 import {
   verifyEpochPart,
   verifyGuardianEvaluation,
   verifyManifest,
   type BuiltClaim,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { codeOf, EPOCHS } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto';
-import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol';
+import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, keyOf, textOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { codeOf, keyOf, textOf } from '../../../testing/claimants.fixture.js';

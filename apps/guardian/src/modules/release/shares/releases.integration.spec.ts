@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { blind, systemRng, type SigningKey } from '@wardkeep/crypto';
+import { blind, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildOwnerKey,
@@ -11,7 +11,7 @@ import {
   type AttemptFields,
   type BuiltClaim,
   type SealedBackup,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { codeOf, DELAY, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';

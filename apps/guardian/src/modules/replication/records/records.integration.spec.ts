@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto';
+import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   buildAttemptRequest,
@@ -9,7 +9,7 @@ import {
   historiesResponse,
   parseEnvelope,
   sealEvidence,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { heldPayload } from '../../../testing/held-payload.js';
 import { eventually, type FederationNode } from '../../../testing/test-federation.js';

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { ReshareRecord } from '@wardkeep/protocol';
+import type { ReshareRecord } from '@wardkeep/protocol/internal';
 import { buildFederation, guardianAt, nextEpoch, nextGeneration } from '@wardkeep/testing';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { PeerRejectedError, PeerUnreachableError } from '../../peers/transport.js';

@@ -5,7 +5,7 @@ import {
   type ReshareRecord,
   type SealedConfig,
   type StatementId,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import type { Database } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

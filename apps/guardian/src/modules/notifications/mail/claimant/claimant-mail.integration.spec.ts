@@ -1,6 +1,12 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { systemRng } from '@wardkeep/crypto';
-import { buildClaim, type BuiltClaim, claimantMailTurns, type ClaimMailResponse, EMPTY_PLAN } from '@wardkeep/protocol';
+import { systemRng } from '@wardkeep/crypto/internal';
+import {
+  buildClaim,
+  type BuiltClaim,
+  claimantMailTurns,
+  type ClaimMailResponse,
+  EMPTY_PLAN,
+} from '@wardkeep/protocol/internal';
 import { IDENTITY, OPERATOR } from '../../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../../testing/databases.js';
 import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../../../testing/heirs.fixture.js';
