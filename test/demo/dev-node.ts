@@ -3,6 +3,7 @@ import { runNodeProgram, startNodeProgram, type StartedNode } from '@wardkeep/cl
 import { existsSync, readFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { ignoreCodes } from '../e2e/harness/wait.js';
 
 /** Options of a development node. */
 export interface DevNodePlan {
@@ -59,7 +60,8 @@ export class DevNode {
     const log = join(this.plan.folder, 'node.log');
     let written = Promise.resolve();
     const onLog = (line: string): void => {
-      written = written.then(() => appendFile(log, `${line}\n`)).catch(() => undefined);
+      // The folder may be removed before the last lines arrive.
+      written = written.then(() => appendFile(log, `${line}\n`)).catch(ignoreCodes('ENOENT'));
     };
     const never = new AbortController();
     this.#running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal);
@@ -79,8 +81,9 @@ export class DevNode {
     if (this.#running === null) return;
     try {
       process.kill(this.#running.pid, 'SIGKILL');
-    } catch {
-      // The process has already exited.
+    } catch (error) {
+      // The process may have exited already.
+      ignoreCodes('ESRCH')(error);
     }
     this.#running = null;
   }

@@ -6,8 +6,10 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT, runNpm } from '#scripts/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
+import { runScriptAsUser } from './packaging/as-a-user.js';
 import { enrolAndRecover, SEED } from './packaging/enrol-and-recover.js';
+import { startLocalRegistry } from './packaging/local-registry.js';
 import { background, type Background } from './wardkeep.js';
 
 jest.setTimeout(300_000);
@@ -23,8 +25,13 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-archive-'));
   const { stdout, stderr } = await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
   told = stderr;
-  const options = ['--global', '--prefix', join(folder, 'prefix'), '--prefer-offline', '--no-audit', '--no-fund'];
-  expect(await runNpm(['install', ...options, stdout.trim()], ['ignore', 'ignore', 2])).toBe(0);
+  const registry = await startLocalRegistry(folder);
+  try {
+    const options = { prefix: join(folder, 'prefix'), env: { ...registry.env, ARCHIVE: stdout.trim() } };
+    await runScriptAsUser(folder, 'npm install --global "$ARCHIVE"', options);
+  } finally {
+    registry.close();
+  }
 });
 afterAll(async () => {
   await node?.stop();

@@ -20,8 +20,8 @@ interface Manifest {
 const readManifest = async (folder: string) =>
   JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Manifest;
 
-/** The lock file's packages are in npm's cache since this checkout was installed. npm 12 needs permission for git. */
-const NPM_SETTINGS = { npm_config_offline: 'true', npm_config_allow_git: 'all' };
+/** npm 12 needs permission for git. */
+const NPM_SETTINGS = { npm_config_allow_git: 'all' };
 
 let folder = '';
 let url = '';

@@ -7,13 +7,16 @@ import { ROOT } from '#scripts/processes.mjs';
 /** What `npm run` tells its scripts about this checkout. The user's own npm settings, such as the registry, are kept. */
 const OF_THIS_RUN = /^(NODE_OPTIONS|INIT_CWD|npm_(?!config_).*|npm_config_(local_prefix|loglevel))$/;
 
-/** A user's shell: this Node.js, and nothing of the checkout on the `PATH`. npm uses its cache where it can. */
+/**
+ * A user's shell: this Node.js, and nothing of the checkout on the `PATH`. npm uses only its cache, which has had
+ * the lock file's packages since this checkout was installed.
+ */
 const ENV = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_THIS_RUN.test(name))),
   PATH: [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)]
     .filter((folder) => !folder.includes('node_modules'))
     .join(delimiter),
-  npm_config_prefer_offline: 'true',
+  npm_config_offline: 'true',
   npm_config_audit: 'false',
   npm_config_fund: 'false',
 };

@@ -54,6 +54,7 @@ export async function startLocalRegistry(scratch: string): Promise<LocalRegistry
   return {
     env: {
       npm_config_registry: url,
+      npm_config_offline: 'false',
       npm_config_noproxy: '127.0.0.1',
       npm_config_cache: join(scratch, 'npm-cache'),
       npm_config_userconfig: join(scratch, 'npmrc'),
