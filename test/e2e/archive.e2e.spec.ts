@@ -70,7 +70,11 @@ describe('when npm installs the archive into an empty prefix', () => {
       expect(answer.headers.get('content-type')).toContain('text/html');
       expect(await answer.text()).toContain('<script');
     }
-    expect(await wardkeep('guardian', 'status', '--dir', dir)).toContain('Running');
+    const status = await wardkeep('guardian', 'status', '--dir', dir);
+    expect(status).toContain('Running');
+    const { version } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'));
+    expect(status).toContain(`This node runs version ${version}.`);
+    expect(await wardkeep('--version')).toMatch(new RegExp(`^${version}\\+[\\da-f]{8}`));
     // A node that cannot find the addon only runs slower, so nothing else would show a packaging error.
     if (process.platform === 'linux')
       expect(await readFile(`/proc/${String(node.pid)}/maps`, 'utf8')).toContain('sodium-native.node');

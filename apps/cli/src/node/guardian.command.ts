@@ -201,14 +201,16 @@ export function addGuardianCommands(program: Command, session: Session): void {
 }
 
 function statusLines(status: FederationStatus): string[] {
-  const { sealed, self, config, peers, instances, windingDown } = status;
-  if (!sealed || config === null) return ['Running; not part of a federation yet: wardkeep federation show'];
+  const { sealed, self, config, peers, instances, windingDown, node } = status;
+  const version = `This node runs version ${node.softwareVersion}.`;
+  if (!sealed || config === null) return ['Running; not part of a federation yet: wardkeep federation show', version];
   const shown = peers.map(({ index, name, urls, problem }) => [String(index), name, problem ?? 'up', urls.join(' ')]);
   return [
     ...(config.guardians.some((each) => each.self)
       ? [`Guardian ${String(self)} of ${config.name}, epoch ${String(config.epoch)}.`, readinessLine(status)]
       : [`This node was guardian ${String(self)} of ${config.name}, and has left: wardkeep reshare show`]),
     ...outdatedKeysLines(status),
+    version,
     ...attendedLines(instances),
     ...windingDownLines(windingDown),
     ...table(shown),

@@ -1,5 +1,6 @@
 import type { INestApplication } from '@nestjs/common';
 import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto/internal';
+import { SOFTWARE_COMMIT, SOFTWARE_VERSION } from '../modules/membership/software-version.js';
 import type { MetricsResources, NodeMetrics } from '../modules/monitoring/metrics/node-metrics.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
@@ -72,7 +73,8 @@ export async function startNode(config: NodeConfig, overrides: StartOverrides = 
       throw error;
     });
     const { name, publicUrl } = config.file;
-    log.info({ name, publicUrl, ports, sealed: node.isSealed, pid: process.pid }, 'listening');
+    const build = { version: SOFTWARE_VERSION, commit: SOFTWARE_COMMIT };
+    log.info({ name, publicUrl, ports, ...build, sealed: node.isSealed, pid: process.pid }, 'listening');
     const snapshotExpiry = startSnapshotExpiry(config.database, clock, log);
     let stopping: Promise<void> | undefined;
     const stop = async (): Promise<void> => {
