@@ -81,14 +81,13 @@ export const SUITES = Object.freeze({
   },
 });
 
-const UNIT = ['unit-node', 'unit-crypto', 'unit-portable'];
 const STATIC = ['lint', 'types', 'format', 'imports'];
 const runtimes = RUNTIMES.map(([name]) => name);
 
 /** These run each spec file in its own tier. */
-export const TIERED = Object.freeze([...UNIT, 'integration', 'e2e', 'browser']);
-/** These repeat files on another engine or runtime, and belong to the last tier. */
-const REPEATS = ['postgresql', ...runtimes];
+export const TIERED = Object.freeze(['unit-node', 'unit-crypto', 'integration', 'e2e', 'browser']);
+/** These repeat files with other implementations, on another engine or on another runtime, each in the given tier. */
+const REPEATS = { quick: [], ci: ['unit-portable'], full: ['postgresql', ...runtimes] };
 
 /**
  * What each command runs: checks of `checks.mjs`, and either tiers or whole suites.
@@ -99,7 +98,7 @@ export const GROUPS = Object.freeze({
   ci: { tiers: ['ci'] },
   full: { checks: STATIC, tiers: TIERS },
   extended: { tiers: ['ci', 'full'] },
-  unit: { suites: UNIT },
+  unit: { suites: ['unit-node', 'unit-crypto', 'unit-portable'] },
   runtimes: { suites: runtimes },
 });
 
@@ -124,6 +123,6 @@ export function stepsOfTiers(tiers, specs = listSpecs()) {
     const own = specs.filter((path) => tiersOf(path).includes(tier));
     const steps = stepsOfSuites(TIERED, own).filter(({ paths }) => paths.length > 0);
     const named = steps.map((step) => ({ ...step, name: `${step.name} (${tier})` }));
-    return tier === TIERS.at(-1) ? [...named, ...stepsOfSuites(REPEATS, specs)] : named;
+    return [...named, ...stepsOfSuites(REPEATS[tier], specs)];
   });
 }

@@ -1,8 +1,110 @@
 /** The tiers in the order in which they run: `npm test`, then `.ci/run`, then `npm run test:full`. */
 export const TIERS = Object.freeze(['quick', 'ci', 'full']);
 
+/** The beginnings of the paths of a folder's specs, given by their names. */
+const named = (folder, names) => names.match(/\S+/g).map((name) => `${folder}/${name}.`);
+const node = (names) => named('apps/guardian/src', names);
+const modules = (names) => named('apps/guardian/src/modules', names);
+const e2e = (names) => named('test/e2e', names);
+const browser = (names) => named('test/browser', names);
+
 /** The files of each tier, each by the beginning of its path. */
-export const LISTED = Object.freeze({ quick: ['test/e2e/quick-start.'], ci: [], full: ['test/browser/'] });
+export const LISTED = Object.freeze({
+  quick: e2e('quick-start'),
+  ci: [
+    // Slow unit and integration tests
+    'apps/cli/src/reshare/reshare.command.',
+    'libs/client/src/claimant/recover.',
+    'libs/client/src/epoch-transition.',
+    'libs/client/src/owner/enrol.',
+    'libs/protocol/src/encryption/memorable/normalize-memorable.',
+    'libs/protocol/src/reshare/ballots.',
+    'libs/protocol/src/reshare/record.',
+    'libs/protocol/src/reshare/reshare.',
+    'test/browser/web-apps.',
+    'test/compatibility/append-only.',
+    'test/compatibility/early-exports.',
+    'test/compatibility/surface.',
+    'test/reference/reference.',
+    'test/repository/dependency-cruiser.',
+    'test/repository/lint.',
+    'test/repository/resume.',
+    'test/repository/runner.',
+    'test/vectors/vultisig.',
+    ...node(`
+      node/doctor/diagnose-node node/restorable-node node/restore-after-reshare node/restore-node
+      node/restore-over-node openapi platform/http/bounds platform/http/http
+    `),
+    ...modules(`
+      auth/logins auth/operators.integration backups/enrolment/commit backups/enrolment/delivery
+      backups/enrolment/staging backups/health/health claims/bounds claims/epochs claims/evidence/evidence-quota
+      claims/intake/claim-quota claims/intake/withdrawals claims/owner-bounds claims/retention/erasure
+      claims/statement-limits claims/status/missing-backups claims/voting/votes events/events
+      federation/ceremony/ceremony federation/instances/duplicate-restore inheritance/continued-claims
+      inheritance/death-notices/death-notices inheritance/heirs inheritance/heirs-after-release
+      inheritance/heirs-and-owners inheritance/heirs-denial-of-service inheritance/heirs-policies
+      inheritance/match log/log.service monitoring/conditions/federation-conditions
+      monitoring/conditions/node-conditions notifications/guardian-change notifications/mail/bounce
+      notifications/mail/claimant/claimant-mail notifications/mail/mail notifications/mail/owner-address
+      notifications/notifications notifications/push/push notifications/reminders recovery/stolen-owner-key
+      release/attempts/attempts release/attempts/evaluations release/attempts/versions release/quorum-read
+      release/shares/releases replication/epochs replication/records/records replication/replication
+      reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows reshare/histories
+      reshare/incomplete-histories reshare/last-batch reshare/mismatched-shares reshare/refusals
+      reshare/reshare.integration seal/seal share-files/share-files
+    `),
+    // Main flows, rules and samples of crashes
+    ...e2e(`
+      access attempts byzantine-releases ceremony cli cli-inheritance enrolment evidence inheritance
+      interrupted-enrolment invites killed-reshare log postgresql recovery reshare rollback-catch-up secret-leaks
+      signed-invalid-input stolen-phone vetoes votes
+    `),
+    'test/simulation/scripted-lives.',
+    // Earlier releases
+    'test/compatibility/early-format.e2e.',
+    'test/compatibility/early-format.browser.',
+    'test/compatibility/later-release.',
+    'test/compatibility/released.',
+    'test/compatibility/upgrade.',
+    // Journeys
+    ...browser(`
+      founding heirs owner-journeys recovery
+    `),
+  ],
+  full: [
+    // Only on PostgreSQL
+    ...node(`
+      modules/replication/processes node/failover node/other-engine node/shared-database
+      platform/database/failover
+    `),
+    'test/compatibility/early-format-postgresql.',
+    'test/compatibility/released-postgresql.',
+    // Packaging and deploy files
+    ...e2e(`
+      archive deploy documented-install fresh-clone git-install packages proxies runbook
+    `),
+    // Further rules and faults
+    ...e2e(`
+      address-change bad-requests byzantine-claim-responses certificate-expiry claims-and-reshares
+      cli-death-notices-and-continued-claims cli-founding cli-notices cli-practice cli-reshare cli-system-errors
+      clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare full-disk
+      guardian-process guesses-and-reshares harness heirs-restarts hostile identities interrupted-init
+      interrupted-shares key-source killed-claimant killed-restore locked-path many-epochs minimum-receipts
+      monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload reshare-failures
+      reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian theft tls
+      vault-shares warning-address wrong-clock
+    `),
+    'test/models/',
+    'test/simulation/random-lives.',
+    // Screens and their states
+    ...browser(`
+      access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
+      enrolment-navigation false-inheritance-claim fedimint-wallet guardian-change heirs-case inbox
+      inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input
+      protect-states reshare restore rollback screens sealed secret-input settings transfer warnings wrong-clock
+    `),
+  ],
+});
 
 /**
  * Finds the tiers that claim a spec file. An unlisted unit or integration spec is quick; all others must be listed.
