@@ -31,7 +31,7 @@ export function installSpecsOf(script: string): string[] {
   });
 }
 
-/** What a reader takes a spec for, as the types of npm's parser. */
+/** The types of npm's parser that match the spec as a reader understands it. */
 function intendedTypes(spec: string): string[] {
   if (spec.startsWith('git+')) return ['git'];
   if (/\.(tgz|tar\.gz)$/.test(spec)) return ['file'];
