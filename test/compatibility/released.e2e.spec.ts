@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { openKit, parsePaperCode, parsePaperKit, readKitLines } from '@wardkeep/protocol';
+import { encodeInvite, openKit, parsePaperCode, parsePaperKit, readKitLines } from '@wardkeep/protocol';
 import { caseOn } from '../e2e/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { readSecrets } from './programs.js';
@@ -94,7 +94,9 @@ describe.each(listReleases())('the data of release $name', (release) => {
     const [first = '', , third = ''] = sheetsIn(readFileSync(frozen.path('kit-sheets.html'), 'utf8'));
     const { read } = readKitLines(readKitLines(null, first).read, third);
     const kit = parsePaperKit((await openKit(read!)).kit);
-    expect(kit).toMatchObject({ note: frozen.set.portal.kitNote, invite: frozen.inviteIn('kit.html') });
+    expect(kit.note).toBe(frozen.set.portal.kitNote);
+    // Sheets hold the plain invite, and a whole kit may hold it within a paper code.
+    expect(kit.invite).toBe(encodeInvite(parsePaperCode(frozen.inviteIn('kit.html')).invite));
   });
 
   it('reads the codes of the kit and the letter, which are plain invites before paper code 1', () => {
