@@ -2,7 +2,7 @@
 import type { LoadHook } from 'node:module';
 
 const MEMOIZE = `
-import { remember as memoize } from '@wardkeep/crypto/internal';
+import { memoize } from '@wardkeep/crypto/internal';
 parseEnvelope = memoize(parseEnvelope, 5000);`;
 
 export const load: LoadHook = async (url, context, next) => {
