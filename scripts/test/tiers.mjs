@@ -15,21 +15,29 @@ export const LISTED = Object.freeze({
     // Slow unit and integration tests
     'apps/cli/src/reshare/reshare.command.',
     'libs/client/src/claimant/recover.',
+    'libs/client/src/claimant/recovery/take-over.',
     'libs/client/src/epoch-transition.',
     'libs/client/src/owner/enrol.',
+    'libs/client/src/owner/phrase-check.',
+    'libs/client/src/stale-device.',
+    'libs/protocol/src/encryption/identity/identity-properties.',
     'libs/protocol/src/encryption/memorable/normalize-memorable.',
+    'libs/protocol/src/reshare/ballot-timeouts.',
     'libs/protocol/src/reshare/ballots.',
+    'libs/protocol/src/reshare/many-epochs.',
     'libs/protocol/src/reshare/record.',
     'libs/protocol/src/reshare/reshare.',
     'test/browser/web-apps.',
     'test/compatibility/append-only.',
     'test/compatibility/early-exports.',
     'test/compatibility/surface.',
+    'test/compatibility/surface/compare-exports.',
     'test/reference/reference.',
     'test/repository/dependency-cruiser.',
     'test/repository/lint.',
     'test/repository/resume.',
     'test/repository/runner.',
+    'test/vectors/rfc9106.',
     'test/vectors/vultisig.',
     ...node(`
       node/doctor/diagnose-node node/restorable-node node/restore-after-reshare node/restore-node
@@ -37,27 +45,32 @@ export const LISTED = Object.freeze({
     `),
     ...modules(`
       auth/logins auth/operators.integration backups/enrolment/commit backups/enrolment/delivery
-      backups/enrolment/staging backups/health/health claims/bounds claims/epochs claims/evidence/evidence-quota
-      claims/intake/claim-quota claims/intake/withdrawals claims/owner-bounds claims/retention/erasure
+      backups/enrolment/enrolment-http backups/enrolment/epoch-move backups/enrolment/staging
+      backups/health/health cases/case-tasks claims/bounds claims/epochs claims/evidence/evidence-quota
+      claims/former-guardian claims/intake/claim-quota claims/intake/claims claims/intake/practice
+      claims/intake/withdrawals claims/owner-bounds claims/retention/erasure claims/retention/plan-erasure
       claims/statement-limits claims/status/missing-backups claims/voting/votes events/events
-      federation/ceremony/ceremony federation/instances/duplicate-restore inheritance/continued-claims
-      inheritance/death-notices/death-notices inheritance/heirs inheritance/heirs-after-release
-      inheritance/heirs-and-owners inheritance/heirs-denial-of-service inheritance/heirs-policies
-      inheritance/match log/log.service monitoring/conditions/federation-conditions
-      monitoring/conditions/node-conditions notifications/guardian-change notifications/mail/bounce
-      notifications/mail/claimant/claimant-mail notifications/mail/mail notifications/mail/owner-address
-      notifications/notifications notifications/push/push notifications/reminders recovery/stolen-owner-key
-      release/attempts/attempts release/attempts/evaluations release/attempts/versions release/quorum-read
-      release/shares/releases replication/epochs replication/records/records replication/replication
-      reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows reshare/histories
-      reshare/incomplete-histories reshare/last-batch reshare/mismatched-shares reshare/refusals
+      federation/ceremony/ceremony federation/federation-http federation/instances/duplicate-restore
+      federation/invites/invites federation/terms federation/winding-down/winding-down inheritance/claim-progress
+      inheritance/continued-claims inheritance/death-notices/death-notices inheritance/heirs
+      inheritance/heirs-after-release inheritance/heirs-and-owners inheritance/heirs-catch-up
+      inheritance/heirs-denial-of-service inheritance/heirs-policies inheritance/heirs-through-recovery
+      inheritance/heirs-votes inheritance/joins inheritance/match log/log-admin log/log.service
+      monitoring/conditions/federation-conditions monitoring/conditions/node-conditions
+      notifications/death-notices notifications/guardian-change notifications/mail/bounce
+      notifications/mail/claimant/claimant-mail notifications/mail/mail notifications/mail/mail-code
+      notifications/mail/mail-failures notifications/mail/operator-tasks notifications/mail/owner-address
+      notifications/notifications notifications/push/push notifications/reminders recovery/recovery-http
+      recovery/stolen-owner-key release/attempts/attempts release/attempts/evaluations release/attempts/versions
+      release/quorum-read release/shares/releases replication/epochs replication/records/records
+      replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
+      reshare/histories reshare/incomplete-histories reshare/last-batch reshare/mismatched-shares reshare/refusals
       reshare/reshare.integration seal/seal share-files/share-files
     `),
     // Main flows, rules and samples of crashes
     ...e2e(`
-      access attempts byzantine-releases ceremony cli cli-inheritance enrolment evidence inheritance
-      interrupted-enrolment invites killed-reshare log postgresql recovery reshare rollback-catch-up secret-leaks
-      signed-invalid-input stolen-phone vetoes votes
+      byzantine-releases ceremony cli enrolment inheritance interrupted-enrolment killed-reshare postgresql
+      recovery reshare rollback-catch-up secret-leaks signed-invalid-input stolen-phone vetoes votes
     `),
     'test/simulation/scripted-lives.',
     // Earlier releases
@@ -85,14 +98,14 @@ export const LISTED = Object.freeze({
     `),
     // Further rules and faults
     ...e2e(`
-      address-change bad-requests byzantine-claim-responses certificate-expiry claims-and-reshares
-      cli-death-notices-and-continued-claims cli-founding cli-notices cli-practice cli-reshare cli-system-errors
-      clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare full-disk
-      guardian-process guesses-and-reshares harness heirs-restarts hostile identities interrupted-init
-      interrupted-shares key-source killed-claimant killed-restore locked-path many-epochs minimum-receipts
-      monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload reshare-failures
-      reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian theft tls
-      vault-shares warning-address wrong-clock
+      access address-change attempts bad-requests byzantine-claim-responses certificate-expiry claims-and-reshares
+      cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-notices cli-practice cli-reshare
+      cli-system-errors clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
+      evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities
+      interrupted-init interrupted-shares invites key-source killed-claimant killed-restore locked-path log
+      many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
+      reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
+      theft tls vault-shares warning-address wrong-clock
     `),
     'test/models/',
     'test/simulation/random-lives.',

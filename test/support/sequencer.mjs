@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 
 /** Short files that take minutes. Started last, one of them would keep a run waiting with an idle core. */
 const SLOW =
-  /\/(git-install|fresh-clone|upgrade|released|\w+-lives|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
+  /\/(git-install|fresh-clone|upgrade|released|surface|\w+-lives|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
 
 const weightOf = ({ path }) => statSync(path).size + (SLOW.test(path) ? 1e6 : 0);
 
