@@ -64,8 +64,7 @@ export const LISTED = Object.freeze({
       recovery/stolen-owner-key release/attempts/attempts release/attempts/evaluations release/attempts/versions
       release/quorum-read release/shares/releases replication/epochs replication/records/records
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
-      reshare/histories reshare/incomplete-histories reshare/last-batch reshare/mismatched-shares reshare/refusals
-      reshare/reshare.integration seal/seal share-files/share-files
+      reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),
     // Main flows, rules and samples of crashes
     ...e2e(`
@@ -81,10 +80,14 @@ export const LISTED = Object.freeze({
     'test/compatibility/upgrade.',
     // Journeys
     ...browser(`
-      founding heirs owner-journeys recovery
+      owner-journeys recovery
     `),
   ],
   full: [
+    // The slowest integration tests
+    ...modules(`
+      reshare/histories reshare/incomplete-histories reshare/mismatched-shares
+    `),
     // Only on PostgreSQL
     ...node(`
       modules/replication/processes node/failover node/other-engine node/shared-database
@@ -112,7 +115,7 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
-      enrolment-navigation false-inheritance-claim fedimint-wallet guardian-change heirs-case inbox
+      enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input
       protect-states reshare restore rollback screens sealed secret-input settings transfer warnings wrong-clock
     `),
