@@ -61,11 +61,11 @@ describeOnBothEngines('when the guardians change', (databases) => {
     await notified.start();
     const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
     const executors = [{ digest: NOTARY, nonce: NOTARY, identity: IDENTITY, ...reach('notary') }];
-    await node.enrol('bo', undefined, {
+    const bo = await node.enrol('bo', undefined, {
       heirs: INHERITANCE_POLICY,
       plan: { ...EMPTY_PLAN, owner: reach('bo', 'es'), executors },
     });
-    await node.moveOn();
+    await node.moveOn(notified.sealed, bo);
     expect(await after(0)).toEqual([TO_OWNER, 'bo@example.org: Wardkeep: Sus guardianes han cambiado', TO_EXECUTOR]);
     expect(await status()).toBe('done');
     await node.moveTo({});
@@ -81,7 +81,7 @@ describeOnBothEngines('when the guardians change', (databases) => {
       await node.db.write((tx) =>
         node.get(AnnouncementRepository).save(tx, verifyUrlAnnouncement(text, body.signer.key)),
       );
-      return after(0);
+      return after(HOUR);
     };
     expect([await refreshWith('https://old.example'), await refreshWith('https://old.example')]).toEqual([[], []]);
     expect(await refreshWith('https://new.example')).toEqual([TO_OWNER, TO_EXECUTOR]);
@@ -94,7 +94,7 @@ describeOnBothEngines('when the guardians change', (databases) => {
     const listing = jest
       .spyOn(node.backups, 'listOwners')
       .mockImplementation(async (_, last, limit) => owners.filter((key) => key > last).slice(0, limit));
-    await node.moveOn();
+    await node.moveOn(notified.sealed);
     expect([await after(0), await after(BATCH_PAUSE_MS - 1), await status()]).toEqual([[], [], 'sending']);
     await node.moveTo({});
     expect([await after(1), await after(BATCH_PAUSE_MS)]).toEqual([[], [TO_OWNER, TO_EXECUTOR]]);
@@ -104,14 +104,14 @@ describeOnBothEngines('when the guardians change', (databases) => {
   it('waits while a peer is sending, and takes over when that one is gone', async () => {
     await notified.start();
     peersSay = 'sending';
-    await node.moveOn();
+    await node.moveOn(notified.sealed);
     expect(await after(0)).toEqual([]);
     peersSay = null;
     expect(await after(0)).toEqual([TO_OWNER, TO_EXECUTOR]);
   });
 
   it('leaves the work to a peer while its mail server is down, and drops its own copies afterwards', async () => {
-    await node.moveOn();
+    await node.moveOn(notified.sealed);
     await work();
     expect([await status(), await node.count('outbox')]).toEqual(['idle', 2]);
     peersSay = 'done';
@@ -122,9 +122,16 @@ describeOnBothEngines('when the guardians change', (databases) => {
     expect([await after(HOUR), await status()]).toEqual([[], 'done']);
   });
 
-  it('gives a change up after 60 days', async () => {
+  it('waits at most an hour for a backup that is neither in the new epoch nor quarantined', async () => {
     await notified.start();
     await node.moveOn();
+    expect([await after(HOUR - 1), await status()]).toEqual([[], 'idle']);
+    expect(await after(1)).toEqual([TO_OWNER, TO_EXECUTOR]);
+  });
+
+  it('gives a change up after 60 days', async () => {
+    await notified.start();
+    await node.moveOn(notified.sealed);
     expect(await after(60 * DAY)).toEqual([]);
   });
 });

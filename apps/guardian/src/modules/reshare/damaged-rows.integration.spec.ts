@@ -2,11 +2,14 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
+import { OutboxService } from '../../platform/outbox/outbox.service.js';
 import { startMailServer } from '../../testing/mail-server.js';
 import { deleteRows, findRow, updateRows } from '../../testing/tables.js';
 import { eventually, type FederationNode, startTestNodes } from '../../testing/test-federation.js';
 import { decryptParts, encryptParts } from '../backups/storage/parts-at-rest.js';
+import { GuardianChangeWorker } from '../notifications/guardian-change.worker.js';
 import { MailSettingsRepository } from '../notifications/mail/mail-settings.repository.js';
+import { headerOf } from '../notifications/mailing-node.fixture.js';
 import { CoordinatorService } from './consensus/coordinator.service.js';
 import { DealerService } from './dealing/dealer.service.js';
 import { enrolOn } from './enrolled.fixture.js';
@@ -14,6 +17,10 @@ import { Lifetime } from './lifetime.fixture.js';
 import { refresh, newestReshareOn } from './refresh.fixture.js';
 import { ReshareWaitService } from './reshare-wait.service.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
+import { QuarantineService } from './transition/quarantine.service.js';
+
+const LOST = 'Wardkeep: Your backup was lost: make a new one';
+const CHANGED = 'Wardkeep: Your guardians have changed';
 
 type Damage = (node: FederationNode, manifestId: string) => Promise<unknown>;
 
@@ -162,10 +169,22 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     expect(first.lines.filter((line) => line.includes('"what":"consent","guardians":[2]'))).toHaveLength(1);
   });
 
-  it('continues without a second question, and notifies the owner of that backup', async () => {
+  it('continues without a second question, and mails the loss to that owner and the change to the others', async () => {
+    const mailChange = () => first.get(GuardianChangeWorker).work();
+    // The worker's timer can fire after the node has entered the epoch, and before it knows what was left behind.
+    const quarantine = first.get(QuarantineService);
+    const quarantineLeftBehind = quarantine.quarantineLeftBehind.bind(quarantine);
+    quarantine.quarantineLeftBehind = (config) => mailChange().then(() => quarantineLeftBehind(config));
+
     await second.admin('POST', '/reshares/consent', { reshareId });
-    await eventually(async () => (await newestReshareOn(first))!.erased.includes(1) && mails.length > 0);
-    expect(mails).toEqual([expect.stringMatching(/To: owner1@example.org[^]*Your backup was lost/)]);
+    await eventually(async () => (await newestReshareOn(first))!.erased.includes(1));
+    await eventually(() => mails.some((mail) => mail.includes(LOST)));
+    await mailChange();
+    await eventually(async () => (await first.get(OutboxService).describe('change-mail')).waiting === 0);
+
+    expect(mails.map((mail) => `${headerOf(mail, 'To')}: ${headerOf(mail, 'Subject')}`).toSorted()).toEqual(
+      ids.map((_, at) => `owner${at}@example.org: ${at === 1 ? LOST : CHANGED}`),
+    );
   });
 
   it('stops contacting the lost guardian', async () => {

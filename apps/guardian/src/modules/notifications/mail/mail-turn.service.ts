@@ -8,6 +8,7 @@ import {
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
+import { EpochPartRepository } from '../../backups/storage/epoch-part.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
@@ -31,6 +32,7 @@ export class MailTurnService {
     private readonly readiness: ReadinessGuardService,
     private readonly peers: PeerClient,
     private readonly records: GuardianChangeRepository,
+    private readonly epochParts: EpochPartRepository,
   ) {}
 
   /** The status for peers: `idle` while the mail server has accepted nothing, so that the next node takes over. */
@@ -50,6 +52,7 @@ export class MailTurnService {
     const own = this.federation.findSelf(membership.current)?.index;
     if (own === undefined || !this.readiness.isReady || (await this.statusOf(epoch)) === 'done') return false;
     if (this.clock.now() < Math.max(startOf(change, membership, own), change.mail.nextAt)) return false;
+    if (await this.#awaitsQuarantine(change, membership)) return false;
     const others = membership.current.guardians.filter(({ index }) => index !== own);
     const statuses = await Promise.all(
       others.map(async ({ index }) => ({ index, status: await this.#request(index, epoch, signal) })),
@@ -60,6 +63,15 @@ export class MailTurnService {
     }
     // If two have started, the lower index continues.
     return !statuses.some(({ index, status }) => status === 'sending' && (index < own || !change.hasSent));
+  }
+
+  /**
+   * A backup that was left behind stays committed until this node activates the epoch, and its owner must not read that
+   * her kit still works. The wait ends after one turn, so that one damaged row cannot hold back everyone's mail.
+   */
+  async #awaitsQuarantine({ since, mail }: GuardianChange, { current }: Membership): Promise<boolean> {
+    if (mail.after !== null || this.clock.now() >= since + TURN_MS) return false;
+    return (await this.epochParts.listWithout(this.database, current.epoch)).length > 0;
   }
 
   /** A peer that is down, or whose release lacks this route, counts as idle. */
