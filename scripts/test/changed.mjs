@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { basename, dirname } from 'node:path';
 import { ROOT } from '../processes.mjs';
+import { PROJECTS } from './projects.mjs';
 import { tiersOf } from './tiers.mjs';
 
 /* Selects specs by folder and chapter, because the import graph of any change reaches nearly every spec. */
@@ -29,6 +30,7 @@ const stemOf = (path) => `${dirname(path)}/${basename(path).split('.')[0]}`;
 /** The specs that check files outside the packages' sources. */
 const CHECKED_BY = [
   [/\.md$/, 'test/repository/docs.'],
+  [/\.md$/, 'test/repository/documented-commands.'],
   [/^prisma\//, 'apps/guardian/src/platform/database/'],
   [/^(scripts|test\/support|deploy|\.ci)\/|^[^/]+(?<!\.md)$|\/(package|tsconfig)\.json$/, 'test/repository/'],
 ];
@@ -43,7 +45,8 @@ function specsBeside(path, specs) {
 }
 
 /**
- * Selects a changed spec and the specs named after a changed file in any tier, and the quick specs of its folder and chapter.
+ * Selects a changed spec and the specs named after a changed file in any tier, the unit and integration specs of its folder that
+ * CI runs, and the quick specs of its chapter.
  * @param {string[]} changed paths relative to the root
  * @param {string[]} specs every spec file
  * @returns {string[]} some of `specs`
@@ -56,7 +59,10 @@ export function selectSpecs(changed, specs) {
   const checking = CHECKED_BY.filter(([pattern]) => sources.some((path) => pattern.test(path)));
   const isNear = (spec) =>
     beside.has(spec) || chapters.has(chapterOf(spec)) || checking.some(([, beginning]) => spec.startsWith(beginning));
-  return specs.filter(
-    (spec) => changed.includes(spec) || stems.has(stemOf(spec)) || (isNear(spec) && tiersOf(spec).includes('quick')),
-  );
+  return specs.filter((spec) => {
+    if (changed.includes(spec) || stems.has(stemOf(spec))) return true;
+    const [tier] = tiersOf(spec);
+    if (tier === 'quick') return isNear(spec);
+    return tier === 'ci' && beside.has(spec) && !PROJECTS.e2e(spec) && !PROJECTS.browser(spec);
+  });
 }

@@ -38,6 +38,7 @@ async function timed(name, work) {
 /** @returns {{ checks: string[], steps: import('./suites.mjs').Step[] }} what a command runs */
 function plan(name, words) {
   const withFiles = (steps) => steps.filter(({ paths }) => paths.length > 0);
+  if (name === 'changed' && words.length > 1) throw new Error(`changed takes one commit, got ${words.join(' ')}`);
   if (name === 'changed')
     return { checks: [], steps: withFiles(stepsOfSuites(TIERED, selectSpecs(listChanged(words[0]), listSpecs()))) };
   const { checks = [], tiers = [], suites = [] } = GROUPS[name] ?? { [name in CHECKS ? 'checks' : 'suites']: [name] };

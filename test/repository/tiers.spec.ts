@@ -54,7 +54,18 @@ describe('the specs that test:changed selects', () => {
     expect(select(VETOES, TICKET!)).toEqual([TICKET, VETOES]);
   });
 
-  it('leave out the slow tiers beside a changed file, unless the spec is named after it', () => {
+  it('include the slow integration specs of the changed folder, but not those of the rest of its chapter', () => {
+    const claims = 'apps/guardian/src/modules/claims';
+    const selected = selectSpecs([`${claims}/voting/vote.service.ts`], specs);
+    expect(selected).toContain(`${claims}/voting/votes.integration.spec.ts`);
+    expect(selected).not.toContain(`${claims}/intake/claims.integration.spec.ts`);
+  });
+
+  it('include the check of documented commands for a page', () => {
+    expect(selectSpecs(['README.md'], specs)).toContain('test/repository/documented-commands.spec.ts');
+  });
+
+  it('leave out the slow end-to-end specs beside a changed file, unless the spec is named after it', () => {
     expect(select('test/e2e/wardkeep.ts')).toEqual([]);
     expect(select('test/e2e/vetoes.ts')).toEqual([VETOES]);
   });
