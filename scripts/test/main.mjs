@@ -93,13 +93,15 @@ async function runCommand(name, given) {
   const { checks, steps } = plan(name, words);
   // Whoever names files or a check wants to see them run.
   const resumes = options.length === 0 && (name === 'changed' || words.length === 0) && !(name in CHECKS);
+  const endRun = results.begin();
   const [sum] = await Promise.all([
     runSuites(steps, results, { options, resumes }),
     runChecks(checks, results, resumes),
   ]);
   if (name === 'full' && args.length === 0 && failedSteps.length === 0 && arePrerequisitesRequired())
     await runChecks(['codes'], results, false);
-  if (fingerprintTree() !== tree) {
+  const wasEdited = endRun();
+  if (wasEdited || fingerprintTree() !== tree) {
     results.forget();
     say('\nfiles were edited during this run, so its results are not kept\n');
   }

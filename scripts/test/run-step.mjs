@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { ROOT } from '../processes.mjs';
 import { runJest } from './jest.mjs';
 import { arePrerequisitesRequired } from './prerequisites.mjs';
+import { appendResult } from './results.mjs';
 import { emptyResult, failedResult } from './tally.mjs';
 
 const CODE_RECORDER = pathToFileURL(join(ROOT, 'test/support/record-codes.mjs')).href;
@@ -19,7 +20,9 @@ export function prepareStep({ suite, paths }) {
   const env = { ...process.env, WARDKEEP_POSTGRES_BIN: '', ...needs.env };
   const runtime = needs.node ? execFileSync(needs.node, ['--version']).toString().trim() : process.version;
   const engine = env.WARDKEEP_POSTGRES_BIN || 'sqlite';
-  const run = [suite.project, runtime, engine, suite.titles, env.WARDKEEP_KILLS].filter(Boolean).join(' | ');
+  const run = [suite.project, runtime, engine, suite.titles, env.WARDKEEP_KILLS, env.WARDKEEP_SEED]
+    .filter(Boolean)
+    .join(' | ');
   return { ...needs, env, run };
 }
 
@@ -57,6 +60,9 @@ export async function runStep(step, results, { options, resumes }) {
   const selection = { project: suite.project, paths: left, isWholeSuite: options.length === 0 };
   const result = await runJest(name, { ...selection, args, node, env: { ...env, ...recording } });
   const now = results.latest(run);
+  // A failure that belongs to no file, such as one in the global teardown, must not vanish from a resumed run.
+  if (recording && result.failed > 0 && left.every((path) => now.get(path)?.outcome === 'passed'))
+    for (const file of left) appendResult(results.log, { run, file, outcome: 'failed', passed: 0 });
   const flaky = left.filter((path) => earlier.get(path)?.outcome === 'failed' && now.get(path).outcome !== 'failed');
   return [...lacking, resumed, { ...result, flaky }];
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { appendFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
@@ -22,13 +22,13 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Runs a step in a process of its own, so that the lines of its Jest do not appear among those of this run. */
-function runQuietly(step: object): ReturnType<typeof sumResults> {
+function runQuietly(step: object, env = process.env): ReturnType<typeof sumResults> {
   const script = `
     import { Results } from '#scripts/test/results.mjs';
     import { runStep } from '#scripts/test/run-step.mjs';
     const results = new Results('tree', ${JSON.stringify(folder)});
     console.log(JSON.stringify(await runStep(${JSON.stringify(step)}, results, { options: [], resumes: true })));`;
-  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module'], { cwd: ROOT, input: script });
+  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module'], { cwd: ROOT, env, input: script });
   if (stdout.length === 0) throw new Error(stderr.toString());
   return sumResults(JSON.parse(stdout.toString()));
 }
@@ -48,6 +48,15 @@ describe('a resumed run', () => {
     expect(runQuietly(stepOf())).toMatchObject({ passed: second.passed, resumed: [FIRST, SECOND], files: [] });
   });
 
+  it('runs the files again if Jest failed after all of them had passed', () => {
+    const failing = join(folder, 'failing.cjs');
+    writeFileSync(failing, "if (process.argv[1]?.endsWith('jest.js')) process.on('exit', () => process.exit(3));");
+    const step = stepOf({}, [FIRST]);
+    const { failures } = runQuietly(step, { ...process.env, NODE_OPTIONS: `--require=${failing}` });
+    expect(failures).toMatchObject([{ text: 'jest ended with exit code 3, after 1 of 1 files' }]);
+    expect(runQuietly(step)).toMatchObject({ failed: 0, resumed: [], flaky: [FIRST] });
+  });
+
   it('keeps the results of another engine, project or tree apart', () => {
     const onPostgres = { needs: () => ({ env: { WARDKEEP_POSTGRES_BIN: '/postgresql/15/bin' } }) };
     const runs = [{}, onPostgres, { project: 'portable' }].map((suite) => prepareStep(stepOf(suite)).run);
@@ -56,6 +65,42 @@ describe('a resumed run', () => {
     appendResult(new Results('tree', folder).log, { run: runs[0]!, file: FIRST, outcome: 'passed', passed: 1 });
     expect(runs.map((run) => new Results('tree', folder).latest(run).size)).toEqual([1, 0, 0]);
     expect(new Results('other', folder).latest(runs[0]!).size).toBe(0);
+  });
+});
+
+describe('an edit that was reverted', () => {
+  let checkout: string;
+  let results: Results;
+  let endRun: () => boolean;
+  const editAndRevert = () => utimesSync(join(checkout, 'a.md'), 1, 1);
+  const countResumed = () => {
+    results.begin(checkout);
+    return results.latest('run').size;
+  };
+  beforeEach(() => {
+    checkout = join(folder, 'checkout');
+    mkdirSync(checkout);
+    writeFileSync(join(checkout, 'a.md'), 'one');
+    results = new Results('tree', folder);
+    endRun = results.begin(checkout);
+    appendResult(results.log, { run: 'run', file: FIRST, outcome: 'passed', passed: 1 });
+  });
+
+  it('is noticed at the end of the run', () => {
+    editAndRevert();
+    expect(endRun()).toBe(true);
+  });
+
+  it('discards the results of a killed run, which otherwise stay', () => {
+    expect(countResumed()).toBe(1);
+    editAndRevert();
+    expect(countResumed()).toBe(0);
+  });
+
+  it('keeps the results of a run that had ended before it', () => {
+    expect(endRun()).toBe(false);
+    editAndRevert();
+    expect(countResumed()).toBe(1);
   });
 });
 
