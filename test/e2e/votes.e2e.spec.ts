@@ -45,14 +45,14 @@ describe('when guardians vote on a claim', () => {
     );
     return votes.map(({ statement }) => statement).find((text) => text.includes(`"${decision}"`)) ?? '';
   };
-  const resigned = (text: string, change: Partial<Body<'vote'>>): string =>
+  const signAgain = (text: string, change: Partial<Body<'vote'>>): string =>
     liar.resign(text, 'vote', (body) => ({ ...body, ...change }));
 
   it('does not reach a quorum with q − 1 approvers when one of them approves twice', async () => {
     const claim = await open([1, 2]);
     await approve(federation, 2, claim.claimId, person.identity);
     const raw = await RawClaimant.of(claim.device);
-    const again = resigned(await voteTextOf(claim.claimId, 2), { method: 'video' });
+    const again = signAgain(await voteTextOf(claim.claimId, 2), { method: 'video' });
     for (const index of [1, 3, 4, 5]) {
       expect(await raw.carry(index, again)).toEqual(['ok']);
       expect(await caseOn(federation, index, claim.claimId)).toMatchObject({ status: 'open', approvals: 2 });
@@ -95,9 +95,9 @@ describe('when guardians vote on a claim', () => {
     const raw = await RawClaimant.of(claim.device);
     await untilReleasable(claim);
     const yes = await voteTextOf(claim.claimId, 2);
-    const no = resigned(yes, { decision: 'reject', documents: [] });
+    const no = signAgain(yes, { decision: 'reject', documents: [] });
     for (const index of [1, 3, 4, 5]) expect(await raw.carry(index, no)).toEqual(['ok']);
-    const later = resigned(yes, { issuedAt: Date.now() + 1000 });
+    const later = signAgain(yes, { issuedAt: Date.now() + 1000 });
     for (const index of [1, 3, 4, 5]) expect(await raw.carry(index, later)).toEqual(['ok']);
     const seen = await caseOn(federation, 4, claim.claimId);
     expect(seen).toMatchObject({ status: 'open', approvals: 2, rejections: 1 });

@@ -70,7 +70,7 @@ export async function dealAllBare(made: HeldBatch): Promise<readonly BareDealing
 }
 
 /** Does what `workAsGuardian` does, bare. */
-export async function workBare(made: HeldBatch, dealings: readonly BareDealing[]): Promise<void> {
+export async function runBareLoop(made: HeldBatch, dealings: readonly BareDealing[]): Promise<void> {
   const { batch, membership, self } = made;
   const { index, signing, sealing } = self;
   await deal(made, index);

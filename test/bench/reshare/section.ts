@@ -6,7 +6,7 @@ import { measureInterleaved } from '../frame/interleave.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { BenchOptions, Section } from '../frame/section.js';
 import { formatTable } from '../frame/table.js';
-import { dealAllBare, workBare } from './bare-loop.js';
+import { dealAllBare, runBareLoop } from './bare-loop.js';
 import { dealAll, workAsGuardian } from './guardian-work.js';
 import { makeHeldBatch, type Size } from './held-batch.js';
 import { reshareNodes, type ResharePlan } from './running.js';
@@ -147,7 +147,7 @@ async function compareWithBare({ quick }: BenchOptions): Promise<Row[]> {
   const made = await makeHeldBatch(size, size, backups);
   const [dealings, bare] = [await dealAll(made), await dealAllBare(made)];
   const variants = [
-    { name: 'bare', run: () => workBare(made, bare) },
+    { name: 'bare', run: () => runBareLoop(made, bare) },
     { name: 'guardian', run: () => workAsGuardian(made, dealings) },
   ];
   const times = await measureInterleaved(variants, { rounds: quick ? 3 : 7 });

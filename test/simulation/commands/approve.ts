@@ -7,14 +7,16 @@ import { mustBeKept } from '../oracle/retention.js';
 import { identityOf, newestOf, type RealClaim } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { command } from './command.js';
-import { decide, hasSigned, inTurn, papersOf } from './decision.js';
+import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
 import { deletedAt } from './owner-key.js';
 
 export const VOTERS = fc.record({ by: fc.constantFrom('quorum', 'quorum', 'quorum', 'all', 'one'), first: fc.nat(4) });
 export type Voters = typeof VOTERS extends fc.Arbitrary<infer T> ? T : never;
 
 const undecided = (life: Life, claim: RealClaim, first = 0): Guardian[] =>
-  inTurn(life, first).filter((guardian) => !hasSigned([...claim.approvals, ...claim.rejections], guardian));
+  onlineGuardiansFrom(life, first).filter(
+    (guardian) => !hasSigned([...claim.approvals, ...claim.rejections], guardian),
+  );
 
 const approvers = (claim: RealClaim, among: readonly Guardian[]): Guardian[] =>
   among.filter((guardian) => hasSigned(standingApprovals(claim), guardian));

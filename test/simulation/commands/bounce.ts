@@ -2,7 +2,7 @@ import type { CaseView } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import { OperatorError } from '../world/guardian.js';
 import { command } from './command.js';
-import { hasSigned, inTurn } from './decision.js';
+import { hasSigned, onlineGuardiansFrom } from './decision.js';
 
 /** Operators find that their mail to an owner has bounced, and record it. Each of their nodes then waits twice as long. */
 export const bounce = command({
@@ -14,7 +14,7 @@ export const bounce = command({
       ? life.openClaims.filter(({ kind, isReleased }) => kind === 'inheritance' && !isReleased)
       : [],
   async run(life, { claimId, owner, name }, { first, count }) {
-    for (const guardian of inTurn(life, first).slice(0, count)) {
+    for (const guardian of onlineGuardiansFrom(life, first).slice(0, count)) {
       if (hasSigned(owner.bounces, guardian)) continue;
       try {
         const { backups }: CaseView = await guardian.operate('GET', `/cases/${claimId}`);

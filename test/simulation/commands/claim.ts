@@ -6,7 +6,7 @@ import type { Kind } from '../oracle/history.js';
 import { EXECUTORS, identityOf, IMPOSTOR, type Owner, type RealClaim, STRANGER, THIEF } from '../people.js';
 import { collectApprovals, VOTERS, type Voters } from './approve.js';
 import { command } from './command.js';
-import { decide, inTurn } from './decision.js';
+import { decide, onlineGuardiansFrom } from './decision.js';
 import { hasWill } from './owner-key.js';
 
 /** Bounds the cost of an audit, which probes every open claim. */
@@ -85,7 +85,7 @@ export async function open(
 
 /** @returns whether q guardians have the evidence */
 async function admitAndUpload(life: Life, claim: RealClaim, { first }: Voters): Promise<boolean> {
-  await decide(life, { guardian: inTurn(life, first)[0]!, claim }, 'admission');
+  await decide(life, { guardian: onlineGuardiansFrom(life, first)[0]!, claim }, 'admission');
   await life.settle();
   const { documents } = await life.onDevice(claim.device, (device) => sendEvidence(device));
   return documents[0]!.heldBy.length >= life.federation.history.q;

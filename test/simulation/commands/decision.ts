@@ -49,7 +49,7 @@ function mayHaveExpiredOn(life: Life, guardian: Guardian, claim: RealClaim): boo
 }
 
 /** The guardians that are up, beginning with any of them. */
-export function inTurn(life: Life, first: number): Guardian[] {
+export function onlineGuardiansFrom(life: Life, first: number): Guardian[] {
   const { up } = life.federation;
   return up.map((_, at) => up[(first + at) % up.length]!);
 }

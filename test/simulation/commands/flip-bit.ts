@@ -4,7 +4,7 @@ import { newestOf, type Owner } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { dropRows, flipBit as flip, type Piece, PIECES } from '../world/storage.js';
 import { command } from './command.js';
-import { inTurn } from './decision.js';
+import { onlineGuardiansFrom } from './decision.js';
 
 const ARGS = fc.record({ piece: fc.constantFrom(...PIECES), first: fc.nat(4) });
 
@@ -23,8 +23,8 @@ export const flipBit = command({
   weight: 3,
   args: ARGS,
   targets: (life, { first }) =>
-    intactOwners(life).filter((owner) => life.tolerates(inTurn(life, first)[0]!, [newestOf(owner)])),
-  run: (life, owner, { piece, first }) => damage(life, owner, inTurn(life, first)[0]!, piece),
+    intactOwners(life).filter((owner) => life.tolerates(onlineGuardiansFrom(life, first)[0]!, [newestOf(owner)])),
+  run: (life, owner, { piece, first }) => damage(life, owner, onlineGuardiansFrom(life, first)[0]!, piece),
 });
 
 /** Once in a life, a version is damaged beyond repair. Its owner may lose it, but nobody else may suffer, and no older version may open. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { command } from './command.js';
-import { decide, hasSigned, inTurn } from './decision.js';
+import { decide, hasSigned, onlineGuardiansFrom } from './decision.js';
 
 /** A guardian asks for two more weeks before heirs get anything. */
 export const hold = command({
@@ -8,9 +8,13 @@ export const hold = command({
   weight: 8,
   args: fc.record({ first: fc.nat(4) }),
   targets: (life, { first }) =>
-    life.openClaims.filter(({ kind, holds }) => kind === 'inheritance' && !hasSigned(holds, inTurn(life, first)[0]!)),
+    life.openClaims.filter(
+      ({ kind, holds }) => kind === 'inheritance' && !hasSigned(holds, onlineGuardiansFrom(life, first)[0]!),
+    ),
   async run(life, claim, { first }) {
-    const held = await decide(life, { guardian: inTurn(life, first)[0]!, claim }, 'hold', { reason: 'A doubt' });
+    const held = await decide(life, { guardian: onlineGuardiansFrom(life, first)[0]!, claim }, 'hold', {
+      reason: 'A doubt',
+    });
     if (held !== null) claim.holds.push(held);
     await life.settle();
   },

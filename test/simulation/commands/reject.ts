@@ -3,11 +3,11 @@ import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import type { RealClaim } from '../people.js';
 import { command } from './command.js';
-import { decide, hasSigned, inTurn } from './decision.js';
+import { decide, hasSigned, onlineGuardiansFrom } from './decision.js';
 
 function rejection(name: string, hasApproved: boolean) {
   const voters = (life: Life, claim: RealClaim, first: number) =>
-    inTurn(life, first).filter(
+    onlineGuardiansFrom(life, first).filter(
       (each) => hasSigned(claim.approvals, each) === hasApproved && !hasSigned(claim.rejections, each),
     );
   return command({

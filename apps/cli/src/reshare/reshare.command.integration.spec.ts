@@ -90,7 +90,7 @@ describe('when a command selects among several reshares', () => {
     expect(posted).toEqual([['reshares/call-off', { reshareId: second.reshareId }]]);
   });
 
-  it('treats one that lacks only a dead guardian as finished, and does not wait for it', async () => {
+  it('treats a reshare that lacks only a dead guardian as finished, and does not wait for it', async () => {
     const moving = { ...first, stage: 'moving', prepared: [1, 2, 3, 4], active: [1, 2, 3, 4] } as const;
     nodeState.reshares = [[second, { ...moving }] as ReshareView[]];
     expect(await run(['abort'])).toMatchObject({ exitCode: 0 });
@@ -99,7 +99,7 @@ describe('when a command selects among several reshares', () => {
     expect(out).toContain('Active in epoch 2: 1 Ada, 2 Bruno, 3 Chen, 4 Dora; missing: 6 Fay');
   });
 
-  it('makes a new guardian wait for the one that it is joining, ignoring an earlier aborted one', async () => {
+  it('makes a new guardian wait for the reshare that it is joining, ignoring an earlier aborted one', async () => {
     const { reshareId, reason, deadline } = second;
     const successor = { ...second.successor, epoch: first.successor.epoch + 1 };
     const aborted: ReshareView = { ...first, stage: 'aborted' };

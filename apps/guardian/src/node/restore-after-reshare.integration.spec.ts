@@ -82,7 +82,7 @@ describe('a guardian that is restored after a reshare', () => {
     return key === null ? undefined : (await second.get(AnnouncementRepository).find(key))?.body.urls;
   }
 
-  it('keeps that address through the next reshare', async () => {
+  it('keeps the restored node’s new address through the next reshare', async () => {
     await reshareTo(3);
     expect(await seenByPeer()).toMatchObject({ urls: [urlOf(machine.port)], problem: null });
     files.set(3, await backUp());

@@ -18,7 +18,7 @@ import {
   guardianStatement,
   ISSUED_AT,
   memberOf,
-  nextSeats,
+  successorMembers,
   reshared,
   successorText,
   type Federation,
@@ -102,7 +102,7 @@ export function requestOf(
  * the same K and S₀.
  */
 export function reshareOf(before: Federation, signed: EpochPartFields, leaves: number, made?: EpochPartFields) {
-  const seats = nextSeats(before);
+  const seats = successorMembers(before);
   const { id: configId, size } = verifySuccessorConfig(successorText(before, seats, 2), before.membership);
   const remade = (points: readonly string[]): string[] => {
     const others = Array.from({ length: size.recoverThreshold - 1 }, (_, at) => {
@@ -130,7 +130,7 @@ export function reshareOf(before: Federation, signed: EpochPartFields, leaves: n
 }
 
 /** Signs a changed body again, as a dishonest owner would. */
-export function resigned<T extends StatementType>(
+export function signAgain<T extends StatementType>(
   statement: ParsedStatement<T>,
   key: SigningKey,
   changes: object,

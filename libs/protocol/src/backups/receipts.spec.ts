@@ -7,7 +7,7 @@ import {
   ISSUED_AT,
   OWNER,
   receiptOf,
-  resigned,
+  signAgain,
   seededRng,
 } from './enrolment.fixture.js';
 import { reshared, restored } from '../membership/members.fixture.js';
@@ -113,13 +113,13 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
     const check = (text: string, code: string) =>
       expect(() => verifyCommit(text, membership, expected())).toThrow(expect.objectContaining({ code }));
     check(
-      resigned(commit, thief, { signer: { role: 'owner', key: encodeBase64url(thief.publicKey) } }),
+      signAgain(commit, thief, { signer: { role: 'owner', key: encodeBase64url(thief.publicKey) } }),
       'WRONG_SIGNER',
     );
-    check(resigned(commit, thief, {}), 'SIGNATURE_MISSING');
-    check(resigned(commit, OWNER, { backupVersion: 2 }), 'WRONG_SUBJECT');
-    check(resigned(commit, OWNER, { manifestId: OTHER }), 'WRONG_SUBJECT');
-    check(resigned(commit, OWNER, { epoch: 9 }), 'WRONG_EPOCH');
+    check(signAgain(commit, thief, {}), 'SIGNATURE_MISSING');
+    check(signAgain(commit, OWNER, { backupVersion: 2 }), 'WRONG_SUBJECT');
+    check(signAgain(commit, OWNER, { manifestId: OTHER }), 'WRONG_SUBJECT');
+    check(signAgain(commit, OWNER, { epoch: 9 }), 'WRONG_EPOCH');
     check(flipped(commit.text, commit.body.manifestId), 'SIGNATURE_INVALID');
   });
   it("skips the signature check for the caller's own receipt", () => {

@@ -1,7 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
 import { decodeBase64url, encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import { normalizeMemorable } from '../encryption/memorable/normalize-memorable.js';
-import { backupOf, federationOf, flipped, OWNER, requestOf, resigned, seatOf, seededRng } from './enrolment.fixture.js';
+import {
+  backupOf,
+  federationOf,
+  flipped,
+  OWNER,
+  requestOf,
+  signAgain,
+  seatOf,
+  seededRng,
+} from './enrolment.fixture.js';
 import { reshared } from '../membership/members.fixture.js';
 import { openParcel, sealParcel } from '../encryption/parcel.js';
 import { DEFAULT_INHERITANCE } from './build-policy.js';
@@ -32,9 +41,9 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
   const path = () => header().paths.recovery!;
   const part = () => sealed.epochPart.body.paths.recovery!;
   const withPath = (changes: object) =>
-    resigned(sealed.manifest, OWNER, { header: { ...header(), paths: { recovery: { ...path(), ...changes } } } });
+    signAgain(sealed.manifest, OWNER, { header: { ...header(), paths: { recovery: { ...path(), ...changes } } } });
   const withPart = (changes: object) =>
-    resigned(sealed.epochPart, OWNER, { paths: { recovery: { ...part(), ...changes } } });
+    signAgain(sealed.epochPart, OWNER, { paths: { recovery: { ...part(), ...changes } } });
 
   it('accepts a valid enrolment on every guardian', async () => {
     for (const index of indexes) {
@@ -89,9 +98,9 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
   });
   it('throws WRONG_EPOCH for a wrong epoch in the manifest, epoch part or policy', async () => {
     const code = { code: 'WRONG_EPOCH' };
-    await expect(attempt({ manifest: resigned(sealed.manifest, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
-    await expect(attempt({ epochPart: resigned(sealed.epochPart, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
-    await expect(attempt({ policy: resigned(sealed.policy, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
+    await expect(attempt({ manifest: signAgain(sealed.manifest, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
+    await expect(attempt({ epochPart: signAgain(sealed.epochPart, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
+    await expect(attempt({ policy: signAgain(sealed.policy, OWNER, { epoch: 9 }) })).rejects.toMatchObject(code);
   });
   it('throws WRONG_SIGNER when another owner key replaces a known backup', async () => {
     const thief = signingKeyPairFromSeed(sha256(utf8('thief')));
@@ -102,7 +111,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
     });
   });
   it('throws WRONG_SIGNER when the header names another key than the signer', async () => {
-    const manifest = resigned(sealed.manifest, OWNER, { header: { ...header(), ownerKey: IDENTITY } });
+    const manifest = signAgain(sealed.manifest, OWNER, { header: { ...header(), ownerKey: IDENTITY } });
     await expect(attempt({ manifest })).rejects.toMatchObject({ code: 'WRONG_SIGNER' });
     const known = encodeBase64url(OWNER.publicKey);
     const request = requestOf(sealed, seat, { manifest });
@@ -122,18 +131,18 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
     ];
     for (const [key, changes] of wrong) {
       const signer = { role: 'owner', key: encodeBase64url(key.publicKey) };
-      const manifest = resigned(sealed.manifest, key, { signer, header: { ...header(), ...changes } });
+      const manifest = signAgain(sealed.manifest, key, { signer, header: { ...header(), ...changes } });
       await expect(attempt({ manifest })).rejects.toMatchObject({ code: 'BACKUP_ID_INVALID' });
     }
   });
   it('throws WRONG_SUBJECT for the epoch part or policy of another backup', async () => {
     await expect(attempt({ epochPart: other.epochPart.text })).rejects.toMatchObject({ code: 'WRONG_SUBJECT' });
-    const policy = resigned(sealed.policy, OWNER, { backupId: 'AAAAAAAAAAAAAAAAAAAAAA' });
+    const policy = signAgain(sealed.policy, OWNER, { backupId: 'AAAAAAAAAAAAAAAAAAAAAA' });
     await expect(attempt({ policy })).rejects.toMatchObject({ code: 'WRONG_SUBJECT' });
   });
   it('throws WRONG_CONFIG for an epoch part made for another config', async () => {
     await expect(
-      attempt({ epochPart: resigned(sealed.epochPart, OWNER, { configId: IDENTITY }) }),
+      attempt({ epochPart: signAgain(sealed.epochPart, OWNER, { configId: IDENTITY }) }),
     ).rejects.toMatchObject({ code: 'WRONG_CONFIG' });
   });
 
@@ -156,7 +165,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
       await expect(attempt({ manifest: withPath({ oprfKey: path().releaseKey }) })).rejects.toMatchObject({
         code: 'MANIFEST_INVALID',
       });
-      const manifest = resigned(sealed.manifest, OWNER, { macs: { inheritance: IDENTITY } });
+      const manifest = signAgain(sealed.manifest, OWNER, { macs: { inheritance: IDENTITY } });
       await expect(attempt({ manifest })).rejects.toMatchObject({ code: 'MANIFEST_INVALID' });
     });
     it('throws COMMITMENT_MISMATCH for fewer or too many commitments, or another constant term', async () => {
@@ -250,7 +259,7 @@ describe.each(settings)('when a guardian checks an enrolment in epoch $epoch', (
         { paths: { recovery: {}, inheritance: DEFAULT_INHERITANCE } },
       ];
       for (const changes of wrong) {
-        await expect(attempt({ policy: resigned(sealed.policy, OWNER, changes) })).rejects.toMatchObject({
+        await expect(attempt({ policy: signAgain(sealed.policy, OWNER, changes) })).rejects.toMatchObject({
           code: 'POLICY_INVALID',
         });
       }
@@ -264,8 +273,8 @@ describe("when an owner enrols with the previous epoch's config", () => {
     const seat = seatOf(newer.federation, 1);
     await expect(verifyEnrolment(requestOf(old.sealed, 1), seat)).rejects.toMatchObject({ code: 'WRONG_EPOCH' });
     const { manifest, epochPart } = old.sealed;
-    const moved = resigned(manifest, OWNER, { epoch: 2 });
-    const part = resigned(epochPart, OWNER, { manifestId: parseEnvelope(moved).id });
+    const moved = signAgain(manifest, OWNER, { epoch: 2 });
+    const part = signAgain(epochPart, OWNER, { manifestId: parseEnvelope(moved).id });
     const mixed = requestOf(old.sealed, 1, { manifest: moved, epochPart: part });
     await expect(verifyEnrolment(mixed, seat)).rejects.toMatchObject({ code: 'EPOCH_OVER' });
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { canonicalize } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, codeOf } from '../claims/claims.fixture.js';
-import { nextSeats, reshared, type Federation } from '../membership/members.fixture.js';
+import { successorMembers, reshared, type Federation } from '../membership/members.fixture.js';
 import { LIMITS } from '../limits.js';
-import { backupOf, federationOf, flipped, OWNER, reshareOf, resigned, seededRng } from './enrolment.fixture.js';
+import { backupOf, federationOf, flipped, OWNER, reshareOf, signAgain, seededRng } from './enrolment.fixture.js';
 import { sealBackup } from './seal-backup.js';
 import {
   certifyPartText,
@@ -38,16 +38,16 @@ describe('when an epoch part is signed by its owner', () => {
   });
 
   it('throws WRONG_EPOCH if epoch and config disagree, and WRONG_CONFIG for an unknown config', async () => {
-    expect(await check(resigned(sealed.epochPart, OWNER, { epoch: 2 }))).toBe('WRONG_EPOCH');
-    expect(await check(resigned(sealed.epochPart, OWNER, { configId: CLAIM_ID }))).toBe('WRONG_CONFIG');
-    expect(await check(resigned(sealed.epochPart, OWNER, { configId: second.config.id }))).toBe('WRONG_EPOCH');
+    expect(await check(signAgain(sealed.epochPart, OWNER, { epoch: 2 }))).toBe('WRONG_EPOCH');
+    expect(await check(signAgain(sealed.epochPart, OWNER, { configId: CLAIM_ID }))).toBe('WRONG_CONFIG');
+    expect(await check(signAgain(sealed.epochPart, OWNER, { configId: second.config.id }))).toBe('WRONG_EPOCH');
   });
 
   it('throws COMMITMENT_MISMATCH when it is signed again for a config with another t', async () => {
-    const moved = resigned(sealed.epochPart, OWNER, { epoch: 2, configId: second.config.id });
+    const moved = signAgain(sealed.epochPart, OWNER, { epoch: 2, configId: second.config.id });
     expect(await check(moved)).toBe('MANIFEST_INVALID');
     const paths = { recovery: { ...certified.part.paths.recovery!, ...shortened(certified.part) } };
-    expect(await check(resigned(sealed.epochPart, OWNER, { epoch: 2, configId: second.config.id, paths }))).toBe(
+    expect(await check(signAgain(sealed.epochPart, OWNER, { epoch: 2, configId: second.config.id, paths }))).toBe(
       'COMMITMENT_MISMATCH',
     );
   });
@@ -98,7 +98,7 @@ describe('when an epoch part was made in a reshare', () => {
   });
 
   it('throws CERTIFICATE_INVALID when the certificate is for another root', async () => {
-    const other = reshared(first, 2, nextSeats(first), CLAIM_ID);
+    const other = reshared(first, 2, successorMembers(first), CLAIM_ID);
     expect(other.config.id).toBe(second.config.id);
     expect(await check(text, other)).toBe('CERTIFICATE_INVALID');
   });
@@ -112,7 +112,7 @@ describe('when an epoch part was made in a reshare', () => {
   });
 
   it('throws WRONG_SUBJECT for another manifest', async () => {
-    const other = verifyManifest(resigned(sealed.manifest, OWNER, { issuedAt: 1 }), { federationId });
+    const other = verifyManifest(signAgain(sealed.manifest, OWNER, { issuedAt: 1 }), { federationId });
     expect(await codeOf(() => verifyEpochPart(text, other, second.membership))).toBe('WRONG_SUBJECT');
   });
 });

@@ -5,7 +5,7 @@ import {
   guardianStatement,
   FIRST,
   flipBitOf,
-  nextSeats,
+  successorMembers,
   reshared,
   restored,
   SECOND,
@@ -128,7 +128,7 @@ describe('when a commit certificate skips an epoch', () => {
   });
 
   it('accepts a successor that skips the epoch number of an aborted reshare', () => {
-    const seats = nextSeats(FIRST, 3);
+    const seats = successorMembers(FIRST, 3);
     const config = verifySuccessorConfig(successorText(FIRST, seats, 3), FIRST.membership);
     expect(verifyCommitCertificate(commitVotes(FIRST, config.id), FIRST.membership, config).successorId).toBe(
       config.id,

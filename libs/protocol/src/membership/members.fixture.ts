@@ -122,8 +122,8 @@ export function foundedFederation(n = 5, changes: Partial<FederationProposal> = 
 
 const NEWCOMERS = ['Fay', 'Gus', 'Hal', 'Ida', 'Jo', 'Kit'];
 
-/** Who sits where after a reshare: with new keys, one gone and two come; an index is never given to another one. */
-export function nextSeats(
+/** The members by index after a reshare, with new keys. By default one leaves and two join; no index is reused. */
+export function successorMembers(
   { seats, indexes, membership, epoch: before }: Federation,
   epoch = before + 1,
   leaving: readonly number[] = indexes.slice(1, 2),
@@ -185,7 +185,7 @@ export function commitVotes(before: Federation, successorId: string, change: obj
 export function reshared(
   before: Federation,
   epoch = before.epoch + 1,
-  seats = nextSeats(before, epoch),
+  seats = successorMembers(before, epoch),
   root?: string,
   body: object = {},
 ) {

@@ -6,7 +6,7 @@ import {
   FIRST,
   generationKey,
   memberOf,
-  nextSeats,
+  successorMembers,
   reshared,
   restored,
   SECOND,
@@ -123,7 +123,7 @@ describe("a membership's list of members", () => {
   });
 
   it("includes an agreed config's guardians, marked as joining, staying or leaving", () => {
-    const agreed = verifySuccessorConfig(successorText(FIRST, nextSeats(FIRST), 2), FIRST.membership);
+    const agreed = verifySuccessorConfig(successorText(FIRST, successorMembers(FIRST), 2), FIRST.membership);
     const joining = [6, 7].map((index) => [index, 'joining', 2]);
     const stay = staying([3, 4, 5], 1);
     expect(rolesOf(FIRST.membership.with({ agreed }))).toEqual([
@@ -138,12 +138,12 @@ describe("a membership's list of members", () => {
   it('includes guardians that left in the last reshare, but not in earlier ones', () => {
     const newer = staying([3, 4, 5, 6, 7], 2);
     expect(rolesOf(SECOND.membership)).toEqual([...staying([1], 2), [2, 'leaving', 1], ...newer]);
-    const gone = reshared(SECOND, 3, nextSeats(SECOND, 3, [3], [])).membership;
+    const gone = reshared(SECOND, 3, successorMembers(SECOND, 3, [3], [])).membership;
     expect(rolesOf(gone)).toEqual([...staying([1], 3), [3, 'leaving', 2], ...staying([4, 5, 6, 7], 3)]);
   });
 
   it('lets a former guardian return under its index with new keys', () => {
-    const back = new Map(nextSeats(SECOND, 3, [], [])).set(2, memberOf('Bo', undefined, 3));
+    const back = new Map(successorMembers(SECOND, 3, [], [])).set(2, memberOf('Bo', undefined, 3));
     expect(rolesOf(reshared(SECOND, 3, back).membership)).toEqual(staying([1, 2, 3, 4, 5, 6, 7], 3));
   });
 

@@ -12,7 +12,7 @@ import {
   foundedFederation,
   generationKey,
   memberOf,
-  nextSeats,
+  successorMembers,
   reshared,
   restored,
   SECOND,
@@ -28,7 +28,7 @@ import { verifyProposedSuccessor, verifySuccessorConfig } from './successor-conf
 describe.each([FIRST, SECOND])('when a config follows that of epoch $epoch', (before) => {
   const { membership, indexes, seats: old, config } = before;
   const epoch = before.epoch + 1;
-  const seats = nextSeats(before, epoch);
+  const seats = successorMembers(before, epoch);
   const q = config.size.approvalThreshold;
   const oldKeys = [...old.values()].map(({ key }) => key);
   const newKeys = [...seats.values()].map(({ key }) => key);
@@ -101,7 +101,7 @@ describe.each([FIRST, SECOND])('when a config follows that of epoch $epoch', (be
 
 describe('when a guardian proposes the next config', () => {
   const { membership, config } = FIRST;
-  const seats = nextSeats(FIRST);
+  const seats = successorMembers(FIRST);
   const proposal = {
     epoch: 2,
     guardians: [...seats].toReversed().map(([index, { card }]) => ({ index, card })),
@@ -162,7 +162,7 @@ describe('when a successor config reuses a key', () => {
   };
   const read = (before: Federation, index: number, member: TestMember) => {
     const epoch = before.epoch + 1;
-    const seats = new Map(nextSeats(before, epoch)).set(index, member);
+    const seats = new Map(successorMembers(before, epoch)).set(index, member);
     return codeOf(() => verifySuccessorConfig(successorText(before, seats, epoch), before.membership));
   };
   const first = FIRST.seats.get(2)!;
@@ -184,15 +184,15 @@ describe('when a successor config reuses a key', () => {
 });
 
 describe('when a guardian of the previous config was restored', () => {
-  const text = successorText(FIRST, nextSeats(FIRST), 2);
+  const text = successorText(FIRST, successorMembers(FIRST), 2);
 
   it("counts only its newest generation's signature, unless superseded keys are allowed", async () => {
     const { membership } = restored(FIRST, 2);
     expect(await codeOf(() => verifySuccessorConfig(text, membership))).toBe('QUORUM_NOT_REACHED');
     expect(await codeOf(() => verifySuccessorConfig(text, membership, { superseded: true }))).toBe('none');
     const keys = [1, 2, 3].map((index) => generationKey(FIRST.config, index, index === 2 ? 2 : 1));
-    const own = [...nextSeats(FIRST).values()].map(({ key }) => key);
-    const newer = successorText(FIRST, nextSeats(FIRST), 2, { keys: [...keys, ...own] });
+    const own = [...successorMembers(FIRST).values()].map(({ key }) => key);
+    const newer = successorText(FIRST, successorMembers(FIRST), 2, { keys: [...keys, ...own] });
     expect(await codeOf(() => verifySuccessorConfig(newer, membership))).toBe('none');
   });
 });
@@ -206,7 +206,7 @@ describe('when a federation has 50 guardians', () => {
   );
 
   it('fits a config with 100 signatures into one statement', () => {
-    const seats = nextSeats(large, 2, [], []);
+    const seats = successorMembers(large, 2, [], []);
     const keys = [...large.seats.values(), ...seats.values()].map(({ key }) => key);
     const text = successorText(large, seats, 2, { keys });
     expect(JSON.parse(text).signatures).toHaveLength(100);

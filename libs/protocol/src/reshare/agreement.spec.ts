@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import type { SigningKey } from '@wardkeep/crypto/internal';
-import { FIRST, generationKey, memberOf, nextSeats } from '../membership/members.fixture.js';
+import { FIRST, generationKey, memberOf, successorMembers } from '../membership/members.fixture.js';
 import { agreementStatus, type ReshareAgreement } from './agreement.js';
 import { agreementTo, proposalTo } from './proposal.fixture.js';
 
 const { config, membership, indexes } = FIRST;
-const seats = nextSeats(FIRST);
+const seats = successorMembers(FIRST);
 const [first, ...others] = indexes as [number, ...number[]];
 const keyOf = (index: number): SigningKey => generationKey(config, index);
 const proposal = proposalTo(FIRST, seats);

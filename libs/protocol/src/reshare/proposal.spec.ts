@@ -6,7 +6,7 @@ import {
   generationKey,
   guardianStatement,
   ISSUED_AT,
-  nextSeats,
+  successorMembers,
   reshared,
   restored,
   successorText,
@@ -21,7 +21,7 @@ import { proposalDecision, MAX_PROPOSALS_PER_DAY, RESHARE_MS, verifyResharePropo
 const HOUR_MS = 3_600_000;
 /** The config that the first guardian proposes. */
 const successorOf = (federation: Federation, by = federation.indexes[0]!, seated = (seats: Seats) => seats): string =>
-  successorText(federation, seated(nextSeats(federation)), federation.epoch + 1, {
+  successorText(federation, seated(successorMembers(federation)), federation.epoch + 1, {
     keys: [generationKey(federation.config, by, federation.membership.generationOf(federation.epoch, by))],
   });
 
@@ -63,7 +63,7 @@ describe.each(EPOCHS)('a reshare proposal in epoch $epoch', (federation) => {
     ['a guardian has a wrong index', () => ({ keys: [...keysOf().slice(0, -1), { ...keysOf().at(-1), index: 99 }] })],
     [
       'its config has a second signature',
-      () => ({ successor: successorText(federation, nextSeats(federation), federation.epoch + 1) }),
+      () => ({ successor: successorText(federation, successorMembers(federation), federation.epoch + 1) }),
     ],
     ['its reason is theft but its config lacks afterTheft', () => ({ reason: 'theft' })],
     ['a guardian has no reshare key', () => ({ successor: successorOf(federation, undefined, withoutReshareKey) })],

@@ -5,7 +5,7 @@ import {
   FIRST,
   generationKey,
   guardianStatement,
-  nextSeats,
+  successorMembers,
   restored,
   successorText,
 } from '../membership/members.fixture.js';
@@ -20,7 +20,7 @@ import { reshareWaits } from './waits.js';
 
 const { config, membership, indexes } = FIRST;
 const { approvalThreshold: q, recoverThreshold: t } = membership.size;
-const seats = nextSeats(FIRST);
+const seats = successorMembers(FIRST);
 const proposal = proposalTo(FIRST, seats);
 const agreed = verifySuccessorConfig(successorText(FIRST, seats, 2), membership);
 const [conductor, other] = indexes as [number, number];

@@ -6,7 +6,7 @@ import { openParcel, type Parcel } from '../encryption/parcel.js';
 import { sealBackup } from '../backups/seal-backup.js';
 import { verifyEpochPart } from '../backups/verify-epoch-part.js';
 import { verifyManifest } from '../backups/verify-manifest.js';
-import { nextSeats, successorText } from '../membership/members.fixture.js';
+import { successorMembers, successorText } from '../membership/members.fixture.js';
 import { verifySuccessorConfig } from '../membership/successor-config.js';
 import { normalizeMemorable } from '../encryption/memorable/normalize-memorable.js';
 import type { SealingKeyText, SigningKeyText, StatementId } from '../statements/fields.js';
@@ -57,7 +57,7 @@ export interface ReshareChoices {
 export function reshareOf(before: Federation, backups: readonly HeldBackup[], choices: ReshareChoices) {
   const { leaving = [], joining = [], threshold, name = 'reshare' } = choices;
   const epoch = before.epoch + 1;
-  const seats = nextSeats(before, epoch, leaving, joining);
+  const seats = successorMembers(before, epoch, leaving, joining);
   const body = { recoverThreshold: threshold, approvalThreshold: threshold };
   const successor = verifySuccessorConfig(successorText(before, seats, epoch, { body }), before.membership);
   const keys = new Map(

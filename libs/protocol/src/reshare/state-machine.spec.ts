@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { FIRST, nextSeats, successorText } from '../membership/members.fixture.js';
+import { FIRST, successorMembers, successorText } from '../membership/members.fixture.js';
 import { verifySuccessorConfig } from '../membership/successor-config.js';
 import { parseGuardianIndex } from '../membership/federation-size.js';
 import type { StatementId } from '../statements/fields.js';
@@ -13,7 +13,7 @@ import {
 } from './state-machine.js';
 
 // 3-of-5 becomes 4-of-6. Guardian 1 conducts, 2 leaves, 6 and 7 join.
-const seats = nextSeats(FIRST);
+const seats = successorMembers(FIRST);
 const proposal = proposalTo(FIRST, seats);
 const agreed = verifySuccessorConfig(successorText(FIRST, seats, 2), FIRST.membership);
 const { issuedAt, deadline } = proposal.body;

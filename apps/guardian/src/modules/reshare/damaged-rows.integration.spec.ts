@@ -94,7 +94,7 @@ describe('a reshare with damaged rows', () => {
     expect(course?.leftBehind).toEqual([]);
   });
 
-  it('has repaired them, and carries a backup over once when a dealing comes after its batch was replaced', async () => {
+  it('has repaired the damaged rows, and carries a backup over once when a dealing comes after its batch was replaced', async () => {
     const [, second, third] = lifetime.guardians as [FederationNode, FederationNode, FederationNode];
     await dropShare(second, ids[0]!);
     const dealer = third.get(DealerService);
@@ -169,7 +169,7 @@ describe('a reshare without a lost guardian, when another one lacks a share', ()
     expect(first.lines.filter((line) => line.includes('"what":"consent","guardians":[2]'))).toHaveLength(1);
   });
 
-  it('continues without a second question, and mails the loss to that owner and the change to the others', async () => {
+  it('completes after q consents, and mails the change of guardians only to owners whose backup was kept', async () => {
     const mailChange = () => first.get(GuardianChangeWorker).work();
     // The worker's timer can fire after the node has entered the epoch, and before it knows what was left behind.
     const quarantine = first.get(QuarantineService);

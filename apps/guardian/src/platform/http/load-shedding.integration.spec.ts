@@ -54,7 +54,7 @@ describe('when a node is overloaded', () => {
     expect(await codeOf(checkUp.path.toUpperCase())).toBe('OVERLOADED');
   });
 
-  it('serves the later step of an operation', async () => {
+  it('serves a commit while it rejects new operations', async () => {
     keepWaiting(128);
     expect(await codeOf(commit.path)).toBe('BODY_INVALID');
   });

@@ -44,7 +44,7 @@ describeOnBothEngines('when a thief of a share file claims one generation after 
     expect(await acknowledged()).toBe(11);
   });
 
-  it('acknowledges none while it is not ready, unless the claim declares the old machine destroyed', async () => {
+  it('acknowledges no instance while it is not ready, unless the claim declares the old machine destroyed', async () => {
     node.gate.isOpen = false;
     await claim(2);
     expect(await acknowledged()).toBe(0);
