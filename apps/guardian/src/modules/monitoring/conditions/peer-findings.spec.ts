@@ -38,10 +38,15 @@ describe('conditions about peers', () => {
     expect(present([5, 3, 3], [{ clockDifferenceMs }])).toEqual(expected);
   });
 
-  it("ignore a silent peer's last clock and version", () => {
-    expect(present([5, 3, 3], [{ ...DOWN, clockDifferenceMs: 45_000, softwareVersion: '1.0.0' }])).toEqual([
-      'peer-down',
-    ]);
+  it("ignore a silent peer's last clock", () => {
+    expect(present([5, 3, 3], [{ ...DOWN, clockDifferenceMs: 45_000 }])).toEqual(['peer-down']);
+  });
+
+  it("keep a silent peer's last version, so that its restart does not end the skew", () => {
+    expect(observe([5, 3, 3], [{ ...DOWN, softwareVersion: '1.0.0' }])['version-skew']).toMatchObject({
+      detail: 'This node runs 1.2.0, unlike: guardian 2 (1.0.0 when last available).',
+      guardians: [2],
+    });
   });
 
   it('quote no free text from a peer', () => {

@@ -44,7 +44,7 @@ export function observePeers(size: FederationSize, self: Self, peers: readonly P
     guardians: indexesOf(down),
     count: available,
   });
-  // A silent peer's clock and version are left over from its last response.
+  // A silent peer's clock is left over from its last response. Its last version counts, or each restart would reset the hold-down.
   const responding = peers.filter(({ problem }) => problem === null);
   return {
     'peer-down': findingOf('Unavailable', down, ({ problem }) => problem ?? 'PEER_CLOCK_SKEW'),
@@ -58,8 +58,9 @@ export function observePeers(size: FederationSize, self: Self, peers: readonly P
     ),
     'version-skew': findingOf(
       `This node runs ${self.softwareVersion}, unlike`,
-      responding.filter(({ softwareVersion }) => softwareVersion !== null && softwareVersion !== self.softwareVersion),
-      ({ softwareVersion }) => VERSION.exec(softwareVersion ?? '')?.[0] ?? 'unknown version',
+      peers.filter(({ softwareVersion }) => softwareVersion !== null && softwareVersion !== self.softwareVersion),
+      ({ softwareVersion, problem }) =>
+        `${VERSION.exec(softwareVersion ?? '')?.[0] ?? 'unknown version'}${problem === null ? '' : ' when last available'}`,
     ),
   };
 }
