@@ -339,3 +339,28 @@ describe('when an owner rotates or deletes a backup', () => {
     expect(deleted.json.effectiveAt).toBeGreaterThan(Date.now() + 6 * 86_400_000);
   });
 });
+
+describe('when a claim is on several backups of an owner', () => {
+  it('is stopped for all of them by the command that the check-up prints', async () => {
+    writeFileSync(file('bo'), JSON.stringify({ surname: 'Lind', givenNames: 'Bo', dateOfBirth: '1980-01-02' }));
+    const bo = ['--identity-file', file('bo')];
+    const { code } = await replicatedInvite(federation);
+    await wardkeep(['join', code, ...state('tablet')]);
+    for (const label of ['savings', 'spending'])
+      expect(await wardkeep(['enrol', ...state('tablet'), ...bo, ...kept(), '--label', label])).toMatchObject({
+        code: 0,
+      });
+    const { claimId } = (await wardkeep(['claim', 'open', code, ...bo, ...state('impostor')])).json;
+    await untilKnown(federation, claimId, ALL);
+    for (const index of [1, 2]) await wardkeep(['case', 'approve', claimId, ...dir(index), ...MET, ...bo]);
+    await untilApproved(federation, { claimId }, ALL, 2);
+
+    const [, words] = /wardkeep veto "(.+)"/.exec((await wardkeepText(['check-up', ...state('tablet')])).stdout)!;
+    const vetoed = await wardkeep(['veto', words!, ...state('tablet')]);
+    expect([vetoed.code, new Set(vetoed.json.backupIds).size]).toEqual([0, 2]);
+    await waitFor('both backups to show the veto', async () => {
+      const { claims } = (await wardkeep(['check-up', ...state('tablet')])).json;
+      return claims.map(({ status }: { status: string }) => status).join() === 'vetoed,vetoed';
+    });
+  });
+});

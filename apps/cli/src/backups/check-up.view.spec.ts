@@ -37,6 +37,13 @@ describe('when a check-up finds a claim', () => {
     expect(checkUpLines(found).join('\n')).toContain('someone has reported your death and claims as your heir');
   });
 
+  it('names its backup, and gives no release date once it is vetoed', () => {
+    const linesOf = (status: string) =>
+      checkUpLines({ ...NO_FINDINGS, claims: [{ ...claim(status), releasableAt: 1 }] });
+    expect(linesOf('approved')).toContainEqual(expect.stringContaining('released after'));
+    expect(linesOf('vetoed').slice(1)).toEqual(['  on backup b']);
+  });
+
   it('suggests a check-in until a death notice is answered', () => {
     const death = { backupId: 'b', heardAt: 0, answerBy: 1, isAnswered: false };
     const linesOf = (isAnswered: boolean) =>

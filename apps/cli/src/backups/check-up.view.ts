@@ -27,10 +27,11 @@ export function checkUpLines({
     ...deaths.filter(({ isAnswered }) => !isAnswered).flatMap(deathLines),
     ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
-    ...claims.flatMap(({ words, claimId, kind, status, openedAt, approvals, releasableAt }) => [
+    ...claims.flatMap(({ words, claimId, backupId, kind, status, openedAt, approvals, releasableAt }) => [
       `CLAIM ${claimId}: ${status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
+      `  on backup ${backupId}`,
       ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
-      ...(releasableAt === null ? [] : [`  released after ${formatTime(releasableAt)}`]),
+      ...(releasableAt === null || isClosedStatus(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
       ...(isOver(status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
     ]),
   ];

@@ -5,10 +5,10 @@ import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
-import { matchesWords } from '../terminal/confirm.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
-import { checkUpLines, type OwnerClaimView, findUnknownClaimsError, checkUpView } from './check-up.view.js';
+import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
+import { chooseClaim, MIN_ID_PREFIX, vetoEach } from './veto-claim.js';
 
 /** `check-up`, `check-in`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -48,23 +48,27 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
 
   defineCommand(program, session, {
     usage: 'veto [claim]',
-    args: ['claim id, id prefix or six words; optional if there is only one claim'],
-    summary: 'stop a claim on your backup that you did not open',
-    options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
+    args: [
+      `claim id, its first ${String(MIN_ID_PREFIX)} or more characters, or six words; optional if there is only one claim`,
+    ],
+    summary: 'stop a claim on your backups that you did not open',
+    options: { ...STATE_OPTION, '--backup <id>': 'stop it for this backup only (default: all that it is on)' },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
       const { state, backup } = call.options;
-      const { claimId, backupId, guardians } = await withDevice(call, state, async (context) => {
+      const { claimId, backupIds, guardians } = await withDevice(call, state, async (context) => {
         const found = await checkUp(context);
         const unknownClaims = findUnknownClaimsError(found);
         if (found.claims.length === 0 && unknownClaims !== null) throw unknownClaims;
         const chosen = chooseClaim(checkUpView(found).claims, call.args[0], backup);
-        return { ...chosen, guardians: await veto(context, chosen) };
+        const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
+        const [first = []] = await vetoEach(chosen.backupIds, submit, call.terminal);
+        return { ...chosen, guardians: first };
       });
       const words = verificationWords(claimId).join(' ');
       return {
-        json: { claimId, backupId, words: verificationWords(claimId), guardians },
-        text: [`Vetoed: the claim “${words}” cannot open backup ${backupId}.`],
+        json: { claimId, backupId: backupIds[0], backupIds, words: verificationWords(claimId), guardians },
+        text: backupIds.map((backupId) => `Vetoed: the claim “${words}” cannot open backup ${backupId}.`),
       };
     },
   });
@@ -91,22 +95,4 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       };
     },
   });
-}
-
-function chooseClaim(
-  claims: readonly OwnerClaimView[],
-  named: string | undefined,
-  backup: string | undefined,
-): Pick<OwnerClaimView, 'claimId' | 'backupId'> {
-  const matches = claims.filter(
-    (claim) =>
-      (backup === undefined || claim.backupId === backup) &&
-      (named === undefined ||
-        matchesWords(claim.words, named) ||
-        (named.length >= 6 && claim.claimId.startsWith(named))),
-  );
-  const [one, ...others] = matches;
-  if (one === undefined) throw new CliError('USAGE', 'no guardian reports such a claim on your backups');
-  if (others.length > 0) throw new CliError('AMBIGUOUS', 'several claims match: specify the claim and --backup');
-  return { claimId: one.claimId, backupId: one.backupId };
 }

@@ -1,0 +1,34 @@
+import { describe, expect, it } from '@jest/globals';
+import { chooseClaim, vetoEach } from './veto-claim.js';
+
+const THIEF = { claimId: 'FSfY_LBpZ', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
+const ON_BOTH = ['seed', 'will'].map((backupId) => ({ ...THIEF, backupId }));
+const OTHER = { claimId: 'AAAAAAAAA', words: THIEF.words.toReversed(), backupId: 'seed' };
+
+describe('the claim that a veto stops', () => {
+  it.each([undefined, 'FSfY_L', THIEF.words.join(' ')])('has all its backups when it is named by %s', (named) => {
+    expect(chooseClaim(ON_BOTH, named, undefined)).toEqual({ claimId: THIEF.claimId, backupIds: ['seed', 'will'] });
+  });
+
+  it('has only the backup that --backup names', () => {
+    expect(chooseClaim([...ON_BOTH, OTHER], undefined, 'will').backupIds).toEqual(['will']);
+  });
+
+  it.each([
+    [undefined, 'several claims match'],
+    ['FSfY_', 'needs at least 6 characters'],
+    ['BBBBBB', 'no guardian reports such a claim'],
+  ])('is not selected among two by %s: %s', (named, message) => {
+    expect(() => chooseClaim([...ON_BOTH, OTHER], named, undefined)).toThrow(message);
+  });
+});
+
+describe('a veto for several backups', () => {
+  it('continues after a failure, prints each outcome, and then fails', async () => {
+    const released = new Error('already released');
+    const submit = (backupId: string) => (backupId === 'seed' ? Promise.reject(released) : Promise.resolve());
+    let printed = '';
+    await expect(vetoEach(['seed', 'will'], submit, { err: (text) => (printed += text) })).rejects.toBe(released);
+    expect(printed).toBe('Backup seed: veto not confirmed: already released\nBackup will: vetoed\n');
+  });
+});

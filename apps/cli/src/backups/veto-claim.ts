@@ -1,0 +1,60 @@
+import { CliError } from '../command/cli-error.js';
+import { matchesWords } from '../terminal/confirm.js';
+import { joinLines } from '../terminal/safe-terminal.js';
+import type { Terminal } from '../terminal/terminal.js';
+import type { OwnerClaimView } from './check-up.view.js';
+
+export const MIN_ID_PREFIX = 6;
+
+/**
+ * Selects the named claim, or the only one, with every backup that it is on.
+ *
+ * @param claims - One entry for each claim and backup.
+ * @throws CliError USAGE, AMBIGUOUS
+ */
+export function chooseClaim(
+  claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words'>[],
+  named: string | undefined,
+  backup: string | undefined,
+): { readonly claimId: string; readonly backupIds: readonly [string, ...string[]] } {
+  if (named !== undefined && named.length < MIN_ID_PREFIX)
+    throw new CliError('USAGE', `a claim id prefix needs at least ${String(MIN_ID_PREFIX)} characters`);
+  const [one, ...others] = claims.filter(
+    (claim) =>
+      (backup === undefined || claim.backupId === backup) &&
+      (named === undefined || matchesWords(claim.words, named) || claim.claimId.startsWith(named)),
+  );
+  if (one === undefined) throw new CliError('USAGE', 'no guardian reports such a claim on your backups');
+  if (others.some(({ claimId }) => claimId !== one.claimId))
+    throw new CliError('AMBIGUOUS', 'several claims match: specify one by its id or six words');
+  return { claimId: one.claimId, backupIds: [one.backupId, ...others.map(({ backupId }) => backupId)] };
+}
+
+/**
+ * Submits a veto for each backup. One that fails, say because its backup was released, does not leave the others open.
+ *
+ * @throws The first failure, after printing the outcome for each backup.
+ */
+export async function vetoEach<T>(
+  backupIds: readonly string[],
+  submit: (backupId: string) => Promise<T>,
+  terminal: Pick<Terminal, 'err'>,
+): Promise<T[]> {
+  const results: T[] = [];
+  const failures: Error[] = [];
+  const lines: string[] = [];
+  for (const backupId of backupIds) {
+    try {
+      results.push(await submit(backupId));
+      lines.push(`Backup ${backupId}: vetoed`);
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      failures.push(error);
+      lines.push(`Backup ${backupId}: veto not confirmed: ${error.message}`);
+    }
+  }
+  const [failure] = failures;
+  if (failure === undefined) return results;
+  if (backupIds.length > 1) terminal.err(joinLines(lines));
+  throw failure;
+}
