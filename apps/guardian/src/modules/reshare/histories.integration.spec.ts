@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { BackupCopyService } from '../backups/enrolment/backup-copy.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { RecordReportService } from '../replication/records/record-report.service.js';
@@ -8,6 +8,8 @@ import { textOf } from '../../testing/claimants.fixture.js';
 import { onceDealt } from './dealing-hook.fixture.js';
 import { Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
+
+jest.setTimeout(300_000);
 
 /** The same from all three guardians: the one that stayed, and the two that joined. */
 const all = <T>(value: T): T[] => [value, value, value];

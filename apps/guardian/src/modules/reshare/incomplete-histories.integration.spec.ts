@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { buildPolicy, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';
@@ -17,6 +17,8 @@ import { RecordWorker } from '../replication/records/record.worker.js';
 import { DAY, Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
 import { newestReshareOn } from './refresh.fixture.js';
+
+jest.setTimeout(300_000);
 
 const all = <T>(value: T): T[] => [value, value, value];
 const logOf = (node: FederationNode): string => node.lines.join('');

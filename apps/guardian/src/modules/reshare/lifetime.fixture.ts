@@ -12,6 +12,9 @@ import { ClaimErasureService } from '../claims/retention/claim-erasure.service.j
 import { FederationService } from '../membership/federation.service.js';
 import { ShiftedClock, newestReshareOn } from './refresh.fixture.js';
 
+/** All nodes of a reshare share one thread here, so on a busy machine it can take over a minute. */
+const RESHARE_MS = 110_000;
+
 export const DAY = 86_400_000;
 
 /** Test operations on the new nodes. */
@@ -91,7 +94,7 @@ export class Lifetime {
       await eventually(async () => {
         const view = await newestReshareOn(node);
         return view?.reshareId === reshareId && view.stage === 'done';
-      });
+      }, RESHARE_MS);
     await Promise.all(leaving.map((node) => node.stop()));
     const indexes = new Map(await Promise.all(next.map(async (node) => [node, await indexOf(node)] as const)));
     this.guardians = next.toSorted((a, b) => indexes.get(a)! - indexes.get(b)!);

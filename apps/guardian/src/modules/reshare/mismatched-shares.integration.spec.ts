@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, generateSealingKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import type { SealedConfig } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
@@ -23,6 +23,8 @@ import {
 } from '../../testing/test-federation.js';
 import { enrolOn } from './enrolled.fixture.js';
 import { refresh, ShiftedClock, newestReshareOn } from './refresh.fixture.js';
+
+jest.setTimeout(300_000);
 
 const ELEVEN_MINUTES = 11 * 60_000;
 /** A day for the reshare itself, and a week. */
