@@ -46,7 +46,7 @@ export const LISTED = Object.freeze({
     ...modules(`
       auth/logins auth/operators.integration backups/enrolment/commit backups/enrolment/delivery
       backups/enrolment/enrolment-http backups/enrolment/epoch-move backups/enrolment/staging
-      backups/health/health cases/case-tasks claims/bounds claims/epochs claims/evidence/evidence-quota
+      repair/health cases/case-tasks claims/bounds claims/epochs claims/evidence/evidence-quota
       claims/former-guardian claims/intake/claim-quota claims/intake/claims claims/intake/practice
       claims/intake/withdrawals claims/owner-bounds claims/retention/erasure claims/retention/plan-erasure
       claims/statement-limits claims/status/missing-backups claims/voting/votes events/events
@@ -62,7 +62,7 @@ export const LISTED = Object.freeze({
       notifications/mail/mail-failures notifications/mail/operator-tasks notifications/mail/owner-address
       notifications/notifications notifications/push/push notifications/reminders recovery/recovery-http
       recovery/stolen-owner-key release/attempts/attempts release/attempts/evaluations release/attempts/versions
-      release/quorum-read release/shares/releases replication/epochs replication/records/records
+      release/quorum-read release/shares/releases replication/epochs records/records
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
       reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),

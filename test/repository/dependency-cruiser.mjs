@@ -3,11 +3,7 @@ import { MODULES } from './import-rules.mjs';
 
 const GUARDIAN = '^apps/guardian/src/';
 
-/** Matches a module's files, without those of a module nested in it. */
-function filesOf(name) {
-  const nested = MODULES.filter((other) => other.startsWith(`${name}/`));
-  return `${GUARDIAN}modules/${nested.map((other) => `(?!${other}/)`).join('')}${name}/`;
-}
+const filesOf = (name) => `${GUARDIAN}modules/${name}/`;
 
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
 

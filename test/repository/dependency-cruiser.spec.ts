@@ -12,8 +12,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const IMPORTS = {
   'modules/claims/a': '../inheritance/b',
   'modules/inheritance/b': '../backups/c',
-  'modules/backups/c': './health/d',
-  'modules/backups/health/d': '../../log/e',
+  'modules/backups/c': '../repair/d',
+  'modules/repair/d': '../log/e',
   'modules/log/e': './f',
   'modules/log/f': './e',
   'platform/g': '../modules/unlisted/h',

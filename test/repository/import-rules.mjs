@@ -22,8 +22,7 @@ const nameOf = (folder) => folder.slice(folder.indexOf('/') + 1);
 export const PACKAGE_NAMES = Object.freeze(Object.keys(PACKAGES).map(nameOf));
 
 /**
- * The guardian's modules, lowest first. A module may import only those before it, which rules out cycles between modules. A
- * nested folder that is listed is a module of its own.
+ * The guardian's modules, lowest first. A module may import only those before it, which rules out cycles between modules.
  */
 export const MODULES = Object.freeze([
   'statements',
@@ -41,10 +40,10 @@ export const MODULES = Object.freeze([
   'recovery',
   'cases',
   'notifications',
-  'replication/relay',
-  'replication/records',
+  'relay',
+  'records',
   'reshare',
-  'backups/health',
+  'repair',
   'share-files',
   'events',
   'monitoring',

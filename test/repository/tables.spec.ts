@@ -17,7 +17,7 @@ const RAW_SQL = /['"`](?:SELECT|INSERT INTO|UPDATE|DELETE FROM) /;
 const JOINS = new Map([
   // These are the early format's tables of the same names.
   ['early-format/early-rows.repository.ts', ['backups', 'federation_configs', 'node_keys']],
-  ['backups/health/shared-id.repository.ts', ['statements']],
+  ['repair/shared-id.repository.ts', ['statements']],
   ['monitoring/metrics/stored-counts.repository.ts', ['backups', 'claims', 'outbox']],
   ['monitoring/usage.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
   ['backups/storage/backup.repository.ts', ['owners']],
@@ -37,7 +37,7 @@ const JOINS = new Map([
   ['claims/identity/kept-details.repository.ts', ['statements']],
   ['claims/status/release.repository.ts', ['backups']],
   ['claims/retention/statement-age.repository.ts', ['statements']],
-  ['replication/records/record-log.repository.ts', ['backups', 'statements']],
+  ['records/record-log.repository.ts', ['backups', 'statements']],
   ['statements/equivocation.repository.ts', ['statements']],
 ]);
 

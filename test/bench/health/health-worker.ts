@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AntiEntropyWorker } from '@wardkeep/guardian/dist/modules/backups/health/anti-entropy.worker.js';
-import { HealthService } from '@wardkeep/guardian/dist/modules/backups/health/health.service.js';
-import { ScrubWorker } from '@wardkeep/guardian/dist/modules/backups/health/scrub.worker.js';
+import { AntiEntropyWorker } from '@wardkeep/guardian/dist/modules/repair/anti-entropy.worker.js';
+import { HealthService } from '@wardkeep/guardian/dist/modules/repair/health.service.js';
+import { ScrubWorker } from '@wardkeep/guardian/dist/modules/repair/scrub.worker.js';
 import { decryptParts } from '@wardkeep/guardian/dist/modules/backups/storage/parts-at-rest.js';
 import { FederationService } from '@wardkeep/guardian/dist/modules/membership/federation.service.js';
 import { PeerTransport } from '@wardkeep/guardian/dist/modules/peers/transport.js';

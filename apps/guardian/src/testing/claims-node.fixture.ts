@@ -73,7 +73,7 @@ import { HeldPartsService } from '../modules/release/held-parts.service.js';
 import { ReleaseModule } from '../modules/release/release.module.js';
 import { ReleaseService } from '../modules/release/shares/release.service.js';
 import { ParkedStatementService } from '../modules/replication/parked-statement.service.js';
-import { RelayModule } from '../modules/replication/relay/relay.module.js';
+import { RelayModule } from '../modules/relay/relay.module.js';
 import { SharedStatementService } from '../modules/replication/shared-statement.service.js';
 import { StatementIntakeService } from '../modules/replication/statement-intake.service.js';
 import { StatementStoreService } from '../modules/statements/statement-store.service.js';

@@ -6,7 +6,7 @@ import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixtu
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { OWN_INDEX } from '../../testing/node-under-test.js';
 import { eventually } from '../../testing/test-federation.js';
-import { RelayController } from '../replication/relay/relay.controller.js';
+import { RelayController } from '../relay/relay.controller.js';
 
 /** A departed guardian holds the old keys until they are erased, but must not use them. */
 describeOnBothEngines('when a guardian has left', (databases) => {

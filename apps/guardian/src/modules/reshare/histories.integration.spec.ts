@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { BackupCopyService } from '../backups/enrolment/backup-copy.service.js';
 import { FederationService } from '../membership/federation.service.js';
-import { RecordReportService } from '../replication/records/record-report.service.js';
+import { RecordReportService } from '../records/record-report.service.js';
 import { PartsProgressService } from './consensus/parts-progress.service.js';
 import { InvitationService } from './transition/invitation.service.js';
 import { textOf } from '../../testing/claimants.fixture.js';

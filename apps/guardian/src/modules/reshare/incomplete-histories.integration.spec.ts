@@ -7,13 +7,13 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { BackupCopyService } from '../backups/enrolment/backup-copy.service.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
-import { RecordReportService } from '../replication/records/record-report.service.js';
+import { RecordReportService } from '../records/record-report.service.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { keyOf } from '../../testing/claimants.fixture.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { parseParcels } from '../replication/shared-statement.service.js';
-import { RecordWorker } from '../replication/records/record.worker.js';
+import { RecordWorker } from '../records/record.worker.js';
 import { DAY, Lifetime } from './lifetime.fixture.js';
 import { Owner, willFor } from './owners.fixture.js';
 import { newestReshareOn } from './refresh.fixture.js';

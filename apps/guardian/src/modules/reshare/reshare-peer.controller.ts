@@ -22,7 +22,7 @@ import { DetailsTransferService } from '../claims/identity/details-transfer.serv
 import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
-import { RecordReportService } from '../replication/records/record-report.service.js';
+import { RecordReportService } from '../records/record-report.service.js';
 import { ConsentQuorumService } from './consensus/consent-quorum.service.js';
 import { ReshareBatchRepository } from './state/reshare-batch.repository.js';
 import { ReshareContentRepository } from './state/reshare-content.repository.js';

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
-import { RecordsModule } from '../replication/records/records.module.js';
+import { RecordsModule } from '../records/records.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { ConsensusModule } from './consensus/consensus.module.js';
 import { DealingModule } from './dealing/dealing.module.js';

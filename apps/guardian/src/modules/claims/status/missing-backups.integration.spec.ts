@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Database } from '../../../platform/database/index.js';
 import { updateRows } from '../../../testing/tables.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
-import { RecordWorker } from '../../replication/records/record.worker.js';
+import { RecordWorker } from '../../records/record.worker.js';
 import { Lifetime } from '../../reshare/lifetime.fixture.js';
 import { Owner, willFor } from '../../reshare/owners.fixture.js';
 import { ClaimExpiryWorker } from '../retention/claim-expiry.worker.js';

@@ -5,7 +5,7 @@ import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { AuthModule } from '../../auth/auth.module.js';
 import { OperatorsRepository } from '../../auth/operators.repository.js';
 import { BackupsModule } from '../../backups/backups.module.js';
-import { HealthModule } from '../../backups/health/health.module.js';
+import { HealthModule } from '../../repair/health.module.js';
 import { MailFailureRepository } from '../../notifications/mail/mail-failure.repository.js';
 import { MailQueueService } from '../../notifications/mail/mail-queue.service.js';
 import { MailSettingsRepository } from '../../notifications/mail/mail-settings.repository.js';

@@ -8,7 +8,7 @@ import { loadConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import { eventually, FederationNode, isActing } from '../../../testing/test-federation.js';
 import { type NodeFederation, startTestFederation } from '../../../testing/test-federation.js';
-import { flipBit, scrub } from '../../backups/health/health.fixture.js';
+import { flipBit, scrub } from '../../repair/health.fixture.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import type { Owner } from '../../reshare/owners.fixture.js';

@@ -3,7 +3,7 @@ import type { ConditionFinding, Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
-import { HealthService } from '../../backups/health/health.service.js';
+import { HealthService } from '../../repair/health.service.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { findShareFileNote } from '../../share-files/share-file-note.js';

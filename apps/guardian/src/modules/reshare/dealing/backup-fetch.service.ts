@@ -12,7 +12,7 @@ import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { TaskGroup } from '../../../platform/tasks/task-group.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { type VerifiedBackupCopy, CopyImportService } from '../../backups/storage/copy-import.service.js';
-import { SourceClient } from '../../replication/records/source.client.js';
+import { SourceClient } from '../../records/source.client.js';
 import { ReshareContentRepository } from '../state/reshare-content.repository.js';
 import { BackupMergeService, type Lookup, type Download } from './backup-merge.service.js';
 import { PayloadClient } from './payload.client.js';

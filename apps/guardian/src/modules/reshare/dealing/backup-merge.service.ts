@@ -16,8 +16,8 @@ import { type VerifiedBackupCopy, CopyImportService } from '../../backups/storag
 import { DamageMarkService } from '../../backups/storage/damage-mark.service.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { BackupRecordService } from '../../replication/records/backup-record.service.js';
-import { RecordEntryService, type CheckedRecord } from '../../replication/records/record-entry.service.js';
+import { BackupRecordService } from '../../records/backup-record.service.js';
+import { RecordEntryService, type CheckedRecord } from '../../records/record-entry.service.js';
 import type { CopyReports } from './record-handover.service.js';
 
 export type Lookup = Pick<Parcel, 'lookupId' | 'nonce'>;

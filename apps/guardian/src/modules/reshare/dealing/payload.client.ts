@@ -10,7 +10,7 @@ import {
 import { PAYLOAD_PIECE } from '../../backups/enrolment/backup-copy.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
-import { SourceClient } from '../../replication/records/source.client.js';
+import { SourceClient } from '../../records/source.client.js';
 
 /** Downloads payloads from other guardians. */
 @Injectable()

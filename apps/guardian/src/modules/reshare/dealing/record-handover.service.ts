@@ -13,10 +13,10 @@ import { PendingRecordService } from '../../backups/storage/pending-record.servi
 import { DetailsTransferService } from '../../claims/identity/details-transfer.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
-import { ChangeScanService } from '../../replication/records/change-scan.service.js';
-import { RecordTransferService } from '../../replication/records/record-transfer.service.js';
-import { RECORDS_AT_ONCE, ReportClient } from '../../replication/records/report.client.js';
-import { SourceClient } from '../../replication/records/source.client.js';
+import { ChangeScanService } from '../../records/change-scan.service.js';
+import { RecordTransferService } from '../../records/record-transfer.service.js';
+import { RECORDS_AT_ONCE, ReportClient } from '../../records/report.client.js';
+import { SourceClient } from '../../records/source.client.js';
 
 /** Time limit for fetching the people named in claims and death notices. */
 const PEOPLE_MS = 60_000;

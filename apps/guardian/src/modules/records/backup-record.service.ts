@@ -1,0 +1,151 @@
+import { Injectable } from '@nestjs/common';
+import { parseEnvelopeOf, statementOf } from '@wardkeep/protocol/internal';
+import { Database, type Tx } from '../../platform/database/index.js';
+import { Keystore } from '../../platform/keystore/keystore.js';
+import type { PlanKeyRow } from '../backups/policies/plan-key.repository.js';
+import { PlanKeyService } from '../backups/policies/plan-key.service.js';
+import { DeletionService } from '../backups/retention/deletion.service.js';
+import { RetirementService } from '../backups/retention/retirement.service.js';
+import { isLive } from '../backups/storage/backup-rows.js';
+import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
+import { findCommitFacts } from '../backups/storage/commit-facts.js';
+import { FederationService } from '../membership/federation.service.js';
+import { StatementRepository } from '../statements/statement.repository.js';
+import { BackupEntryService } from './backup-entry.service.js';
+import { type CheckedEntry, type CheckedRecord, RecordEntryService } from './record-entry.service.js';
+
+/** The shortest time between a transfer and an erasure that it schedules: a claim that blocks it must have been matched first. */
+const ERASURE_GRACE_MS = 86_400_000;
+
+/** How complete a record is on this node. */
+export interface RecordOutcome {
+  /** This node must neither release nor erase. */
+  readonly isLocked: boolean;
+  /** Nothing is left to fetch. */
+  readonly isSettled: boolean;
+}
+
+interface BackupRecord extends CheckedRecord {
+  /** From {@link BackupRecordService.openPlanKeys}. */
+  readonly planKeys: readonly PlanKeyRow[];
+}
+
+/** The outcome of a merge, with the entries that only live intake can decide. */
+interface Merged extends RecordOutcome {
+  readonly record: BackupRecord;
+  readonly rest: readonly CheckedEntry[];
+}
+
+/**
+ * Merges a backup's record and derives the columns that cache it. Live handlers are not called, because they would
+ * treat every statement as new.
+ */
+@Injectable()
+export class BackupRecordService {
+  constructor(
+    private readonly db: Database,
+    private readonly keystore: Keystore,
+    private readonly federation: FederationService,
+    private readonly backups: BackupRepository,
+    private readonly statements: StatementRepository,
+    private readonly entries: RecordEntryService,
+    private readonly planKeys: PlanKeyService,
+    private readonly deletions: DeletionService,
+    private readonly retirement: RetirementService,
+    private readonly backupEntries: BackupEntryService,
+  ) {}
+
+  /**
+   * Merges a record. It can be repeated with more reports: statements are only added, and time bounds only narrow.
+   *
+   * @param isNew - Whether the record has never been complete here. Only then can a disagreement between witnesses lock
+   *   it.
+   */
+  async merge(tx: Tx, record: BackupRecord, isNew: boolean, now: number): Promise<Merged> {
+    const backupId = record.subject.id;
+    await this.backupEntries.adoptOwnerKey(tx, record);
+    const versions = (await this.backups.listVersions(tx, backupId)).filter(isLive);
+    const [newest] = versions;
+    if (newest === undefined) return { isLocked: false, isSettled: true, record, rest: [] };
+    const rest = await this.backupEntries.save(tx, record, newest, versions, now);
+    const lacksPolicy = await this.#deriveVersions(tx, backupId, versions);
+    await this.#keepPlanKeys(tx, record);
+    await this.deletions.reschedule(tx, backupId, now + ERASURE_GRACE_MS);
+    await this.#followErasures(tx, record, now);
+    const isDisputed = record.ownerKey === null && record.reportedKeys.some((key) => key !== newest.owner_key);
+    const isLocked = lacksPolicy || (isNew && isDisputed);
+    return { isLocked, isSettled: !isLocked && record.ownerKey !== null && record.isDated, record, rest };
+  }
+
+  /** Opens the reported keys of plans. Call it before the merge's transaction. */
+  async openPlanKeys({ entries }: CheckedRecord): Promise<PlanKeyRow[]> {
+    const { epoch } = this.federation.ownPosition(await this.federation.current());
+    const keys: PlanKeyRow[] = [];
+    for (const { statement, planKeys } of entries) {
+      if (statement.body.type !== 'policy' || planKeys.length === 0) continue;
+      const policy = statementOf(statement.text, 'policy');
+      const key = await this.planKeys.openCopy(policy, planKeys, this.keystore.sealingKeyPair(epoch), epoch);
+      if (key !== null) keys.push(key);
+    }
+    return keys;
+  }
+
+  /** Offers the rest to live intake, after the merge's transaction. Returns whether no statement had to be parked. */
+  async finish({ record, rest }: Merged): Promise<boolean> {
+    if (rest.length === 0) return true;
+    const isDone = await this.entries.offer(rest);
+    await this.db.write((tx) => this.#keepPlanKeys(tx, record));
+    return isDone;
+  }
+
+  /** Stores plan keys, except for plans that this node has erased or does not have. */
+  async #keepPlanKeys(tx: Tx, { subject, planKeys }: BackupRecord): Promise<void> {
+    if (planKeys.length === 0) return;
+    const inForce = (await this.backups.listVersions(tx, subject.id)).filter(isLive).map((row) => row.policy_id);
+    for (const key of planKeys) {
+      const policy = await this.statements.findWithAttachments(tx, key.policy_id);
+      if (policy !== null && (policy.attachments !== null || inForce.includes(key.policy_id)))
+        await this.planKeys.store(tx, key);
+    }
+  }
+
+  /**
+   * Erases versions that are scheduled for erasure here and already gone from t other guardians, so that a returning
+   * node cannot serve them to a new claim. During a reshare they wait for their date, because they may have been dealt.
+   */
+  async #followErasures(tx: Tx, { subject, erased }: CheckedRecord, now: number): Promise<void> {
+    if (erased.length === 0 || (await this.federation.current()).agreed !== null || this.federation.lacksParts) return;
+    for (const row of await this.backups.listVersions(tx, subject.id))
+      if (isLive(row) && row.delete_at !== null && erased.includes(row.manifest_id))
+        await this.retirement.erase(tx, row, now);
+  }
+
+  /** Gives each version its commit's status and time, and its policy. True if the newest lacks its own policy. */
+  async #deriveVersions(tx: Tx, backupId: string, versions: readonly VersionRow[]): Promise<boolean> {
+    const stored = await this.statements.listWhole(tx, { backup_id: backupId }, ['commit', 'policy']);
+    const policies = stored
+      .filter(({ type }) => type === 'policy')
+      .map((row) => ({ ...row, number: parseEnvelopeOf(row.text, 'policy').body.number }));
+    // Only policy changes are shared. An unshared policy came with a version.
+    const changes = policies.filter(({ shared }) => shared === 1);
+    let lacksPolicy: boolean | undefined;
+    for (const { manifest_id: manifestId, status, receipt, committed_at: committedAt } of versions) {
+      const commit = findCommitFacts(stored, manifestId);
+      const acceptedAt = stored.find((row) => row.manifest_id === manifestId)?.received_at;
+      if (commit === null || acceptedAt === undefined) continue;
+      if (status === 'staged') {
+        const isOvertaken = lacksPolicy !== undefined;
+        if (isOvertaken || !(await this.backups.transition(tx, manifestId, 'staged', 'committed', acceptedAt)))
+          continue;
+      }
+      const own = policies.find(({ id }) => id === commit.policyId);
+      lacksPolicy ??= own === undefined;
+      const policy = own && changes.reduce((a, b) => (b.number > a.number ? b : a), own);
+      await this.backups.amend(tx, manifestId, {
+        committed_at: Math.min(committedAt ?? Infinity, receipt === null ? commit.committedAt : acceptedAt),
+        ...(policy && { policy: policy.text, policy_id: policy.id, policy_number: policy.number }),
+      });
+    }
+    return lacksPolicy ?? false;
+  }
+}

@@ -1,0 +1,106 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { RecordChanges } from '@wardkeep/protocol/internal';
+import { z } from 'zod';
+import { Database, type Tx } from '../../platform/database/index.js';
+import { LOG, type Log } from '../../platform/logging/logger.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { PendingRecordService } from '../backups/storage/pending-record.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { PullService } from '../replication/pull.service.js';
+import { RecordLogRepository } from './record-log.repository.js';
+import { ReportClient, type Witnesses } from './report.client.js';
+import { SourceClient } from './source.client.js';
+
+/** Differences between acceptance times up to this are ordinary replication delay, in milliseconds. */
+const SLACK_MS = 10 * 60_000;
+/** Bounds of one scan, so that a peer with an endless log can neither block this node nor fill its disk. The next scan continues. */
+const MAX_PAGES = 10_000;
+const MAX_QUEUED = 10_000;
+
+/** `instances` counts the peer's restores, each of which gives it another log. */
+const cursor = z.object({ instances: z.int(), next: z.int() });
+
+/** `reports`: this node has seen the peer's whole log. `statements`: the same, but the peer's release cannot report records. */
+type ScanResult = 'reports' | 'statements' | 'failed';
+
+/** Finds the records in which a peer has a statement that this node lacks or received late, and queues them for transfer. */
+@Injectable()
+export class ChangeScanService {
+  #skips = 0;
+
+  constructor(
+    private readonly db: Database,
+    private readonly federation: FederationService,
+    private readonly settings: SettingsRepository,
+    private readonly pulls: PullService,
+    private readonly client: ReportClient,
+    private readonly sources: SourceClient,
+    private readonly records: RecordLogRepository,
+    private readonly pending: PendingRecordService,
+    @Inject(LOG) private readonly log: Log,
+  ) {}
+
+  /**
+   * Rises whenever a scan passes over a backup that this node does not hold. A report on a backup that is being copied may be out of
+   * date if this has changed since it was requested.
+   */
+  get skips(): number {
+    return this.#skips;
+  }
+
+  /** Scans a peer's log from where the last scan ended. */
+  async scan(peer: number, witnesses: Witnesses): Promise<ScanResult> {
+    // Ordinary replication goes first: it is cheaper, and it brings nearly everything.
+    const isPulled = await this.#pull(peer, witnesses.signal);
+    const instances = (await this.federation.current()).instances.filter(({ index }) => index === peer).length;
+    const name = `record-cursor/${peer}` as const;
+    const stored = cursor.nullable().parse(JSON.parse((await this.settings.find(name)) ?? 'null'));
+    let after = stored?.instances === instances ? stored.next : 0;
+    for (let [pages, queued] = [0, 0]; pages < MAX_PAGES && queued < MAX_QUEUED; pages++) {
+      const page = await this.client.changes(peer, after, witnesses);
+      const isOutdated = this.sources.findProblem(peer, 'records/changes')?.cause === 'outdated';
+      if (page === null) return isPulled && isOutdated ? 'statements' : 'failed';
+      if (page.next !== after)
+        queued += await this.db.write(async (tx) => {
+          await this.settings.save(tx, name, JSON.stringify({ instances, next: page.next }));
+          return this.#queue(tx, page.entries);
+        });
+      if (page.end) return 'reports';
+      if (page.next === after) break;
+      after = page.next;
+    }
+    this.log.info({ peer, after }, 'scan of a peer has not reached the end of its log');
+    return 'failed';
+  }
+
+  /** The scan does not depend on the pull, which stops at statements of an epoch that this node has not entered. */
+  async #pull(peer: number, signal?: AbortSignal): Promise<boolean> {
+    try {
+      await this.pulls.pull(peer, signal);
+      return true;
+    } catch (error) {
+      signal?.throwIfAborted();
+      this.log.debug({ err: error, peer }, 'pull before a scan failed');
+      return false;
+    }
+  }
+
+  /** @returns How many records were queued. */
+  async #queue(tx: Tx, entries: RecordChanges['entries']): Promise<number> {
+    if (entries.length === 0) return 0;
+    const ids = entries.map(({ id }) => id);
+    const own = new Map((await this.records.listTimes(tx, ids)).map((row) => [row.id, row]));
+    const differing = entries.filter(({ id, receivedAt }) => {
+      const row = own.get(id);
+      return row === undefined || row.received_at - Math.min(receivedAt, row.not_before ?? Infinity) > SLACK_MS;
+    });
+    const backupIds = differing.flatMap(({ subject }) => (subject.kind === 'backup' ? [subject.id] : []));
+    const held = backupIds.length === 0 ? new Set() : await this.records.findHeld(tx, backupIds);
+    // The record of any other backup comes with the backup.
+    const wanted = differing.filter(({ subject }) => subject.kind === 'claim' || held.has(subject.id));
+    if (wanted.length < differing.length) this.#skips += 1;
+    const bySubject = new Map(wanted.map((entry) => [entry.subject.id, entry]));
+    for (const { subject, id } of bySubject.values()) await this.pending.add(tx, subject, id);
+    return bySubject.size;
+  }
+}

@@ -1,0 +1,134 @@
+import { once } from 'node:events';
+import { Injectable } from '@nestjs/common';
+import { type GuardianIndex, parseGuardianIndex } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { TaskGroup } from '../../platform/tasks/task-group.js';
+import { SerialQueue } from '../../platform/tasks/serial-queue.js';
+import { PendingRecordService, type PendingRecord } from '../backups/storage/pending-record.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { PeerStatusService } from '../peers/peer-status.service.js';
+import { ChangeScanService } from './change-scan.service.js';
+import { RECORDS_AT_ONCE, ReportClient, type Witnesses } from './report.client.js';
+import { RecordMergeService } from './record-merge.service.js';
+
+/** Retry intervals for asking the same guardians again, for locked records and for all others. */
+const LOCKED_RETRY_MS = 10 * 60_000;
+const RETRY_MS = 86_400_000;
+/** Extra time for the remaining guardians once a quorum has responded; a stalled one cannot prolong a freeze. */
+const GRACE_MS = 5000;
+
+/** Options of one catch-up pass. */
+interface Pass extends Witnesses {
+  /** Restricts the pass to these guardians of the config. */
+  readonly among?: readonly number[];
+  /** Asks for incomplete claims again even if they were tried recently, because some witnesses are about to leave. */
+  readonly isLastChance?: boolean;
+}
+
+/** The one mechanism by which joining, restored and returning guardians get the records of the others. */
+@Injectable()
+export class RecordTransferService {
+  readonly #queue = new SerialQueue();
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly status: PeerStatusService,
+    private readonly scanner: ChangeScanService,
+    private readonly pending: PendingRecordService,
+    private readonly client: ReportClient,
+    private readonly merger: RecordMergeService,
+  ) {}
+
+  /**
+   * Scans the witnesses' logs, then fetches and merges every record that differs.
+   *
+   * @returns Whether this node now has everything that q of the witnesses had when the pass began. It counts itself if it is one.
+   */
+  catchUp(pass: Pass): Promise<boolean> {
+    return this.#queue.run(() => this.#catchUp(pass));
+  }
+
+  async #catchUp(pass: Pass): Promise<boolean> {
+    const { config, among } = pass;
+    const { index: own } = this.federation.ownPosition(await this.federation.current());
+    const witnesses = config.guardians
+      .map(({ index }) => parseGuardianIndex(index))
+      .filter((index) => among?.includes(index) ?? true);
+    const responded = new Set(witnesses.filter((index) => index === own));
+    const reporting = new Set<GuardianIndex>();
+    const others = witnesses.filter((index) => index !== own);
+    // A guardian that was unreachable a moment ago could cost a timeout, so it is asked only if it is needed.
+    const unreachable = others.filter((index) => this.status.isUnreachable(index));
+    const present = others.filter((index) => !unreachable.includes(index));
+    await this.#scanAll(present, { responded, reporting }, pass);
+    if (!config.size.hasApprovalQuorum(responded)) await this.#scanAll(unreachable, { responded, reporting }, pass);
+    await this.pending.addEarlierCopies();
+    // Claims go first, because their overrides decide which owner keys have rights over backups.
+    for (const kind of ['claim', 'backup'] as const)
+      for (const silent of await this.#completeAll(kind, reporting, pass)) responded.delete(silent);
+    return config.size.hasApprovalQuorum(responded);
+  }
+
+  /** Scans peers concurrently, and abandons the slowest soon after a quorum responds. Cursors keep the progress. */
+  async #scanAll(
+    peers: readonly GuardianIndex[],
+    { responded, reporting }: Readonly<Record<'responded' | 'reporting', Set<GuardianIndex>>>,
+    { config, signal }: Pass,
+  ): Promise<void> {
+    const late = new AbortController();
+    const giveUp = (): void => late.abort();
+    const givenUp = once(late.signal, 'abort');
+    let timer: NodeJS.Timeout | undefined;
+    signal?.throwIfAborted();
+    signal?.addEventListener('abort', giveUp);
+    const scans = peers.map(async (index) => {
+      const result = await this.scanner.scan(index, { config, signal: late.signal });
+      late.signal.throwIfAborted();
+      if (result !== 'failed') responded.add(index);
+      if (result === 'reports') reporting.add(index);
+      if (config.size.hasApprovalQuorum(responded)) timer ??= setTimeout(giveUp, GRACE_MS);
+    });
+    try {
+      await Promise.race([givenUp, Promise.all(scans)]);
+    } finally {
+      clearTimeout(timer);
+      giveUp();
+      signal?.removeEventListener('abort', giveUp);
+    }
+    signal?.throwIfAborted();
+  }
+
+  /** @returns The guardians that failed to report a record. They are removed from `reporting`. */
+  async #completeAll(kind: 'claim' | 'backup', reporting: Set<GuardianIndex>, pass: Pass): Promise<GuardianIndex[]> {
+    const silent: GuardianIndex[] = [];
+    const isForced = kind === 'claim' && pass.isLastChance === true;
+    for (let after: string | undefined = ''; after !== undefined;) {
+      pass.signal?.throwIfAborted();
+      const page: PendingRecord[] = await this.pending.page(kind, after, RECORDS_AT_ONCE);
+      const due = page.filter((each) => isForced || isDue(each, [...reporting], this.clock.now()));
+      const subjects = due.map(({ subject }) => subject);
+      const reports = await this.client.reports([...reporting], subjects, pass);
+      const group = new TaskGroup();
+      for (const each of due) {
+        const own = reports.get(each.subject.id) ?? [];
+        const size = { statements: own.reduce((sum, { entries }) => sum + entries.length, 0), bytes: 0 };
+        // Claims can affect each other, so they share a key and are merged in turn.
+        await group.add(kind === 'claim' ? kind : each.subject.id, size, () => this.merger.complete(each, own, pass));
+      }
+      await group.flush();
+      const missing = [...reporting].filter((index) =>
+        [...reports.values()].some((some) => some.every((report) => report.index !== index)),
+      );
+      for (const index of missing) reporting.delete(index);
+      silent.push(...missing);
+      after = page.at(-1)?.subject.id;
+    }
+    return silent;
+  }
+}
+
+function isDue({ isLocked, tried }: PendingRecord, reporting: readonly number[], now: number): boolean {
+  if (tried === null || reporting.some((index) => !tried.reporters.includes(index))) return true;
+  return reporting.length > 0 && now - tried.at >= (isLocked ? LOCKED_RETRY_MS : RETRY_MS);
+}

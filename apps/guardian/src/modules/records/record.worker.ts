@@ -1,0 +1,68 @@
+import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Clock } from '../../platform/clock/clock.js';
+import { LOG, type Log } from '../../platform/logging/logger.js';
+import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { RetirementWorker } from '../backups/retention/retirement.worker.js';
+import { FederationService } from '../membership/federation.service.js';
+import { slowdownOf } from '../peers/pace.js';
+import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
+import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
+import { RecordTransferService } from './record-transfer.service.js';
+
+const EVERY_MS = 60_000;
+const FIRST_PAUSE_MS = 500;
+
+/** Keeps this node's records complete in the background, and allows erasure only after a complete pass. */
+@Injectable()
+export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  readonly #task = new RepeatingTask({
+    work: (signal) => this.#work(signal),
+    everyMs: () => this.#everyMs,
+    onFailure: (error) => this.log.error({ err: error }, 'records of other guardians cannot be fetched'),
+  });
+  #everyMs = EVERY_MS;
+  /** Short at first: guardians often restart together, and the others are not up yet. */
+  #pauseMs = FIRST_PAUSE_MS;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly lease: ReplicationLeaseService,
+    private readonly transfer: RecordTransferService,
+    private readonly sweeper: RetirementWorker,
+    @Inject(LOG) private readonly log: Log,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    this.readiness.beforeNewInstanceReady((signal) => this.catchUp(signal));
+    this.federation.onChanged(({ current }) => {
+      this.#everyMs = EVERY_MS * slowdownOf(current.guardians.length - 1);
+      this.#pauseMs = FIRST_PAUSE_MS;
+      this.#task.poke(FIRST_PAUSE_MS);
+    });
+  }
+
+  async beforeApplicationShutdown(): Promise<void> {
+    await this.#task.stop();
+  }
+
+  /** @returns Whether this node has everything that a quorum of the current guardians has. */
+  async catchUp(signal?: AbortSignal): Promise<boolean> {
+    return this.transfer.catchUp({ config: (await this.federation.current()).current, signal });
+  }
+
+  async #work(signal: AbortSignal): Promise<void> {
+    const membership = await this.federation.find();
+    if (membership === null || this.federation.findSelf(membership.current) === null) return;
+    if (!(await this.lease.isHeld())) return;
+    const startedAt = this.clock.now();
+    if (!this.readiness.isInformed || !(await this.catchUp(signal))) {
+      this.#pauseMs = Math.min(2 * this.#pauseMs, this.#everyMs);
+      this.#task.poke(this.#pauseMs);
+      return;
+    }
+    // A reshare needs every version that it has dealt until the new guardians have their shares.
+    if ((await this.federation.current()).agreed === null && !this.federation.lacksParts) this.sweeper.allow(startedAt);
+  }
+}

@@ -1,0 +1,87 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { CryptoError } from '@wardkeep/crypto/internal';
+import { isProtocolError, parseGuardianIndex, type SourceProblem } from '@wardkeep/protocol/internal';
+import type { z } from 'zod';
+import { Clock } from '../../platform/clock/clock.js';
+import { LOG, type Log } from '../../platform/logging/logger.js';
+import { PeerClient } from '../peers/peer.client.js';
+import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
+
+type Route = `reshare/${'backups' | 'payload' | 'people'}` | `records/${'changes' | 'reports' | 'evidence'}`;
+
+const TIMEOUT_MS = 60_000;
+
+/** Requests data from other guardians. A failure is logged with its cause and kept for the operator, and the caller tries another. */
+@Injectable()
+export class SourceClient {
+  readonly #silentUntil = new Map<number, number>();
+  /** The latest failure for each guardian and route. */
+  readonly #problems = new Map<string, SourceProblem>();
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly peers: PeerClient,
+    @Inject(LOG) private readonly log: Log,
+  ) {}
+
+  /** The current problems, one for each guardian. */
+  problems(): SourceProblem[] {
+    const byIndex = new Map([...this.#problems.values()].map((problem) => [problem.index, problem]));
+    return [...byIndex.values()].sort((a, b) => a.index - b.index);
+  }
+
+  /** Returns the failure of the last request to a guardian on a route, or null if it succeeded. */
+  findProblem(index: number, route: Route): SourceProblem | null {
+    return this.#problems.get(keyOf(index, route)) ?? null;
+  }
+
+  /** Records a problem. It is logged when it is new, because requests are repeated every few seconds. */
+  fail(index: number, route: Route, cause: SourceProblem['cause'], code: string, details: object = {}): void {
+    // Changes are polled all the time, and a peer that is down is reported elsewhere.
+    const level = route === 'records/changes' && cause !== 'invalid' ? 'info' : 'warn';
+    if (this.#problems.get(keyOf(index, route))?.code !== code)
+      this.log[level]({ peer: index, route, cause, code, ...details }, 'guardian cannot supply a backup or record');
+    this.#problems.set(keyOf(index, route), { index: parseGuardianIndex(index), cause, code });
+  }
+
+  /** Records data that failed verification. Any other error is this node's own, and is thrown. */
+  reject(index: number, route: Route, error: unknown): void {
+    if (!isProtocolError(error) && !(error instanceof CryptoError)) throw error;
+    this.fail(index, route, 'invalid', error.code, { err: error });
+  }
+
+  /** Forgets the problem with a route, once the caller has checked a response. */
+  succeed(index: number, route: Route): void {
+    this.#problems.delete(keyOf(index, route));
+  }
+
+  /** Returns null after a failure. After a slow failure, the guardian is skipped for as long as that took. */
+  async post<T>(
+    index: number,
+    route: Route,
+    body: object,
+    schema: z.ZodType<T>,
+    signal?: AbortSignal,
+  ): Promise<T | null> {
+    const asked = performance.now();
+    if (this.clock.now() < (this.#silentUntil.get(index) ?? 0)) return null;
+    try {
+      const options = { timeoutMs: TIMEOUT_MS, signal };
+      const parsed = schema.safeParse(await this.peers.post(index, `/peer/v1/${route}`, body, options));
+      if (parsed.success) return parsed.data;
+      this.fail(index, route, 'invalid', 'ANSWER_INVALID', { issue: parsed.error.issues[0] });
+    } catch (error) {
+      if (!isPeerFailure(error)) throw error;
+      signal?.throwIfAborted();
+      const isRejected = error instanceof PeerRejectedError;
+      const isOutdated = isRejected && error.code === 'NOT_FOUND';
+      const cause = isOutdated ? 'outdated' : isRejected ? 'refused' : 'unreachable';
+      this.fail(index, route, cause, error.code, { err: error });
+      const waited = performance.now() - asked;
+      if (waited > TIMEOUT_MS / 10) this.#silentUntil.set(index, this.clock.now() + Math.min(waited, TIMEOUT_MS));
+    }
+    return null;
+  }
+}
+
+const keyOf = (index: number, route: Route): string => `${index}/${route}`;

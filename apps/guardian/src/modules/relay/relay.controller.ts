@@ -1,0 +1,58 @@
+import { Controller, HttpCode, Post } from '@nestjs/common';
+import { parseEnvelope, type PeerStatement, PUBLIC_ROUTES, submitStatementsRequest } from '@wardkeep/protocol/internal';
+import type { z } from 'zod';
+import { Access, BodyLimit, Subscriber, ZodBody } from '../../platform/http/index.js';
+import { fromInput, ProblemError } from '../../platform/problem/index.js';
+import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { StatementService } from '../statements/statement.service.js';
+import type { IntakeResult } from '../replication/statement-intake.service.js';
+import { EarlyVetoService } from './early-veto.service.js';
+
+/** Limit on the JSON request body. A client with more statements sends several requests. */
+const RELAY_BYTES = 512 * 1024;
+
+/** Accepts signed statements from any client. The signatures authorise them, not the sender. */
+@Controller()
+export class RelayController {
+  constructor(
+    private readonly statements: StatementService,
+    private readonly federation: FederationService,
+    private readonly vetoes: EarlyVetoService,
+    private readonly claims: ClaimIntakeService,
+  ) {}
+
+  @Access({ listener: 'public', who: 'anyone' })
+  @BodyLimit(RELAY_BYTES)
+  @HttpCode(200)
+  @Post(PUBLIC_ROUTES.carry.path)
+  async carry(
+    @ZodBody(submitStatementsRequest) body: z.infer<typeof submitStatementsRequest>,
+    @Subscriber() address?: string,
+  ): Promise<{ results: IntakeResult[]; epoch: number }> {
+    const results: IntakeResult[] = [];
+    // Sequential, because a statement may depend on an earlier one.
+    for (const each of body.statements)
+      results.push(await this.take(typeof each === 'string' ? { text: each } : each, address));
+    return { results, epoch: (await this.federation.current()).current.epoch };
+  }
+
+  private async take(wire: PeerStatement, address: string | undefined): Promise<IntakeResult> {
+    const { text, parcels } = wire;
+    let id = '';
+    try {
+      const parsed = await fromInput(() => parseEnvelope(text));
+      ({ id } = parsed);
+      await this.federation.requireNotDeparted();
+      // A new claim needs its parcels. It counts against the same limits as one that is opened directly.
+      if (parsed.body.type === 'claim' && parcels !== undefined)
+        await this.claims.open({ claim: text, parcels }, address);
+      else await fromInput(() => this.statements.accept(wire, 'client'));
+      return { id, accepted: true };
+    } catch (error) {
+      if (!(error instanceof ProblemError)) throw error;
+      await this.vetoes.keep(text, error.code);
+      return { id, accepted: false, code: error.code };
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { type GuardianIndex, parseGuardianIndex, type ReplicationView } from '@wardkeep/protocol/internal';
+import type { z } from 'zod';
+import { LOG, type Log } from '../../platform/logging/logger.js';
+import { FederationService } from '../membership/federation.service.js';
+import { PeerClient } from '../peers/peer.client.js';
+import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
+
+const PATHS = {
+  summary: '/peer/v1/health/summary',
+  versions: '/peer/v1/health/versions',
+  statements: '/peer/v1/health/statements',
+  repair: '/peer/v1/health/repair',
+  pull: '/peer/v1/pull',
+} as const;
+const TIMEOUT_MS = 60_000;
+
+/** The reason why a peer's holdings are unknown. */
+export type Cause = ReplicationView['unknown'][number]['cause'];
+type Outcome<T> = { readonly response: T; readonly cause: null } | { readonly response: null; readonly cause: Cause };
+
+/** Sends health requests to the other current guardians. Peer failures are logged and returned, not thrown. */
+@Injectable()
+export class HealthClient {
+  constructor(
+    private readonly federation: FederationService,
+    private readonly peers: PeerClient,
+    @Inject(LOG) private readonly log: Log,
+  ) {}
+
+  async listPeers(): Promise<GuardianIndex[]> {
+    const membership = await this.federation.current();
+    const { index: own } = this.federation.ownPosition(membership);
+    return membership.current.guardians.flatMap(({ index }) => (index === own ? [] : parseGuardianIndex(index)));
+  }
+
+  async request<T>(
+    peer: number,
+    route: keyof typeof PATHS,
+    body: object,
+    schema: z.ZodType<T>,
+    signal?: AbortSignal,
+  ): Promise<Outcome<T>> {
+    try {
+      const parsed = schema.safeParse(
+        await this.peers.post(peer, PATHS[route], body, { timeoutMs: TIMEOUT_MS, signal }),
+      );
+      if (parsed.success) return { response: parsed.data, cause: null };
+      this.log.warn({ peer, route, issue: parsed.error.issues[0] }, 'peer sent an invalid response');
+      return { response: null, cause: 'invalid' };
+    } catch (error) {
+      if (!isPeerFailure(error)) throw error;
+      signal?.throwIfAborted();
+      this.log.debug({ peer, route, err: error }, 'health request to a peer failed');
+      if (!(error instanceof PeerRejectedError)) return { response: null, cause: 'unreachable' };
+      // A format 1 node has none of the health routes.
+      return { response: null, cause: error.code === 'NOT_FOUND' ? 'outdated' : 'refused' };
+    }
+  }
+}
