@@ -90,17 +90,15 @@ describe('when an owner vetoes', () => {
     }
   });
 
-  it('rejects a veto after the release with CLAIM_RELEASED, and the claimant becomes owner', async () => {
+  it('accepts a veto after the release, which keeps the claimant from becoming the owner', async () => {
     const person = await enrolled();
     const claim = await approvedClaim(person);
     await time.pass(HOUR + 1000);
     await untilReleasable(claim);
     await recover(claim.device, { ...person, afterwards: 'nothing' });
-    const late = veto(person.device, { claimId: claim.claimId, backupId: person.backupId });
-    expect(await failureOf(late)).toBe('RefusedError CLAIM_RELEASED');
-    const { ownership, secrets } = await recover(claim.device, { ...person, afterwards: 'install' });
-    expect(textOf(secrets)).toBe(person.seed);
-    expect(ownership.status).toBe('installed');
+    await veto(person.device, { claimId: claim.claimId, backupId: person.backupId });
+    const again = recover(claim.device, { ...person, afterwards: 'install' });
+    expect(await failureOf(again)).toBe('RefusedError CLAIM_VETOED');
   });
 
   it("applies a veto only to the signer's backup, so a planted one cannot block the real one", async () => {

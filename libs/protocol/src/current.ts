@@ -467,7 +467,8 @@ export {
   sealDeathNotice,
   verifyDeathNotice,
 } from './inheritance/death-notice.js';
-export { earlierClaim, effectiveApprovalIds, heirsBackupState, type HeirsFacts } from './inheritance/heirs-state.js';
+export { effectiveApprovalIds } from './inheritance/certificate-time.js';
+export { earlierClaim, heirsBackupState, type HeirsFacts } from './inheritance/heirs-state.js';
 export { agreedNames, effectiveMatches, type Match } from './inheritance/heirs-certificate.js';
 export type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from './inheritance/heirs-progress.js';
 export { heirsTermsOn, looserForHeirs, policiesForHeirs, type HeirsTerms } from './inheritance/heirs-terms.js';

@@ -5,3 +5,20 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
+export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
+export { formerPoliciesOf } from './owner/federation-history.js';
+export { findOverrideQuorum, type KnownOverride, type OverrideTarget } from './owner/override-quorum.js';
+export { deriveOwners, type ItemState } from './owner/owner-state.js';
+export type {
+  Ballots,
+  ClaimRecord,
+  HeirsRecord,
+  ItemRecord,
+  OwnerAct,
+  ReleaseRecord,
+  VersionRecord,
+} from './owner/records.js';
+export type { StandingPolicy } from './owner/versions.js';
+export { requireCurrentOrRestriction } from './replication/late-statements.js';
+export { keyToOverride } from './backups/owner-rights.js';

@@ -261,9 +261,24 @@ export async function buildRecoveryNode(
       }
     },
 
+    /** When the other guardians sign, if that is before this node hears of it. */
+    othersSignAt: null as number | null,
+
+    /** Records a release by this guardian, without the claimant's steps. */
+    async markReleased({ claim }: BuiltClaim, { manifest }: Pick<SealedBackup, 'manifest'>): Promise<void> {
+      const unchecked = { requestId: claim.id, certificate: [claim.id], sealedDigest: claim.id };
+      await this.takeAs(OWN_INDEX, 'release', {
+        claimId: claim.id,
+        manifestId: manifest.id,
+        path: claim.body.path,
+        ...unchecked,
+      });
+      await db.write((tx) => get(ClaimSettlementService).settle(tx, claim.id));
+    },
+
     /** A statement of another guardian, in the epoch in force unless another is given. */
     signAs(index: number, type: GuardianType, fields: object, when: TestFederation = federation) {
-      return signAsGuardian(when, index, type, { issuedAt: clock.now(), ...fields });
+      return signAsGuardian(when, index, type, { issuedAt: this.othersSignAt ?? clock.now(), ...fields });
     },
 
     /** Takes in a statement of another guardian. */

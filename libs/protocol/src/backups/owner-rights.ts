@@ -50,7 +50,7 @@ type OverrideRejectionCode = 'BACKUP_NOT_FOUND' | 'NOTHING_TO_OVERRIDE';
 export interface OwnerActions {
   /** Owner key in force, base64url. */
   readonly ownerKey: string;
-  /** Owner keys that vetoed the claim on this backup. */
+  /** Owner keys whose vetoes of the claim hold for this backup. */
   readonly vetoedBy: readonly string[];
   /** Policies, check-ins and deletions of this backup that the key in force has signed. */
   readonly acts: readonly { readonly id: string; readonly type: string }[];
@@ -73,6 +73,11 @@ export function overrideDecision(
   if (backup === null) return rejection('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
   const { ownerKey, vetoedBy, acts, enrolledPolicies, isReplaced } = backup;
   const hasActed = acts.some(({ id, type }) => type !== 'policy' || !enrolledPolicies.has(id));
-  if (vetoedBy.includes(ownerKey) || hasActed || isReplaced) return { allowed: true, ownerKey };
+  if (vetoedBy.length > 0 || hasActed || isReplaced)
+    return { allowed: true, ownerKey: keyToOverride(ownerKey, vetoedBy) };
   return rejection('NOTHING_TO_OVERRIDE', 'the owner key of the backup has done nothing that an override would undo');
 }
+
+/** The key in force, unless only other keys have vetoed: a former one, or that of another of the owner's backups. */
+export const keyToOverride = (ownerKey: string, vetoedBy: readonly string[]): string =>
+  vetoedBy.includes(ownerKey) ? ownerKey : (vetoedBy[0] ?? ownerKey);

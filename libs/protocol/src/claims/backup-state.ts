@@ -22,10 +22,12 @@ export interface BackupFacts {
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
   /** The strictest conditions since the claim opened. */
   readonly terms: ReleaseTerms;
-  /** Whether a veto holds, see `vetoHolds`. */
+  /** Whether a veto holds. */
   readonly vetoed: boolean;
   /** Whether this node has released this backup to this claim. */
   readonly released: boolean;
+  /** The earliest start of the delay, in milliseconds since 1970. */
+  readonly waitsFrom?: number;
   /** The present time, milliseconds since 1970. */
   readonly now: number;
 }
@@ -63,7 +65,7 @@ export function backupState(facts: BackupFacts): BackupState {
   const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
   const enoughAt = certificate === null ? null : enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
-  const releasableAt = enoughAt === null ? null : enoughAt + terms.delaySeconds * 1000;
+  const releasableAt = enoughAt === null ? null : Math.max(enoughAt, facts.waitsFrom ?? 0) + terms.delaySeconds * 1000;
   const status = facts.released
     ? 'released'
     : facts.vetoed

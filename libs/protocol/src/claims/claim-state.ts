@@ -39,6 +39,8 @@ interface ClaimFacts {
   readonly openedAt: number;
   /** Time of the first admission or approval; null if there is none. */
   readonly admittedAt: number | null;
+  /** The deadline for its certificate, if it differs from {@link decisionDeadline}. */
+  readonly decidedBy?: number;
   /** From `ballotsOf`. */
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
   readonly isWithdrawn: boolean;
@@ -68,7 +70,7 @@ export interface ClaimState {
 export function claimState(facts: ClaimFacts): ClaimState {
   const { claimId, ballots, backups, now } = facts;
   const rules = claimRules(facts.kind);
-  const deadline = decisionDeadline(facts);
+  const deadline = facts.decidedBy ?? decisionDeadline(facts);
   const reached = ballots.map(({ config, votes }) =>
     enoughApprovalsAt({ claimId, votes }, config.size.approvalThreshold),
   );
@@ -99,6 +101,14 @@ export function claimState(facts: ClaimFacts): ClaimState {
     if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
     return approvedAt === null ? 'open' : 'approved';
   }
+}
+
+/** Each backup expires separately: the claim lives as long as the slowest, and anyone can enrol a slower one. */
+export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: BackupState, now: number): boolean {
+  if (now > state.expiresAt) return true;
+  if (heirs !== undefined) return heirs.refusal?.code === 'CLAIM_EXPIRED';
+  const lifetime = claimRules('recovery').readySeconds * 1000;
+  return releasableAt !== null && now > Math.max(state.delayEndsAt ?? 0, releasableAt) + lifetime;
 }
 
 /** Whether enough guardians of one config have rejected a claim to make a certificate impossible. */

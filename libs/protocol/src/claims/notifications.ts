@@ -46,6 +46,8 @@ interface BackupFacts {
   readonly state: BackupState;
   /** Time at which an override of its owner key takes effect; null without one. */
   readonly overriddenAt: number | null;
+  /** Whether the claim has ended for this backup, although it may have opened another. */
+  readonly hasEnded?: boolean;
 }
 
 /** Input to {@link dueClaimNotifications}. Times are milliseconds since 1970. */
@@ -85,8 +87,12 @@ export function dueClaimNotifications(facts: NotificationFacts): readonly ClaimN
 type EventOfBackup = Omit<ClaimNotification, 'backupId'>;
 const once = (event: ClaimNotificationEvent): EventOfBackup => ({ event, reminder: null });
 
-function eventsOf({ state, overriddenAt }: BackupFacts, { approvedAt, now }: NotificationFacts): EventOfBackup[] {
+function eventsOf(
+  { state, overriddenAt, hasEnded }: BackupFacts,
+  { approvedAt, now }: NotificationFacts,
+): EventOfBackup[] {
   if (state.status === 'released') return [once('released')];
+  if (hasEnded === true) return [once('ended')];
   // An owner who vetoed and is alive must learn that the veto is being overridden.
   if (state.status === 'vetoed') return [once(overriddenAt === null ? 'ended' : 'overruled')];
   const since = state.heirs === undefined ? approvedAt : state.heirs.certifiedAt;

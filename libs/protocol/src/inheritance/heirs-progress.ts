@@ -12,6 +12,8 @@ export interface EarlierClaim {
   /** Whether this node has verified that both claimants have the same identity. */
   readonly isSamePerson: boolean;
   readonly isOwnerTold: boolean;
+  /** When the owner was first notified; absent if that was at the start. */
+  readonly toldAt?: number;
   /** Times at which this node accepted guardians' holds. */
   readonly holds: readonly number[];
 }
@@ -26,7 +28,7 @@ export interface Waiting {
   readonly reason: 'DELAY_NOT_OVER' | 'OWNER_NOT_SILENT' | 'HELD';
   /** Time at which every waiting condition is met. */
   readonly until: number;
-  /** The value that `until` has on a node whose notification reached the owner. */
+  /** The value that `until` has if this node's notification has reached the owner, or does so now. */
   readonly untilIfTold: number;
   /** The value that `until` had before a bounce; absent unless a bounce has lengthened the wait. */
   readonly untilBeforeBounce?: number;

@@ -1,27 +1,17 @@
 /** The state of one backup under one inheritance claim (docs/protocol/inheritance.md). */
-import type { BackupState, KnownVote } from '../claims/backup-state.js';
-import { tallyBallot, type Ballot } from '../claims/vote.js';
+import type { BackupState } from '../claims/backup-state.js';
 import { LIMITS } from '../limits.js';
-import type { GuardianIndex } from '../membership/federation-size.js';
 import { rejection, type RuleRejection } from '../verdict.js';
-import { approvalsForHeirs, effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
+import { findCertifiedAt, type CertificateHistory } from './certificate-time.js';
+import { approvalsForHeirs, effectiveMatches, heirsCertificate } from './heirs-certificate.js';
 import type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from './heirs-progress.js';
-import { waitingOf, waitingSince, type Certified, type WaitingFacts } from './waiting.js';
+import { waitingOf, type WaitingFacts, firstWarningAt } from './waiting.js';
 
 /** Input to {@link heirsBackupState}. Times are milliseconds since 1970. */
-export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'> {
-  readonly claimId: string;
-  readonly backupId: string;
-  /** From `ballotsOf`. */
-  readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
-  readonly matches: readonly Match[];
-  /** The `certified` statements for this backup. */
-  readonly certified: readonly Certified[];
-  /** The index of the evaluating guardian; null for any other caller. */
-  readonly self: GuardianIndex | null;
+export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
   /** The deadline for the claim's certificates. */
   readonly decidedBy: number;
-  /** Whether a veto holds, see `vetoHolds`. */
+  /** Whether a veto holds. */
   readonly vetoed: boolean;
   /** Time at which an override of the owner key takes effect; null without one. */
   readonly overriddenAt: number | null;
@@ -56,35 +46,22 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
   const earlier = isKept ? known : null;
   // Once this node's share is out, a longer wait protects nothing and would only block the heir's retry.
   const bouncedAt = facts.released ? null : (facts.bouncedAt ?? null);
-  const waited = waitingOf({ ...facts, earlier, bouncedAt, hasStandIn, since: certifiedAt ?? now });
   // Heirs who had to wait for an override get the full release window after it.
   const overriddenUntil = (facts.overriddenAt ?? 0) + LIMITS.readySeconds * 1000;
-  const waiting = { ...waited, expiresAt: Math.max(waited.expiresAt, overriddenUntil) };
+  const waitFrom = (waitsFrom: number): Waiting => {
+    const waited = waitingOf({ ...facts, earlier, bouncedAt, hasStandIn, waitsFrom, since: certifiedAt ?? now });
+    return { ...waited, expiresAt: Math.max(waited.expiresAt, overriddenUntil) };
+  };
+  const { waitsFrom = 0 } = facts;
+  const plain = waitFrom(0);
+  // A fresh start does not revive a claim that has expired for this backup.
+  const waiting = waitsFrom > plain.expiresAt ? plain : waitFrom(waitsFrom);
   const rejected = rejectionOf(facts, certifiedAt, waiting);
   const since = certifiedAt === null ? null : Math.min(certifiedAt, earlier?.since ?? Infinity);
   const { expiresAt } = waiting;
   const heirs = { refusal: rejected, certifiedAt, since, earlier, heir, waiting, expiresAt };
   const status = statusOf(facts, rejected === null);
   return { status, approvalsNeeded, certificate, releasableAt: waiting.until, heirs };
-}
-
-/**
- * Guardians of later configs count too: a certificate can become valid after most of its voters have left, for example when an
- * override takes effect.
- *
- * @param epoch - of the votes in the certificate
- */
-function findCertifiedAt({ claimId, ballots, certified, self }: HeirsFacts, epoch: number): number | null {
-  // The certificate may have moved from one config to another, so `certified` statements can cite votes of either.
-  const effectiveIds = new Set(ballots.flatMap((each) => [...effectiveApprovalIds(claimId, each)]));
-  const times = ballots
-    .filter(({ config }) => config.epoch >= epoch)
-    .flatMap(({ config: { guardians, size } }) => {
-      // Indexes are never reassigned, so a statement from any epoch is by the same guardian.
-      const ofConfig = certified.filter(({ by }) => guardians.some(({ index }) => index === by.index));
-      return waitingSince({ certified: ofConfig, standing: effectiveIds, size, self }) ?? [];
-    });
-  return times.length === 0 ? null : Math.min(...times);
 }
 
 const NO_CERTIFICATE = Object.freeze({
@@ -122,14 +99,8 @@ function statusOf({ released, vetoed: isVetoed }: HeirsFacts, isReady: boolean):
   return isReady ? 'releasable' : 'waiting';
 }
 
-/** The ids of a ballot's effective approvals. */
-export function effectiveApprovalIds(claimId: string, ballot: Ballot<KnownVote>): ReadonlySet<string> {
-  const { approvals } = tallyBallot(ballot, claimId);
-  return new Set([...approvals.values()].map(({ statement }) => statement.id));
-}
-
 /** Facts about the earlier claim of an heir who lost a device, and keeps its waiting time. */
-interface EarlierFacts extends Pick<EarlierClaim, 'isSamePerson' | 'isOwnerTold' | 'holds'> {
+interface EarlierFacts extends Pick<EarlierClaim, 'isSamePerson' | 'isOwnerTold' | 'toldAt' | 'holds'> {
   /** Whether rejections closed it. */
   readonly isRejected: boolean;
   /** The deadline for its certificate, in milliseconds since 1970. */
@@ -150,8 +121,9 @@ export function earlierClaim(
   const { certifiedAt, since, expiresAt, heir } = heirs;
   if (certifiedAt === null || certifiedAt > decidedBy || since === null || expiresAt === null) return null;
   const holds = [...about.holds, ...(heirs.earlier?.holds ?? [])];
-  const isOwnerTold = about.isOwnerTold || heirs.earlier?.isOwnerTold === true;
-  return { ...about, holds, isOwnerTold, since, expiresAt, heir };
+  const toldAt = firstWarningAt(about, heirs.earlier);
+  const warning = toldAt === null ? {} : { isOwnerTold: true, toldAt };
+  return { ...about, ...warning, holds, since, expiresAt, heir };
 }
 
 /**

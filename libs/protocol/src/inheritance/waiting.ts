@@ -76,6 +76,14 @@ export interface WaitingFacts {
   readonly hasStandIn: boolean;
   /** Whether a notification of the certificate has reached one of the owner's channels. */
   readonly isOwnerTold: boolean;
+  /** When it did; absent if that was at the start. */
+  readonly toldAt?: number;
+  /** When this guardian took office. */
+  readonly joinedAt?: number;
+  /** The earliest start of the period, also for a continuing claim. */
+  readonly waitsFrom?: number;
+  /** The present time, for `untilIfTold`. */
+  readonly now?: number;
   /** From {@link bounceInForce}. A bounce outweighs every accepted notification, earlier or later. */
   readonly bouncedAt?: number | null;
   /** Time of the owner's last signature before the claim opened; null if there is none. */
@@ -97,27 +105,37 @@ export interface WaitingFacts {
  * A continuing claim keeps the earlier start, but waits up to another week so that the owner learns of the new device.
  *
  * The waiting period is doubled, at most once, if a stand-in takes part, heirs use the recovery path, no notification
- * reached the owner, mail to the owner bounced, or the owner had long been silent and may have lost the device.
+ * reached the owner, mail to the owner bounced, or the owner had long been silent and may have lost the device. A late
+ * notification leaves the owner one period, or the rest of the doubled one if that is less.
  */
 export function waitingOf(facts: WaitingFacts): Waiting {
   const { bouncedAt = null, earlier = null } = facts;
-  const before = waitingWith(facts, facts.isOwnerTold || earlier?.isOwnerTold === true);
+  const before = waitingWith(facts, firstWarningAt(facts, earlier));
   if (bouncedAt === null) return before;
-  const after = waitingWith(facts, false);
+  const after = waitingWith(facts, null);
   // A bounce after the longer wait must not be reported as an extension.
   if (bouncedAt >= after.until) return before;
   return after.until > before.until ? { ...after, untilBeforeBounce: before.until } : after;
 }
 
-function waitingWith(facts: WaitingFacts, isOwnerTold: boolean): Waiting {
-  const { terms, openedAt, signedBefore, signedLast, earlier = null } = facts;
-  const since = Math.min(facts.since, earlier?.since ?? Infinity);
+/** The time of the first notification that reached the owner under any of these claims, or null. */
+export function firstWarningAt(
+  ...claims: readonly (Pick<EarlierClaim, 'isOwnerTold' | 'toldAt'> | null)[]
+): number | null {
+  const times = claims.flatMap((claim) => (claim?.isOwnerTold === true ? [claim.toldAt ?? 0] : []));
+  return times.length === 0 ? null : Math.min(...times);
+}
+
+function waitingWith(facts: WaitingFacts, toldAt: number | null): Waiting {
+  const { terms, openedAt, signedBefore, signedLast, earlier = null, joinedAt = 0, waitsFrom = 0, now = 0 } = facts;
+  const certifiedAt = Math.min(facts.since, earlier?.since ?? Infinity);
+  const since = Math.max(certifiedAt, waitsFrom);
   const holds = [...facts.holds, ...(earlier?.holds ?? [])];
   const longAgo = openedAt - LIMITS.longSilenceSeconds * 1000;
   const reasons: Readonly<Record<DoublingReason, boolean>> = {
     'stand-in': facts.hasStandIn,
     'recovery-path': terms.isThroughRecovery,
-    'owner-not-told': !isOwnerTold,
+    'owner-not-told': toldAt === null,
     'owner-silent': signedBefore === null || signedBefore < longAgo,
   };
   const doubledBy = DOUBLING_REASONS.filter((reason) => reasons[reason]);
@@ -129,9 +147,13 @@ function waitingWith(facts: WaitingFacts, isOwnerTold: boolean): Waiting {
   const heldUntil = Math.max(0, ...holds.map((at) => at + LIMITS.holdSeconds * 1000));
   const again = earlier === null ? 0 : facts.since + Math.min(LIMITS.continuedSeconds, once) * 1000;
   const others = Math.max(terms.notBefore, silentSince, heldUntil, again);
-  const period = since + (isDoubled ? twice : once) * 1000;
+  // The guardians before a newcomer have already tried to warn the owner.
+  const notice = joinedAt > certifiedAt ? Math.min(LIMITS.lastNoticeSeconds, once) : once;
+  const endIfTold = (at: number): number =>
+    Math.max(since + (isDoubledAnyway ? twice : once) * 1000, Math.min(since + twice * 1000, at + notice * 1000));
+  const period = endIfTold(toldAt ?? Infinity);
   const until = Math.max(period, others);
-  const untilIfTold = Math.max(since + (isDoubledAnyway ? twice : once) * 1000, others);
+  const untilIfTold = Math.max(endIfTold(firstWarningAt(facts, earlier) ?? now), others);
   const reason =
     until === Math.max(period, terms.notBefore, again)
       ? 'DELAY_NOT_OVER'

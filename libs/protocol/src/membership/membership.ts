@@ -48,12 +48,20 @@ export interface MembershipFacts {
   readonly own?: LocalInstanceState;
 }
 
-/** One node's local rules for superseded generations, beyond the instances that a quorum has acknowledged. */
+/** What one node knows beyond the facts that a quorum has signed. */
 export interface LocalInstanceState {
   /** Instances that this node acknowledged. It accepts nothing new from lower generations, even without a quorum. */
   readonly acknowledged: readonly Omit<SignedBy, 'configId'>[];
   /** This node's index while it is refetching the statements that it signed before a restore; otherwise null. */
   readonly recalls: number | null;
+  /** The policies of earlier configs and terms, as far as this node knows them. */
+  readonly formerPolicies?: readonly FormerPolicies[];
+}
+
+/** A federation's policies, and the time at which they were replaced, in milliseconds since 1970. */
+export interface FormerPolicies {
+  readonly policies: FederationPolicies;
+  readonly until: number;
 }
 
 /**

@@ -61,7 +61,7 @@ interface VetoFacts {
   readonly now: number;
 }
 
-/** Whether the owner key in force has a veto that no override has voided. */
+/** Whether the owner key in force has a veto that no override has voided. Guardians also count the owner's other keys. */
 export function vetoHolds({ vetoes, ownerKey, override, now }: VetoFacts): boolean {
   return vetoes.some(({ by, takenAt }) => by === ownerKey && !isVoidedByOverride(override, takenAt, now));
 }

@@ -1,8 +1,8 @@
 /** The conditions that a node checks before every ticket, evaluation and release (docs/protocol/release.md). */
 import type { BackupState, KnownVote } from '../claims/backup-state.js';
 import type { QuorumCertificate } from '../claims/certificate.js';
-import { claimRules, type ClaimKind } from '../claims/claim-rules.js';
-import type { ClaimState, ClaimStatus } from '../claims/claim-state.js';
+import type { ClaimKind } from '../claims/claim-rules.js';
+import { type ClaimState, type ClaimStatus, hasExpiredFor } from '../claims/claim-state.js';
 import { tallyBallot, type Ballot } from '../claims/vote.js';
 import type { HeirsRejectionCode } from '../inheritance/heirs-progress.js';
 import { rejection, type Verdict } from '../verdict.js';
@@ -34,6 +34,8 @@ export interface ReleaseFacts {
   readonly backup: BackupState | null;
   /** Whether the requested version is among `claimableVersions`. */
   readonly isClaimable: boolean;
+  /** Whether a veto holds, which the status of a released backup does not show. */
+  readonly isVetoed?: boolean;
 }
 
 type ReleaseVerdict = Verdict<ReleaseRejectionCode, { readonly certificate: QuorumCertificate }>;
@@ -59,16 +61,17 @@ export function releaseDecision(facts: ReleaseFacts, now: number): ReleaseVerdic
   if (state.approvedAt === null) return notApproved(approvals, needed);
   if (backup === null) return rejection('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
   if (!facts.isClaimable)
-    return rejection('BACKUP_SUPERSEDED', 'the owner has replaced or deleted this version of the backup');
+    return rejection(
+      'BACKUP_SUPERSEDED',
+      'the owner has replaced or deleted this version of the backup, or made it after a release to this claim',
+    );
   const { certificate, releasableAt } = backup;
-  if (backup.status === 'vetoed') return rejection('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
+  if (backup.status === 'vetoed' || facts.isVetoed === true)
+    return rejection('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
   if (backup.heirs?.refusal) return backup.heirs.refusal;
   if (certificate === null || releasableAt === null) return notApproved(approvals, backup.approvalsNeeded);
   if (backup.heirs !== undefined) return { allowed: true, certificate };
-  // Expire each backup separately: the claim lives as long as the slowest, and anyone can enrol a slower one.
-  const lifetime = claimRules(facts.kind).readySeconds * 1000;
-  if (now > Math.max(state.delayEndsAt ?? 0, releasableAt) + lifetime)
-    return rejection('CLAIM_EXPIRED', 'claim has expired for this backup');
+  if (hasExpiredFor(state, backup, now)) return rejection('CLAIM_EXPIRED', 'claim has expired for this backup');
   if (now < releasableAt)
     return rejection('DELAY_NOT_OVER', 'the waiting period of the backup is not over', { releasableAt });
   return { allowed: true, certificate };

@@ -15,6 +15,19 @@ export function isRestriction({ body, by }: GuardianStatement, claimEpoch: numbe
   return isRestrictive && claimEpoch <= by.epoch;
 }
 
+/**
+ * Rejects a statement from a past epoch, whose keys may have leaked, unless a peer delivers it and it is a restriction.
+ *
+ * @throws ProtocolError as `Membership.requireCurrent`
+ */
+export function requireCurrentOrRestriction(
+  statement: GuardianStatement,
+  membership: Membership,
+  { claimEpoch, isFromPeer }: { readonly claimEpoch: number; readonly isFromPeer: boolean },
+): void {
+  if (!isFromPeer || !isRestriction(statement, claimEpoch)) membership.requireCurrent(statement.by.configId);
+}
+
 /** The receiving node's context for a report. */
 interface ReportContext {
   readonly membership: Membership;

@@ -5,15 +5,13 @@ import {
   caseProgress,
   claimRules,
   guessesLeft,
-  heirsTermsOn,
   unlockOf,
+  keyToOverride,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
-import { BackupRepository } from '../backups/storage/backup.repository.js';
-import { ClaimKindRegistry } from '../claims/claim-kind.registry.js';
-import { ClaimNameRepository } from '../claims/claim-name.repository.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
@@ -28,9 +26,7 @@ export class CaseProgressService {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
-    private readonly backups: BackupRepository,
-    private readonly names: ClaimNameRepository,
-    private readonly kinds: ClaimKindRegistry,
+    private readonly claimStatus: ClaimStatusService,
     private readonly counters: GuessCounterService,
     private readonly records: CaseRecordsService,
   ) {}
@@ -59,19 +55,18 @@ export class CaseProgressService {
   }
 
   private async backupFactsOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts> {
-    const { row, on, path, state, policies } = backup;
-    const { claim, facts, membership } = snapshot;
+    const { row, state, terms, vetoedBy } = backup;
+    const { facts, membership } = snapshot;
     const versions = snapshot.backups.filter((other) => other.row.backup_id === row.backup_id);
     const overrides = facts.overrides.filter(
       ({ by, backupId, ownerKey }) =>
-        membership.countsNow(by) && backupId === row.backup_id && ownerKey === row.owner_key,
+        membership.countsNow(by) && backupId === row.backup_id && ownerKey === keyToOverride(row.owner_key, vetoedBy),
     );
-    const rules = { membership, unlock: path.unlock };
     return {
       backupId: row.backup_id,
       state,
       heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
-      terms: state.heirs === undefined ? null : heirsTermsOn(on, policies, rules, claim.opened_at),
+      terms,
       overriders: overrides.map(({ guardian }) => guardian),
       isOverridden: backup.overriddenAt !== null,
       guesses: ['waiting', 'releasable'].includes(state.status) ? await this.guessesOf(backup, snapshot) : null,
@@ -94,15 +89,12 @@ export class CaseProgressService {
    * An owner can veto heirs before their backups are evaluated. Anyone can enrol under any name, so the claim counts as
    * stopped only if every backup under its names is vetoed.
    */
-  private async earlyVetoesOf({ claim, facts, state }: ClaimSnapshot): Promise<CaseFacts['earlyVetoes']> {
+  private async earlyVetoesOf(snapshot: ClaimSnapshot): Promise<CaseFacts['earlyVetoes']> {
+    const { claim, facts, state } = snapshot;
     if (!claimRules(claim.kind).isForHeirs || state.approvedAt !== null || facts.vetoes.length === 0) return 'none';
-    const names = await this.names.list(this.db, claim.claim_id);
-    const found = await Promise.all(names.map(({ lookup_tag: tag }) => this.backups.listByIdentity(this.db, tag)));
-    const rows = found.flat().filter((row) => this.kinds.get(claim.kind).mayClaim(row));
-    const vetoed = rows.filter((row) =>
-      facts.vetoes.some((veto) => veto.backup_id === row.backup_id && veto.signer_key === row.owner_key),
-    );
+    const named = await this.claimStatus.listNamed(snapshot);
+    const vetoed = named.filter(({ isVetoed }) => isVetoed);
     if (vetoed.length === 0) return 'none';
-    return vetoed.length === rows.length ? 'all' : 'some';
+    return vetoed.length === named.length ? 'all' : 'some';
   }
 }

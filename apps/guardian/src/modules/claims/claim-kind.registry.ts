@@ -1,24 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type Body,
-  type ClaimKind,
-  type StatementType,
-  type Ballot,
-  type KnownVote,
-  Membership,
-  type OverrideRequest,
-  type Approval,
-  type BackupState,
-  type ClaimantDetails,
-  type VoteRequest,
+import type {
+  Body,
+  ClaimKind,
+  StatementType,
+  OverrideRequest,
+  Approval,
+  ClaimantDetails,
+  VoteRequest,
+  HeirsRecord,
 } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';
-import type { BackupRow } from '../backups/storage/backup-rows.js';
 import type { StatementRow } from '../statements/statement.repository.js';
 import type { ClaimRow } from './claim.repository.js';
-import type { ClaimContext, KnownOverride, OverrideSubject, ClaimSnapshot } from './status/claim-snapshot.js';
-import type { OwnerActions } from './status/owner-actions.js';
-import type { ClaimedPath } from './status/stored-backup.js';
+import type { ClaimContext, ClaimSnapshot } from './status/claim-snapshot.js';
 
 /**
  * The behaviour that differs between kinds of claim. `recovery` and `inheritance` each register one definition; the
@@ -35,22 +29,9 @@ export interface ClaimKindDefinition {
   /** Further statement types that carry sealed personal details. */
   readonly detailCarriers: readonly DetailCarrier[];
 
-  /** Whether this kind of claim can open a backup version. False for a damaged one. */
-  mayClaim(row: BackupRow): boolean;
-  /** Lists the backup versions that a claim covers. */
-  listBackups(reader: Reads, context: ClaimContext): Promise<BackupRow[]>;
-  /** Loads the data that the backups share, and returns an evaluator of one version. Null excludes the version. */
-  prepare(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<VersionEvaluator>;
-  /** Returns null unless the overrides, all signed in the ballot's config, form a quorum. */
-  findOverride(
-    signed: readonly KnownOverride[],
-    about: OverrideSubject,
-    ballot: Ballot<KnownVote>,
-    membership: Membership,
-  ): { readonly since: number | null } | null;
-  /** Returns null to hide a claim from the owner's check-up, or else entries to add to the evaluated backups. */
-  checkUpEntries(snapshot: ClaimSnapshot, own: readonly BackupRow[]): readonly CheckUpEntry[] | null;
-
+  /** The lookup tags of the names that a claim covers, if not just the claim's own. */
+  listTags?(reader: Reads, context: ClaimContext): Promise<Uint8Array[]>;
+  readHeirs?(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<HeirsRecord>;
   /** Validates and returns further fields for this guardian's approval. */
   approvalFields?(claim: ClaimRow, request: ApprovalRequest): Promise<Partial<VoteFields>>;
   /** Validates and returns further fields for this guardian's override. */
@@ -60,20 +41,6 @@ export interface ClaimKindDefinition {
   /** Runs after a claim's status is stored, in the same transaction. */
   afterStatusUpdate?(tx: Tx, snapshot: ClaimSnapshot): Promise<void>;
 }
-
-/** A backup version under a claim, with the owner's actions on it. */
-export interface ClaimedVersion extends ClaimedPath, OwnerActions {
-  readonly row: BackupRow;
-  readonly released: boolean;
-}
-
-export type VersionEvaluator = (version: ClaimedVersion) => {
-  readonly state: BackupState;
-  /** The time from which the claim holds off the owner's deletion of the version, in Unix milliseconds, or null. */
-  readonly claimedSince: number | null;
-  /** See {@link BackupSnapshot.guessCap}. */
-  readonly guessCap: number | null;
-} | null;
 
 /** A departed guardian may open details only to transfer them to its successors, until it erases its keys. */
 export type DetailsPurpose = 'own' | 'transfer';
@@ -87,7 +54,6 @@ export interface DetailCarrier {
   digestsOf?(text: string): readonly string[];
 }
 
-export type CheckUpEntry = { readonly row: BackupRow } & Pick<BackupState, 'status' | 'releasableAt'>;
 export type ApprovalRequest = Extract<VoteRequest, { readonly decision: 'approve' }>;
 export type VoteFields = Pick<Body<'vote'>, 'decision' | 'method' | 'documents' | 'reason' | 'death'>;
 

@@ -27,6 +27,8 @@ interface CheckedIdentity {
 
 const MAX_RIVALS = 100;
 const MAX_DUE = 500;
+/** Outlasts the transaction that derives the real expiry of a reopened claim. */
+const REOPENED_MS = 60_000;
 const selectClaim = precompile((claimId: string) => selectRows('claims').where('claim_id', '=', claimId));
 const updateClaim = (claimId: string) => kysely.updateTable('claims').where('claim_id', '=', claimId);
 
@@ -171,10 +173,12 @@ export class ClaimRepository {
     await tx.run(updateClaim(claimId).set({ opened_at: openedAt }).where('opened_at', '>', openedAt));
   }
 
-  /** Reopens an expired claim for evaluation, unless its personal data was erased. */
-  async reopen(tx: Tx, claimId: string): Promise<void> {
-    const query = updateClaim(claimId).set({ status: 'open', closed_at: null });
-    await tx.run(query.where('status', '=', 'expired').where('erased_at', 'is', null));
+  /** Reopens an expired claim for evaluation, unless its personal data was erased. A released one keeps its status. */
+  async reopen(tx: Tx, claimId: string, now: number): Promise<void> {
+    const kept = updateClaim(claimId).where('erased_at', 'is', null);
+    await tx.run(kept.set({ status: 'open', closed_at: null }).where('status', '=', 'expired'));
+    const released = kept.where('status', '=', 'released').where('expires_at', '<', now);
+    await tx.run(released.set({ expires_at: now + REOPENED_MS }));
   }
 
   /** Queues another identity check if this node could not decrypt the identity before. */

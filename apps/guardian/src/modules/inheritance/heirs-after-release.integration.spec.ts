@@ -4,8 +4,6 @@ import { codeOf, EPOCHS, keyOf, OPERATOR, textOf } from '../../testing/claimants
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { APPROVE, INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../testing/heirs.fixture.js';
-import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
-import { ReleaseRepository } from '../claims/status/release.repository.js';
 
 describeOnBothEngines('when one of two backups was released to heirs', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
@@ -26,12 +24,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
 
     const release = async () => {
       node.clock.time += 28 * DAY;
-      await node.db.write(async (tx) => {
-        const standing = await node.standing.get(tx, built.claim.id);
-        const row = { claim_id: built.claim.id, manifest_id: first.manifest.id, path: 'inheritance' };
-        await node.get(ReleaseRepository).insert(tx, { ...row, release_id: 'r', released_at: node.clock.now() });
-        await node.get(ClaimSettlementService).release(tx, standing);
-      });
+      await node.markReleased(built, first);
     };
     const ticket = (claim = built) => heirs.ticket(claim, second);
     const rowOf = ({ claim }: BuiltClaim) => node.standing.getClaim(claim.id);
@@ -71,7 +64,7 @@ describeOnBothEngines('when one of two backups was released to heirs', (database
       await node.overrides.override(claimId, { ...APPROVE, backupId }, OPERATOR);
       expect(await node.count('owner_key_overrides')).toBe(1);
       await release();
-      expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('CLAIM_CLOSED');
+      expect(await codeOf(() => node.votes.vote(claimId, APPROVE, OPERATOR))).toBe('ok');
       expect(await codeOf(() => node.votes.vote(claimId, { decision: 'reject', documents: [] }, OPERATOR))).toBe('ok');
       expect(await node.count('owner_key_overrides')).toBe(0);
       node.clock.time += 365 * DAY;

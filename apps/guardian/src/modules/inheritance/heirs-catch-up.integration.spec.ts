@@ -39,6 +39,7 @@ describeOnBothEngines('when a node was offline during an inheritance claim', (da
       await node.sweeper.sweep();
       expect(await statusNow()).toBe('open');
       await admit(13 * DAY);
+      node.othersSignAt = START + 14 * DAY;
       const approving = node.others.filter((index) => index !== node.others[1]).concat(node.others[1]!);
       const quorum = approving.slice(0, node.quorum.length);
       for (const index of quorum) await heirs.approveAs(index, built);
@@ -60,6 +61,7 @@ describeOnBothEngines('when a node was offline during an inheritance claim', (da
       node.clock.time += 175 * DAY;
       await sendFromPeer(built.parcels);
       await admit(0);
+      node.othersSignAt = START + DAY;
       await heirs.certify(built, slow);
       const votes = await heirs.votesOn(built.claim.id);
       for (const index of node.quorum) await heirs.certifiedAs(index, built, slow, START + DAY, votes);

@@ -59,8 +59,9 @@ describeOnBothEngines('when an attacker obstructs heirs or the owner', (database
       await node.identityChecked(built.claim.id);
       expect(await node.claimsShownTo('ada')).toMatchObject([{ claimId: built.claim.id }]);
       const people = node.get(RecipientsService);
-      const claim = await node.standing.getClaim(built.claim.id);
-      expect(await people.list(claim, await people.listBackups(claim))).toMatchObject([{ place: { role: 'owner' } }]);
+      const snapshot = await node.standing.get(node.db, built.claim.id);
+      const rows = (await node.standing.listNamed(snapshot)).map(({ row }) => row);
+      expect(await people.list(snapshot.claim, rows)).toMatchObject([{ place: { role: 'owner' } }]);
     });
 
     it('does not withdraw an heir’s claim for a continuation that the owner has vetoed', async () => {

@@ -75,6 +75,7 @@ describeOnBothEngines('when heirs claim an inheritance', (databases) => {
       const before = node.clock.now();
       await heirs.admitAs(node.others[0]!, built);
       node.clock.time += 28 * DAY;
+      node.othersSignAt = before;
       await heirs.certify(built, sealed);
       const votes = await heirs.votesOn(built.claim.id);
       for (const index of node.fewer) await heirs.certifiedAs(index, built, sealed, before, votes);

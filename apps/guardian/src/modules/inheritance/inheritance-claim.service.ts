@@ -1,52 +1,33 @@
 import { Injectable } from '@nestjs/common';
-import { memoize } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
-  LIMITS,
-  type Ballot,
-  type KnownVote,
-  overriddenSince,
-  agreedNames,
   type OverrideRequest,
   type Approval,
   isOverrideDateValid,
   isClosedStatus,
   isFinalClaimStatus,
-  enoughApprovalsAt,
   backupIdField,
   effectiveApprovalIds,
   statementIdField,
+  type HeirsRecord,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Reads, Tx } from '../../platform/database/index.js';
-import type { BackupRow } from '../backups/storage/backup-rows.js';
 import {
   type ClaimKindDefinition,
   type DetailCarrier,
   ClaimKindRegistry,
-  type VersionEvaluator,
-  type CheckUpEntry,
   type ApprovalRequest,
   type VoteFields,
 } from '../claims/claim-kind.registry.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claims/claim.repository.js';
-import type {
-  ClaimContext,
-  KnownOverride,
-  OverrideSubject,
-  ClaimSnapshot,
-  Ballots,
-} from '../claims/status/claim-snapshot.js';
-import { isRowIntact, findClaimedPath } from '../claims/status/stored-backup.js';
+import type { ClaimContext, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementStoreService } from '../statements/statement-store.service.js';
+import { HeirsRecordService } from './heirs-record.service.js';
 import { INHERITANCE_STATEMENT_TYPES, inheritanceFactsOf } from './inheritance-facts.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
-import { InheritanceStatusService } from './inheritance-status.service.js';
-
-const MAX_POLICIES = 500;
-const policyPathsOf = memoize((policy) => parseEnvelopeOf(policy, 'policy').body.paths, MAX_POLICIES);
 
 /** The kind of claim that heirs open after an owner's death (docs/protocol/inheritance.md). */
 @Injectable()
@@ -69,7 +50,7 @@ export class InheritanceClaimService implements ClaimKindDefinition {
 
   constructor(
     kinds: ClaimKindRegistry,
-    private readonly status: InheritanceStatusService,
+    private readonly records: HeirsRecordService,
     private readonly federation: FederationService,
     private readonly store: StatementStoreService,
     private readonly people: InheritanceIdentityService,
@@ -79,46 +60,12 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     kinds.register(this);
   }
 
-  /** Heirs use the recovery path of a backup that has no inheritance path, unless its owner opted out. */
-  mayClaim(row: BackupRow): boolean {
-    if (!isRowIntact(row)) return false;
-    const on = findClaimedPath(row.manifest, this.kind)?.on;
-    return on !== undefined && (on !== 'recovery' || policyPathsOf(row.policy).recovery?.heirs !== false);
+  listTags(reader: Reads, context: ClaimContext): Promise<Uint8Array[]> {
+    return this.records.listTags(reader, context);
   }
 
-  listBackups(reader: Reads, context: ClaimContext): Promise<BackupRow[]> {
-    return this.status.listBackups(reader, context);
-  }
-
-  async prepare(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<VersionEvaluator> {
-    const approvedAt = firstApprovalAt(context.ballots, context.claim.claim_id);
-    const evaluate = await this.status.prepare(reader, context, backupIds);
-    return (version) => {
-      const state = evaluate(version);
-      if (state === null) return null;
-      // The recovery path's memorable information was never meant for heirs, so they get fewer guesses at it.
-      const guessCap = version.on === 'recovery' ? LIMITS.guessesOfHeirs : null;
-      return { state, claimedSince: version.vetoed ? null : approvedAt, guessCap };
-    };
-  }
-
-  findOverride(signed: readonly KnownOverride[], about: OverrideSubject, ballot: Ballot<KnownVote>) {
-    const since = overriddenSince(signed, about, ballot);
-    return since === null ? null : { since };
-  }
-
-  /**
-   * The claim is visible from its admission. No backup is evaluated until guardians agree on the deceased's name, but a
-   * living owner can already veto.
-   */
-  checkUpEntries({ claim, ballots, facts }: ClaimSnapshot, own: readonly BackupRow[]): readonly CheckUpEntry[] {
-    if (agreedNames(ballots, claim.claim_id).size > 0) return [];
-    return own
-      .filter((row) => this.mayClaim(row))
-      .map((row) => {
-        const isVetoed = facts.vetoes.some((veto) => veto.backup_id === row.backup_id);
-        return { row, status: isVetoed ? 'vetoed' : 'waiting', releasableAt: null };
-      });
+  readHeirs(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<HeirsRecord> {
+    return this.records.read(reader, context, backupIds);
   }
 
   async approvalFields(claim: ClaimRow, { death }: ApprovalRequest): Promise<Partial<VoteFields>> {
@@ -148,14 +95,18 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     if (isOver || self === null) return false;
     const noted = certifiedBy(self.index, snapshot);
     const wanted = new Map(
-      backups.flatMap(({ row, state: { certificate } }) =>
-        certificate === null || noted.has(row.backup_id) ? [] : [[row.backup_id, certificate] as const],
+      backups.flatMap(({ row, state: { certificate, heirs } }) =>
+        certificate === null || noted.has(row.backup_id) ? [] : [[row.backup_id, { certificate, heirs }] as const],
       ),
     );
-    for (const [backupId, { approvals }] of wanted) {
-      const votes = approvals.map(({ statement }) => statement.id);
+    const own = inheritanceFactsOf(snapshot.facts).certified.filter(({ by }) => by.index === self.index);
+    for (const [backupId, { certificate, heirs }] of wanted) {
+      // After a revoked approval, the others may have formed a certificate all along.
+      const isAgain = own.some(({ body }) => body.backupId === backupId);
+      const at = (isAgain ? heirs?.certifiedAt : null) ?? this.clock.now();
+      const votes = certificate.approvals.map(({ statement }) => statement.id);
       const claimId = statementIdField.parse(claim.claim_id);
-      const fields = { claimId, backupId: backupIdField.parse(backupId), votes, at: this.clock.now() };
+      const fields = { claimId, backupId: backupIdField.parse(backupId), votes, at };
       const statement = await this.federation.sign('certified', fields);
       await this.store.record(tx, [{ statement, shared: true, origin: 'self' }]);
     }
@@ -174,12 +125,6 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     if (!(await this.claims.move(tx, claimId, status, ended, this.clock.now())))
       throw new Error('continued claim changed during the transaction');
   }
-}
-
-/** Returns the time of the earliest unrevoked approval, or null. */
-function firstApprovalAt(ballots: Ballots, claimId: string): number | null {
-  const times = ballots.flatMap(({ votes }) => enoughApprovalsAt({ claimId, votes }, 1) ?? []);
-  return times.length === 0 ? null : Math.min(...times);
 }
 
 /** Lists the backups that a guardian has certified. A statement based on a revoked vote must be signed again. */

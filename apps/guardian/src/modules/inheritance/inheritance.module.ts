@@ -9,10 +9,10 @@ import { DeathNoticeRepository } from './death-notices/death-notice.repository.j
 import { DeathNoticeService } from './death-notices/death-notice.service.js';
 import { DeathQuestionRepository } from './death-notices/death-question.repository.js';
 import { DeathQuestionService } from './death-notices/death-question.service.js';
+import { HeirsRecordService } from './heirs-record.service.js';
 import { HoldHandler } from './hold.handler.js';
 import { InheritanceClaimService } from './inheritance-claim.service.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
-import { InheritanceStatusService } from './inheritance-status.service.js';
 import { JoinHandler } from './join.handler.js';
 import { MatchHandler } from './match.handler.js';
 import { MatchService } from './match.service.js';
@@ -39,7 +39,7 @@ const EXPORTED = [
     DeathQuestionRepository,
     HoldHandler,
     InheritanceClaimService,
-    InheritanceStatusService,
+    HeirsRecordService,
     JoinHandler,
     MatchHandler,
   ],

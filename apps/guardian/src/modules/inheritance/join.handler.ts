@@ -4,7 +4,7 @@ import { Database, type Reads, type Tx } from '../../platform/database/index.js'
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import { URGENT_CLAIM_TRAITS } from '../claims/claim-traits.js';
-import { requireLive } from '../claims/status/claim-snapshot.js';
+import { requireDecidable } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import {
@@ -32,12 +32,12 @@ export class JoinHandler implements StatementHandler<'join'> {
 
   async verify(
     statement: ParsedStatement<'join'>,
-    { origin, wire }: AcceptContext,
+    { origin, wire, receivedAt }: AcceptContext,
   ): Promise<VerifiedStatement<'join'>> {
     const { claimId, configId } = statement.body;
     const claim = await this.claimStatus.getClaim(claimId);
     if (claim.kind !== 'inheritance') throw claimProblem('CLAIM_NOT_JOINED', 'only an inheritance claim can be joined');
-    requireLive(claim);
+    requireDecidable(claim, receivedAt);
     const membership = await this.federation.current();
     // Guardians that joined in a later epoch could not open the parcels.
     if (origin === 'client') membership.requireCurrent(configId);

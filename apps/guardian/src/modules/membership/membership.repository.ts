@@ -9,10 +9,12 @@ import {
   type StatementType,
   verifyMembership,
   verifySuccessorConfig,
+  formerPoliciesOf,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { acceptedOf, notBeforeOf } from '../statements/accepted-statements.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { ConfigRepository } from './config.repository.js';
 
@@ -45,7 +47,9 @@ export class MembershipRepository {
       terms: terms.filter((vote) => vote.config_id === newest).map(({ text }) => text),
     };
     const verified = verifyMembership(record, undefined, { partial: true });
-    const membership = verified.with({ own: { acknowledged: await this.acknowledged(this.db), recalls: null } });
+    const votes = terms.map((row) => ({ vote: acceptedOf(row, 'federation-terms'), knownAt: notBeforeOf(row) }));
+    const own = { acknowledged: await this.acknowledged(this.db), formerPolicies: formerPoliciesOf(verified, votes) };
+    const membership = verified.with({ own: { ...own, recalls: null } });
     const agreed = await this.configs.findAgreed();
     if (agreed === null) return membership;
     // It was verified when it was stored. A guardian's restore since then must not invalidate it.

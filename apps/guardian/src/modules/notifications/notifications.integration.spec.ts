@@ -5,8 +5,6 @@ import { eventually } from '../../testing/test-federation.js';
 import { keyOf, textOf } from '../../testing/claimants.fixture.js';
 import { DAY, heirsOn } from '../../testing/heirs.fixture.js';
 import type { RecoveryNode } from '../../testing/claims-node.fixture.js';
-import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
-import { ReleaseRepository } from '../claims/status/release.repository.js';
 import { type MailingNode, startMailingNode } from './mailing-node.fixture.js';
 
 describeOnBothEngines('when people are notified of claims', (databases) => {
@@ -72,12 +70,7 @@ describeOnBothEngines('when people are notified of claims', (databases) => {
     await node.sweeper.sweep();
     expect(await read()).toHaveLength(3);
     node.clock.time += 7 * DAY;
-    await node.db.write(async (tx) => {
-      const row = { claim_id: built.claim.id, manifest_id: sealed.manifest.id, path: 'inheritance' };
-      const standing = await node.standing.get(tx, built.claim.id);
-      await node.get(ReleaseRepository).insert(tx, { ...row, release_id: 'r', released_at: node.clock.now() });
-      await node.get(ClaimSettlementService).release(tx, standing);
-    });
+    await node.markReleased(built, sealed);
     expect((await read())[0]).toBe('ada@example.org: Wardkeep: Your backup was released as an inheritance');
     expect(await node.count('notices', "recipient NOT IN ('', 'claimant') AND sent_at IS NULL")).toBe(0);
   });

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type FederationSize, isFinalClaimStatus, type ReportedStatus, statementOf } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
@@ -19,6 +20,7 @@ import { type CheckedEntry, type CheckedRecord, RecordEntryService } from './rec
 export class ClaimRecordService {
   constructor(
     private readonly db: Database,
+    private readonly clock: Clock,
     private readonly claims: ClaimRepository,
     private readonly entries: RecordEntryService,
     private readonly evidence: EvidenceRepository,
@@ -73,7 +75,7 @@ export class ClaimRecordService {
     if (opening !== undefined) await this.claims.backdate(tx, claimId, opening.receivedAt);
     await this.counters.recountClaim(tx, claimId);
     // The claim may have expired here only because the approvals arrived too late.
-    if (reported.status === 'live') await this.claims.reopen(tx, claimId);
+    if (reported.status === 'live') await this.claims.reopen(tx, claimId, this.clock.now());
     if (reported.status === 'closed') await this.#close(tx, claimId, reported.closedAt);
     await this.settling.settle(tx, claimId);
   }

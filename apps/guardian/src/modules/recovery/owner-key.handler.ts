@@ -12,10 +12,16 @@ import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import { ClaimableVersionsService } from '../claims/status/claimable-versions.service.js';
+import { OwnerRecordService } from '../claims/status/owner-record.service.js';
 import { findPath } from '../claims/status/stored-backup.js';
 import { requireReleasable } from '../release/release-decision.js';
-import { HandlesStatement, type ApplyContext, type StatementHandler } from '../statements/statement-handler.js';
+import {
+  HandlesStatement,
+  type ApplyContext,
+  type StatementHandler,
+  isFromPeer,
+  type AcceptContext,
+} from '../statements/statement-handler.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 /** Makes a released recovery's claimant the owner; the old key loses its rights (docs/protocol/recovery.md). */
@@ -34,18 +40,25 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly backups: BackupRepository,
-    private readonly claimable: ClaimableVersionsService,
+    private readonly owners: OwnerRecordService,
     private readonly statements: StatementRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly settlement: ClaimSettlementService,
   ) {}
 
-  async verify(statement: ParsedStatement<'owner-key'>): Promise<VerifiedStatement<'owner-key'>> {
+  async verify(
+    statement: ParsedStatement<'owner-key'>,
+    { origin }: AcceptContext,
+  ): Promise<VerifiedStatement<'owner-key'>> {
     const { claimId, manifestId } = statement.body;
     const snapshot = await this.claimStatus.get(this.db, claimId);
     const { membership, claim } = snapshot;
     if (claim.kind !== 'recovery')
       throw claimProblem('EXECUTOR_NOT_OWNER', 'an inheritance claim cannot take over ownership of a backup');
+    // What a peer accepted before it knew of the veto stands, or guardians would disagree on the owner.
+    const isVetoed = snapshot.backups.some((each) => each.manifestId === manifestId && each.vetoedBy.length > 0);
+    if (isVetoed && snapshot.state.approvedAt !== null && !isFromPeer(origin))
+      throw claimProblem('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
     const { row, header } = await this.backupOf(manifestId, snapshot);
     const keys = { sessionKey: claim.session_key, claimKey: header.claimKey };
     return verifyOwnerKey(statement, { membership, claimId, manifestId, path: claim.path, ...keys }, row.backup_id);
@@ -58,7 +71,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     const row = await this.backups.findNewestCommitted(tx, backupId);
     if (row === null) throw claimProblem('BACKUP_NOT_FOUND', 'the owner key refers to an unknown backup');
     // Otherwise old or leaked memorable information could take over a backup that was rotated away from it.
-    if (!(await this.isClaimable(tx, backupId, manifestId))) {
+    if (!(await this.isCurrent(tx, row, manifestId))) {
       throw claimProblem(
         'BACKUP_SUPERSEDED',
         'an owner key can be installed only from the newest version of a backup, or one restored by an override',
@@ -69,14 +82,14 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     await this.settlement.settle(tx, claimId);
   }
 
-  private async isClaimable(tx: Tx, backupId: string, manifestId: string): Promise<boolean> {
-    const { claimable } = await this.claimable.readHistory(tx, [backupId], 'recovery');
-    return claimable.get(backupId)?.includes(manifestId) === true;
+  private async isCurrent(tx: Tx, row: BackupRow, manifestId: string): Promise<boolean> {
+    const item = (await this.owners.derive(tx, [row], 'recovery')).get(row.backup_id);
+    return item?.versions.some((each) => each.manifestId === manifestId && each.isCurrent) === true;
   }
 
   /**
    * Requires that this node would release the backup, or that t guardians of one config already have. In the second
-   * case the claimant is the owner regardless of this node's clock or of a veto that arrived here first.
+   * case the claimant is the owner regardless of this node's clock.
    */
   private async backupOf(manifestId: string, snapshot: ClaimSnapshot): Promise<{ row: BackupRow; header: PathHeader }> {
     const { claim } = snapshot;

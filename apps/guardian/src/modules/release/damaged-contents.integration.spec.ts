@@ -1,6 +1,5 @@
 import { afterEach, expect, it } from '@jest/globals';
 import { DamageMarkService } from '../backups/storage/damage-mark.service.js';
-import { RecipientsService } from '../notifications/queue/recipients.service.js';
 import { type RecoveryNode, startClaimed } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { insertRow, updateRows } from '../../testing/tables.js';
@@ -65,8 +64,8 @@ describeOnBothEngines('a claim on two backups, one of which is damaged', (databa
       node.signAsClaimant(built, 'claim-query', { claimId, nonce: claimId }),
     );
     expect(backups).toMatchObject([{ manifest: sealed.manifest.text, status: 'releasable' }]);
-    const notified = await node.get(RecipientsService).listBackups(await node.standing.getClaim(claimId));
-    expect(notified.map((row) => row.manifest_id)).toContain(sealed.manifest.id);
+    const notified = await node.standing.listNamed(await node.standing.get(node.db, claimId));
+    expect(notified.map(({ row }) => row.manifest_id)).toContain(sealed.manifest.id);
     expect(await node.get(DamageMarkService).page('version', '', 10)).toEqual([manifest.id]);
   });
 });

@@ -30,6 +30,7 @@ export function requireReleasable(snapshot: ClaimSnapshot, manifestId: string, n
     ballots,
     backup: backup?.state ?? null,
     isClaimable: backup?.isClaimable === true,
+    isVetoed: backup !== null && backup.vetoedBy.length > 0,
   };
   const { certificate } = requireAllowed(releaseDecision(facts, now), claimProblem);
   if (backup === null) throw new Error('release was allowed for a backup that is not stored');

@@ -15,6 +15,7 @@ const STATEMENT = {
   manifest_id: 'text?',
   backup_id: 'text?',
   text: 'text',
+  shared: 'integer',
   origin: 'text',
   received_at: 'integer',
   not_before: 'integer?',
@@ -77,7 +78,7 @@ export const queries = {
     return limit === undefined ? query : query.limit(limit);
   }),
   whole: (about: About, types: Types) =>
-    selectRows('statements', STATEMENT).select(['attachments', 'shared']).where(matches(about, types)).orderBy('seq'),
+    selectRows('statements', STATEMENT).select('attachments').where(matches(about, types)).orderBy('seq'),
   onBackup: precompile((backupId: string, manifestId: string, types: Types) =>
     selectRows('statements', ATTACHED)
       .where((eb) => eb.or({ backup_id: backupId, manifest_id: manifestId }))

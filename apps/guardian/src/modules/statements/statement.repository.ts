@@ -90,7 +90,7 @@ export class StatementRepository {
     reader: Reads,
     about: About,
     types: Types,
-  ): Promise<(StatementRow & Pick<Row<'statements'>, 'attachments' | 'shared'>)[]> {
+  ): Promise<(StatementRow & Pick<Row<'statements'>, 'attachments'>)[]> {
     return reader.all(queries.whole(about, types));
   }
 

@@ -60,7 +60,8 @@ export class PolicyHandler implements StatementHandler<'policy'> {
   ): Promise<VerifiedStatement<'policy'>> {
     const { backupId, number, signer } = policy.body;
     const versions = await this.rights.getLive(this.db, backupId, signer.key, this.clock.now());
-    const [newest] = versions;
+    // A staged renewal may have other paths, and changes nothing until it is committed.
+    const newest = versions.find(({ status }) => status !== 'staged') ?? versions[0];
     const row = await this.backups.find(this.db, newest.manifest_id);
     if (row === null) throw backupProblem('BACKUP_NOT_FOUND', 'this node has no such backup');
     const { paths } = parseEnvelopeOf(row.manifest, 'manifest').body.header;

@@ -27,7 +27,7 @@ export const queries = {
       .where('status', 'in', LIVE_STATUSES),
   ),
   policies: precompile((backupId: string) =>
-    liveVersions(backupId).select(columnsOf(POLICY)).orderBy('policy_number', 'desc'),
+    liveVersions(backupId).where('status', '<>', 'staged').select(columnsOf(POLICY)).orderBy('policy_number', 'desc'),
   ),
   retirable: precompile((backupId: string) =>
     selectRows('backups', ENDING).where('backup_id', '=', backupId).where('status', 'in', ['committed', 'quarantined']),
@@ -68,6 +68,20 @@ export const queries = {
       .select(columnsOf(BACKUP))
       .orderBy('turn')
       .orderBy('backup_id')
+      .limit(limit);
+  }),
+
+  former: precompile((lookupTag: Uint8Array, limit: number) => {
+    const since = kysely.fn.min('committed_at');
+    return kysely
+      .selectFrom('backups')
+      .select(['backup_id', 'owner_key'])
+      .where('lookup_tag', '=', lookupTag)
+      .where(UNINDEXED_STATUS, '<>', 'committed')
+      .where('committed_at', 'is not', null)
+      .groupBy(['backup_id', 'owner_key'])
+      .orderBy((eb) => eb.fn.agg('row_number').over((over) => over.partitionBy('owner_key').orderBy(since, 'desc')))
+      .orderBy(since)
       .limit(limit);
   }),
 

@@ -35,14 +35,6 @@ export const DUE = {
 } as const satisfies Shape;
 export type DueRow = RowOf<typeof DUE>;
 
-export const COMMITTED = {
-  manifest_id: 'text',
-  backup_id: 'text',
-  backup_version: 'integer',
-  manifest: 'text',
-  committed_at: 'integer?',
-} as const satisfies Shape;
-
 export const SEALED = {
   manifest_id: 'text',
   manifest: 'text',

@@ -13,7 +13,6 @@ import { liveVersions, queries, UNINDEXED_STATUS } from './backup-queries.js';
 import {
   BACKUP,
   type BackupRow,
-  COMMITTED,
   type Derived,
   ENDING,
   type EndingRow,
@@ -36,7 +35,7 @@ const IDS_PER_PAGE = 2000;
 
 const committed = kysely.selectFrom('backups').where('status', '=', 'committed');
 const selectCommitted = precompile((backupIds: readonly string[]) =>
-  committed.select(columnsOf(COMMITTED)).where('backup_id', 'in', backupIds),
+  committed.select(columnsOf(BACKUP)).where('backup_id', 'in', backupIds),
 );
 const committedByKey = kysely.selectFrom('backups').where(UNINDEXED_STATUS, '=', 'committed');
 
@@ -89,8 +88,13 @@ export class BackupRepository {
   }
 
   /** Committed versions of some backups, under any identity. */
-  listCommitted(reader: Reads, backupIds: readonly string[]): Promise<RowOf<typeof COMMITTED>[]> {
-    return reader.all(selectCommitted(backupIds));
+  listCommitted(reader: Reads, backupIds: readonly string[]): Promise<BackupRow[]> {
+    return reader.all(selectCommitted(backupIds), BACKUP);
+  }
+
+  /** Backups with a version under an identity that was erased or left behind. Owner keys take turns, oldest first. */
+  listFormer(reader: Reads, lookupTag: Uint8Array): Promise<Pick<BackupRow, 'backup_id' | 'owner_key'>[]> {
+    return reader.all(queries.former(lookupTag, LIMITS.backupsPerClaim));
   }
 
   /** Sorted ids of all committed versions. Paged, because a row costs several times the memory of its id. */
@@ -135,7 +139,7 @@ export class BackupRepository {
     await tx.run(queries.insert({ ...row, status: 'staged' }));
   }
 
-  /** Applies a backup's newest policy to all its live versions. */
+  /** Applies the newest policy of a backup's committed versions to all its live ones. */
   async takeNewestPolicy(tx: Tx, backupId: string): Promise<void> {
     const newest = await tx.first(queries.policies(backupId));
     if (newest !== null) await this.setPolicy(tx, backupId, newest);

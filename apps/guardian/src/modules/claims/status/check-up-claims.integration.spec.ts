@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { insertRow } from '../../../testing/tables.js';
 
 describeOnBothEngines('when a backup has a history of claims', (databases) => {
   let node: RecoveryNode;
@@ -30,8 +29,7 @@ describeOnBothEngines('when a backup has a history of claims', (databases) => {
       return { queries, claims };
     };
     const released = await approvedClaim();
-    const row = { claim_id: released.claim.id, manifest_id: manifest.id, release_id: manifest.id, released_at: 1 };
-    await node.db.write((tx) => insertRow(tx, 'releases', { ...row, path: 'recovery' }));
+    await node.markReleased(released, { manifest });
     const one = await checkUp();
 
     const [vetoed, withdrawn, releasable] = [await approvedClaim(), await approvedClaim(), await approvedClaim()];

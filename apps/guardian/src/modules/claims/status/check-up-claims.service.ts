@@ -1,10 +1,11 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { agreedNames, claimRules, isClosedStatus, itemsAtStake, itemStatusOf } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import type { ClaimSnapshot } from './claim-snapshot.js';
@@ -15,7 +16,7 @@ const MAX_CLAIMS = 32;
 /** Capacity of a check-up response. */
 const MAX_LISTED = 256;
 
-/** Lists the claims on an owner's backups in a check-up, for a veto. Each kind decides when its claims show. */
+/** Lists the claims on an owner's backups in a check-up, for a veto. */
 @Injectable()
 export class CheckUpClaimsService implements OnModuleInit {
   constructor(
@@ -25,7 +26,7 @@ export class CheckUpClaimsService implements OnModuleInit {
     private readonly claims: ClaimRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly names: ClaimNameRepository,
-    private readonly kinds: ClaimKindRegistry,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {
@@ -43,7 +44,7 @@ export class CheckUpClaimsService implements OnModuleInit {
       const texts = await this.statements.list(this.db, { id: claims.map((claim) => claim.claim_id) });
       for (const snapshot of await this.claimStatus.snapshotsOf(this.db, claims)) {
         const text = texts.find(({ id }) => id === snapshot.claim.claim_id)?.text;
-        if (text !== undefined) found.push(...this.describe(snapshot, text, under));
+        if (text !== undefined) found.push(...(await this.describe(snapshot, text, under)));
       }
     }
     return found.slice(0, MAX_LISTED).sort((a, b) => b.openedAt - a.openedAt);
@@ -62,22 +63,31 @@ export class CheckUpClaimsService implements OnModuleInit {
     return [...found.values()];
   }
 
-  /** Returns one entry for each of the owner's versions that the claim covers. */
-  private describe(snapshot: ClaimSnapshot, text: string, own: readonly BackupRow[]): OwnerClaim[] {
-    const { claim, state, tally, backups } = snapshot;
-    const further = this.kinds.get(claim.kind).checkUpEntries(snapshot, own);
-    if (further === null) return [];
-    const isClosed = ['rejected', 'withdrawn', 'expired'].includes(state.status);
-    const manifests = new Set(own.map((row) => row.manifest_id));
-    const evaluated = backups.filter(({ row }) => manifests.has(row.manifest_id));
-    const about = evaluated.map(({ row, state: { status, releasableAt } }) => ({ row, status, releasableAt }));
-    return [...about, ...further].map(({ row, status, releasableAt }) => ({
-      claim: text,
-      backupId: row.backup_id,
-      status: isClosed ? state.status : status,
-      openedAt: claim.opened_at,
-      approvals: tally.approvals.size,
-      releasableAt,
+  /** Returns one entry for each of the owner's backups that the claim covers. */
+  private async describe(snapshot: ClaimSnapshot, text: string, own: readonly BackupRow[]): Promise<OwnerClaim[]> {
+    const about = { claim: text, openedAt: snapshot.claim.opened_at, approvals: snapshot.tally.approvals.size };
+    return (await this.listItems(snapshot))
+      .filter(({ backupId }) => own.some((row) => row.backup_id === backupId))
+      .map((item) => ({ ...about, ...item }));
+  }
+
+  private async listItems(
+    snapshot: ClaimSnapshot,
+  ): Promise<Pick<OwnerClaim, 'backupId' | 'status' | 'releasableAt'>[]> {
+    const { claim, facts, ballots, state, backups } = snapshot;
+    const { isForHeirs } = claimRules(claim.kind);
+    // Before an approval, even a revoked one, this would tell anyone who planted a backup that the person has asked for help.
+    if (!isForHeirs && facts.votes.every(({ vote }) => vote.decision !== 'approve')) return [];
+    if (isForHeirs && agreedNames(ballots, claim.claim_id).size === 0)
+      return (await this.claimStatus.listNamed(snapshot)).map(({ row, isVetoed }) => ({
+        backupId: row.backup_id,
+        status: isClosedStatus(state.status) ? state.status : isVetoed ? 'vetoed' : 'waiting',
+        releasableAt: null,
+      }));
+    return itemsAtStake(backups).map((item) => ({
+      backupId: item.backupId,
+      status: itemStatusOf(snapshot, item, this.clock.now()),
+      releasableAt: item.state.releasableAt,
     }));
   }
 }

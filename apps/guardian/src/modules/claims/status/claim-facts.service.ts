@@ -5,6 +5,7 @@ import { memoizeAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import type { KnownFacts } from './claim-snapshot.js';
+import { RELEASE_TYPES } from './item-records.js';
 
 const MAX_VOTES = 20_000;
 const MAX_OTHERS = 1000;
@@ -14,7 +15,7 @@ const readVouch = memoizeAccepted('vouch', (vouch) => vouch, MAX_OTHERS);
 const readAdmission = memoizeAccepted('admission', (admission) => admission, MAX_OTHERS);
 const readOverride = memoizeAccepted('override', overrideOf, MAX_OTHERS);
 
-const TYPES = ['vote', 'vouch', 'admission', 'veto', 'override', 'withdraw'] as const;
+const TYPES = ['vote', 'vouch', 'admission', 'veto', 'override', 'withdraw', ...RELEASE_TYPES] as const;
 
 /** Loads a claim's statements in one query. It does not evaluate them or filter them by config. */
 @Injectable()
@@ -55,6 +56,7 @@ export class ClaimFactsService {
       admissions: admissions.map(({ admission }) => admission),
       overrides: ofType('override').map((row) => ({ ...readOverride(row), knownAt: row.received_at })),
       vetoes: ofType('veto'),
+      releases: RELEASE_TYPES.flatMap(ofType),
       isWithdrawn: ofType('withdraw').length > 0,
       kindStatements: rows.filter((row) => !TYPES.some((type) => type === row.type)),
     };

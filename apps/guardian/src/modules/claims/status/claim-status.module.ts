@@ -3,13 +3,12 @@ import { BackupsModule } from '../../backups/backups.module.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository } from '../claim.repository.js';
-import { BackupStatusService } from './backup-status.service.js';
 import { CheckUpClaimsService } from './check-up-claims.service.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
-import { ClaimableVersionsService } from './claimable-versions.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
+import { OwnerRecordService } from './owner-record.service.js';
 import { ReleaseRepository } from './release.repository.js';
 
 const EXPORTED = [
@@ -19,14 +18,14 @@ const EXPORTED = [
   ClaimRepository,
   ClaimSettlementService,
   ClaimStatusService,
-  ClaimableVersionsService,
+  OwnerRecordService,
   ReleaseRepository,
 ];
 
 /** Derives a claim's status from its statements, and keeps the stored status up to date. */
 @Module({
   imports: [BackupsModule],
-  providers: [...EXPORTED, BackupStatusService, CheckUpClaimsService, OverrideQuorumService],
+  providers: [...EXPORTED, CheckUpClaimsService, OverrideQuorumService],
   exports: EXPORTED,
 })
 export class ClaimStatusModule {}

@@ -1,24 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import {
   ballotsOf,
-  claimRules,
-  claimState,
-  tallyBallot,
-  type Ballot,
-  type KnownVote,
-  type Tally,
+  deriveClaim,
+  isOpenTo,
+  lineageOf,
+  parseGuardianIndex,
+  type ClaimRecord,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, type Reads, together } from '../../../platform/database/index.js';
+import { Database, type Reads, together, MemoizedReads } from '../../../platform/database/index.js';
+import type { BackupRow } from '../../backups/storage/backup-rows.js';
+import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { ClaimKindRegistry } from '../claim-kind.registry.js';
+import { ClaimNameRepository } from '../claim-name.repository.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
-import { BackupStatusService } from './backup-status.service.js';
 import { ClaimFactsService } from './claim-facts.service.js';
-import type { ClaimSnapshot, KnownFacts, Ballots } from './claim-snapshot.js';
+import type { ClaimSnapshot, KnownFacts, ClaimContext } from './claim-snapshot.js';
+import { ownerActOf, releaseRecordOf } from './item-records.js';
+import { OwnerRecordService } from './owner-record.service.js';
 
 /**
- * Computes a claim's status with the protocol's pure functions. It needs only a few small reads, so it can run inside
+ * Loads a claim's records and calls the protocol's `deriveClaim`. It needs only a few small reads, so it can run inside
  * the transaction that acts on the result.
  */
 @Injectable()
@@ -29,7 +33,10 @@ export class ClaimStatusService {
     private readonly federation: FederationService,
     private readonly claims: ClaimRepository,
     private readonly facts: ClaimFactsService,
-    private readonly backupStatus: BackupStatusService,
+    private readonly owners: OwnerRecordService,
+    private readonly names: ClaimNameRepository,
+    private readonly pending: PendingRecordService,
+    private readonly kinds: ClaimKindRegistry,
   ) {}
 
   /**
@@ -68,51 +75,103 @@ export class ClaimStatusService {
   async snapshotOf(reader: Reads, claim: ClaimRow, known?: KnownFacts): Promise<ClaimSnapshot> {
     const membership = await this.federation.current();
     const facts = known ?? (await this.facts.of(reader, claim.claim_id));
-    const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-    const context = { membership, claim, facts, ballots };
-    return this.complete({ ...context, ...(await this.backupStatus.evaluate(reader, context)) });
+    return this.#derive(reader, {
+      membership,
+      claim,
+      facts,
+      ballots: ballotsOf(facts.votes, facts.vouches, membership),
+    });
   }
 
   /** Like {@link snapshotOf} for several claims. Recovery claims on one identity take as many queries as one does. */
   async snapshotsOf(reader: Reads, claims: readonly ClaimRow[]): Promise<ClaimSnapshot[]> {
     const membership = await this.federation.current();
-    const factsOf = await this.facts.ofEach(
-      reader,
-      claims.map((claim) => claim.claim_id),
-    );
-    const contexts = claims.map((claim) => {
+    const claimIds = claims.map((claim) => claim.claim_id);
+    const factsOf = await this.facts.ofEach(reader, claimIds);
+    const shared = new MemoizedReads(reader);
+    const snapshots = [];
+    for (const claim of claims) {
       const facts = factsOf(claim.claim_id);
-      return { membership, claim, facts, ballots: ballotsOf(facts.votes, facts.vouches, membership) };
-    });
-    return (await this.backupStatus.evaluateEach(reader, contexts)).map((each) => this.complete(each));
+      const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+      snapshots.push(await this.#derive(shared, { membership, claim, facts, ballots }, claimIds));
+    }
+    return snapshots;
   }
 
-  private complete(evaluated: Omit<ClaimSnapshot, 'state' | 'ballot' | 'tally'>): ClaimSnapshot {
-    const { membership, claim, facts, ballots, backups } = evaluated;
-    const state = claimState({
+  /**
+   * Lists the backups under all of a claim's names that have a path for it. Owners are warned, and can veto, before
+   * guardians have agreed on the names of a deceased.
+   */
+  async listNamed({ claim, facts, membership }: ClaimContext): Promise<{ row: BackupRow; isVetoed: boolean }[]> {
+    const { kind, opened_at: openedAt } = claim;
+    const names = this.kinds.get(kind).indexesNames ? await this.names.list(this.db, claim.claim_id) : [claim];
+    const tags = names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag]));
+    const rows = await this.owners.listVersions(this.db, tags);
+    const vetoes = facts.vetoes.map(ownerActOf);
+    const items = await this.owners.derive(this.db, rows, kind, vetoes.length > 0 ? tags : []);
+    const named = rows.flatMap((row) => {
+      const item = items.get(row.backup_id);
+      const version = item?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
+      if (item === undefined || version === undefined || !isOpenTo({ kind, openedAt }, version, membership)) return [];
+      return [[row.backup_id, { row, isVetoed: item.standing(vetoes).length > 0 }] as const];
+    });
+    return [...new Map(named).values()];
+  }
+
+  /** Loads a claim's own record, with the names and versions that it covers. */
+  async readRecord(reader: Reads, context: ClaimContext) {
+    const { claim, facts, ballots, membership } = context;
+    const kind = this.kinds.get(claim.kind);
+    const tags = claim.lookup_tag === null ? [] : ((await kind.listTags?.(reader, context)) ?? [claim.lookup_tag]);
+    const rows = await this.owners.listVersions(reader, tags);
+    const own = this.federation.findSelf(membership.current);
+    const self = own === null ? null : parseGuardianIndex(own.index);
+    const record: ClaimRecord = {
       claimId: claim.claim_id,
       kind: claim.kind,
       openedAt: claim.opened_at,
       admittedAt: facts.admittedAt,
+      stored: { status: claim.status, expiresAt: claim.expires_at },
+      votes: facts.votes,
       ballots,
-      // A claim is also withdrawn, without a statement, when a later claim continues it.
-      isWithdrawn: facts.isWithdrawn || claim.status === 'withdrawn',
-      backups: backups.map((backup) => backup.state),
-      defaultDelaySeconds: membership.policies[claimRules(claim.kind).delay],
-      now: this.clock.now(),
+      isWithdrawn: facts.isWithdrawn,
+      vetoes: facts.vetoes.map(ownerActOf),
+      releases: facts.releases.map((row) => releaseRecordOf(row, self)),
+      covers: new Set(rows.map((row) => row.manifest_id)),
+      heirs: rows.length === 0 ? undefined : await kind.readHeirs?.(reader, context, backupIdsOf(rows)),
+    };
+    return { record, tags, rows, self };
+  }
+
+  /** @param claimIds - All the claims that the caller derives, so that they share one query. */
+  async #derive(reader: Reads, context: ClaimContext, claimIds = [context.claim.claim_id]): Promise<ClaimSnapshot> {
+    const { record, tags, rows, self } = await this.readRecord(reader, context);
+    const openedAt = Math.min(...lineageOf(record).map((each) => each.openedAt));
+    const hasNewVersion = rows.some((row) => (row.committed_at ?? 0) >= openedAt);
+    // Erased backups matter only for their releases, vetoes and signs of life, so most recoveries skip them.
+    const needsFormer = hasNewVersion || record.vetoes.length > 0 || record.heirs !== undefined;
+    const subjects = [
+      ...claimIds.map((id) => ({ kind: 'claim', id }) as const),
+      ...backupIdsOf(rows).map((id) => ({ kind: 'backup', id }) as const),
+    ];
+    const [{ items, damaged }, locked] = await together([
+      this.owners.read(reader, rows, record.kind, needsFormer ? tags : []),
+      rows.length === 0 ? new Set<string>() : this.pending.findLocked(reader, subjects),
+    ]);
+    const releases = hasNewVersion ? await this.owners.listReleases(reader, items) : [];
+    const { versions, ...derived } = deriveClaim(
+      { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
+      { items, releases: releases.map((row) => releaseRecordOf(row, self)) },
+      { membership: context.membership, self, now: this.clock.now() },
+    );
+    const byId = new Map(versions.map((version) => [version.manifestId, version]));
+    const backups = rows.flatMap((row) => {
+      const version = byId.get(row.manifest_id);
+      const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
+      return version === undefined ? [] : [{ ...version, row, isIncomplete: version.lacksPolicy || isLocked }];
     });
-    return { ...evaluated, ...decisiveOf(ballots, claim.claim_id), state };
+    return { ...context, ...derived, backups, damaged };
   }
 }
 
-/** The first ballot with an approval quorum or closing rejections, which stay final, or else the current one. */
-function decisiveOf(ballots: Ballots, claimId: string): { readonly ballot: Ballot<KnownVote>; readonly tally: Tally } {
-  const counted = ballots.map((ballot) => ({ ballot, tally: tallyBallot(ballot, claimId) }));
-  const decided = counted.find(({ ballot: { config }, tally }) => {
-    const { size } = config;
-    return size.hasApprovalQuorum(tally.approvals.keys()) || size.hasClosingRejections(tally.rejecters);
-  });
-  const found = decided ?? counted.at(-1);
-  if (found === undefined) throw new Error('membership has no current config');
-  return found;
-}
+const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.map((row) => row.backup_id))];

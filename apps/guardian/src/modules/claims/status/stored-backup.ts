@@ -9,6 +9,7 @@ import {
   type ManifestHeader,
   type Path,
   type PathHeader,
+  type AnyBody,
 } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 
@@ -17,11 +18,12 @@ const MAX_BACKUPS = 500;
 const headerOf = memoize((manifest) => parseEnvelopeOf(manifest, 'manifest').body.header, MAX_BACKUPS);
 /** More than the statement bounds allow for the backups of one identity. */
 const MAX_STATEMENTS = 10_000;
-const identify = memoize((text): { readonly id: string | null } => {
+const identify = memoize((text): { readonly id: string | null; readonly body: AnyBody | null } => {
   try {
-    return { id: parseEnvelope(text).id };
+    const { id, body } = parseEnvelope(text);
+    return { id, body };
   } catch (error) {
-    if (isProtocolError(error)) return { id: null };
+    if (isProtocolError(error)) return { id: null, body: null };
     throw error;
   }
 }, MAX_STATEMENTS);
@@ -30,12 +32,18 @@ const identify = memoize((text): { readonly id: string | null } => {
 export const isIntact = ({ id, text }: { readonly id: string; readonly text: string }): boolean =>
   identify(text).id === id;
 
-export const isManifestIntact = (row: Pick<BackupRow, 'manifest_id' | 'manifest'>): boolean =>
-  isIntact({ id: row.manifest_id, text: row.manifest });
+/** Null if the text is too damaged to parse. */
+export const findBody = (text: string): AnyBody | null => identify(text).body;
+
+/** Null if the manifest is damaged. */
+export function findHeader(row: Pick<BackupRow, 'manifest_id' | 'manifest'>): ManifestHeader | null {
+  const { id, body } = identify(row.manifest);
+  return id === row.manifest_id && body?.type === 'manifest' ? body.header : null;
+}
 
 /** Checks a version's manifest and its current policy. */
 export const isRowIntact = (row: BackupRow): boolean =>
-  isManifestIntact(row) && isIntact({ id: row.policy_id, text: row.policy });
+  findHeader(row) !== null && isIntact({ id: row.policy_id, text: row.policy });
 
 /** Returns the public parameters of a path, or null if the backup lacks that path. */
 export function findPath(manifest: string, path: Path): PathHeader | null {
@@ -43,7 +51,7 @@ export function findPath(manifest: string, path: Path): PathHeader | null {
 }
 
 /** The path of a backup that a claim opens. */
-export interface ClaimedPath {
+interface ClaimedPath {
   readonly on: Path;
   readonly path: PathHeader;
 }
@@ -54,8 +62,6 @@ export function findClaimedPath(manifest: string, kind: ClaimKind): ClaimedPath 
   const path = on === null ? null : findPath(manifest, on);
   return on === null || path === null ? null : { on, path };
 }
-
-export const pathsOf = (manifest: string): Pick<ManifestHeader, 'paths'> => headerOf(manifest);
 
 /** Returns the owner key that created a version, which may no longer own the backup. */
 export function ownerKeyOf(manifest: string): string {

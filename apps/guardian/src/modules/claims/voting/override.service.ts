@@ -10,7 +10,6 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
-import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { listCommits } from '../../backups/storage/commit-facts.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -18,7 +17,7 @@ import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import { claimProblem } from '../claim-problems.js';
 import { DocumentCheckService } from '../identity/document-check.service.js';
-import { requireLive, findApproval, type ClaimSnapshot } from '../status/claim-snapshot.js';
+import { findApproval, type ClaimSnapshot, requireDecidable, type BackupSnapshot } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
 
@@ -52,7 +51,7 @@ export class OverrideService {
     return this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);
       const { membership, facts } = snapshot;
-      requireLive(snapshot.claim);
+      requireDecidable(snapshot.claim, issuedAt);
       const { index } = this.federation.self(membership);
       const approval = findApproval(snapshot, index);
       if (approval === undefined)
@@ -75,25 +74,25 @@ export class OverrideService {
   }
 
   /**
-   * @returns The current owner key, provided that it has done something that an override would undo.
+   * @returns The owner key that has done something that an override would undo.
    * @throws ProblemError BACKUP_NOT_FOUND, NOTHING_TO_OVERRIDE
    */
   private async keyOf(reader: Reads, snapshot: ClaimSnapshot, backupId: string): Promise<string> {
     const backup = snapshot.backups.find(({ row }) => row.backup_id === backupId);
-    const acts = backup === undefined ? null : await this.actsOf(reader, snapshot, backup.row);
+    const acts = backup === undefined ? null : await this.actsOf(reader, backup);
     return requireAllowed(overrideDecision(acts), claimProblem).ownerKey;
   }
 
   private async actsOf(
     reader: Reads,
-    { facts }: ClaimSnapshot,
-    { backup_id: backupId, owner_key: ownerKey, backup_version: version }: BackupRow,
+    { row, backupId, backupVersion: version, vetoedBy }: BackupSnapshot,
   ): Promise<OwnerActions> {
+    const { owner_key: ownerKey } = row;
     const about = { backup_id: backupId, signer_key: ownerKey };
     const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
     return {
       ownerKey,
-      vetoedBy: facts.vetoes.filter((veto) => veto.backup_id === backupId).map((veto) => veto.signer_key),
+      vetoedBy,
       acts: await this.statements.list(reader, about, ['policy', 'check-in', 'deletion']),
       enrolledPolicies: new Set<string>(commits.map(({ policyId }) => policyId)),
       isReplaced: commits.some(({ backupVersion }) => backupVersion > version),

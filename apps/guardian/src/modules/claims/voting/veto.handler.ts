@@ -8,10 +8,9 @@ import { claimProblem } from '../claim-problems.js';
 import { URGENT_CLAIM_TRAITS } from '../claim-traits.js';
 import { ClaimSettlementService } from '../status/claim-settlement.service.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
-import { ReleaseRepository } from '../status/release.repository.js';
 import { ClaimScopeService } from './claim-scope.service.js';
 
-/** Accepts owners' vetoes of any epoch. A veto that arrives after this node has released the backup is rejected. */
+/** Accepts owners' vetoes of any epoch, also after a release: the claim may still reach other backups, or take this one over. */
 @Injectable()
 @HandlesStatement({
   type: 'veto',
@@ -25,7 +24,6 @@ export class VetoHandler implements StatementHandler<'veto'> {
     private readonly federation: FederationService,
     private readonly backups: BackupRepository,
     private readonly claimed: ClaimScopeService,
-    private readonly releases: ReleaseRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly settlement: ClaimSettlementService,
   ) {}
@@ -37,11 +35,7 @@ export class VetoHandler implements StatementHandler<'veto'> {
     if (backup === null) throw claimProblem('BACKUP_NOT_FOUND', 'the veto refers to an unknown backup');
     await this.claimed.require(this.db, claim, backupId, { type: 'veto', signerKey: signer.key });
     const { federationId } = await this.federation.current();
-    const veto = verifyVeto(statement, { federationId, claimId, backupId, ownerKey: backup.owner_key });
-    if (await this.releases.hasReleased(this.db, claimId, backupId)) {
-      throw claimProblem('CLAIM_RELEASED', 'the backup has already been released to this claim');
-    }
-    return veto;
+    return verifyVeto(statement, { federationId, claimId, backupId, ownerKey: backup.owner_key });
   }
 
   async apply(tx: Tx, { body }: VerifiedStatement<'veto'>): Promise<void> {

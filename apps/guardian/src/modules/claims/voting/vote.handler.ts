@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import {
-  isRestriction,
   requireDeathProof,
   verifyVote,
   type GuardianStatement,
   type ParsedStatement,
-  Membership,
+  requireCurrentOrRestriction,
 } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -13,7 +12,6 @@ import {
   type AcceptContext,
   HandlesStatement,
   type StatementHandler,
-  type StatementOrigin,
   isFromPeer,
 } from '../../statements/statement-handler.js';
 import { URGENT_CLAIM_TRAITS } from '../claim-traits.js';
@@ -39,27 +37,14 @@ export class VoteHandler implements StatementHandler<'vote'> {
     const vote = verifyVote(text, { membership, claimId });
     const opening = await this.identities.bodyOf(claim);
     requireDeathProof(vote, opening);
-    requireCurrentOrRestriction(vote.statement, membership, opening.epoch, origin);
+    requireCurrentOrRestriction(vote.statement, membership, {
+      claimEpoch: opening.epoch,
+      isFromPeer: isFromPeer(origin),
+    });
     return vote.statement;
   }
 
   async apply(tx: Tx, { body }: GuardianStatement<'vote'>): Promise<void> {
     await this.settlement.settle(tx, body.claimId);
   }
-}
-
-/**
- * Rejects a statement from a past epoch, unless a peer delivers it and it can only delay or stop the claim. A past
- * epoch's keys may have leaked.
- *
- * @param claimEpoch - The epoch in which the claim was opened.
- * @throws ProtocolError as `Membership.requireCurrent`.
- */
-export function requireCurrentOrRestriction(
-  statement: GuardianStatement,
-  membership: Membership,
-  claimEpoch: number,
-  origin: StatementOrigin,
-): void {
-  if (!isFromPeer(origin) || !isRestriction(statement, claimEpoch)) membership.requireCurrent(statement.by.configId);
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ballotsOf, type StatementId, type VoteRequest } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -9,7 +10,7 @@ import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';
 import { DocumentCheckService } from '../identity/document-check.service.js';
 import { ClaimFactsService } from '../status/claim-facts.service.js';
-import { requireLive } from '../status/claim-snapshot.js';
+import { requireDecidable } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
 
@@ -18,6 +19,7 @@ import { DecisionService } from './decision.service.js';
 export class VoteService {
   constructor(
     private readonly db: Database,
+    private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly claimStatus: ClaimStatusService,
@@ -35,10 +37,10 @@ export class VoteService {
   async vote(claimId: StatementId, request: VoteRequest, operator: OperatorCaller): Promise<string> {
     await this.readiness.ensure();
     const { decision } = request;
-    const claim = requireVotable(await this.claimStatus.getClaim(claimId), decision);
+    const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
     const decided = await this.fieldsOf(claim, request);
     return this.db.write(async (tx) => {
-      requireVotable(await this.claimStatus.getClaim(claimId, tx), decision);
+      requireDecidable(await this.claimStatus.getClaim(claimId, tx), this.clock.now());
       const membership = await this.federation.current();
       const { index } = this.federation.self(membership);
       const { votes, vouches } = await this.facts.of(tx, claimId);
@@ -68,7 +70,3 @@ export class VoteService {
     return { ...common, ...(await this.kinds.get(claim.kind).approvalFields?.(claim, request)) };
   }
 }
-
-/** A released claim still takes rejections: other backups may be waiting, and approvals must stay revocable. */
-const requireVotable = (claim: ClaimRow, decision: VoteRequest['decision']): ClaimRow =>
-  claim.status === 'released' && decision === 'reject' ? claim : requireLive(claim);

@@ -6,9 +6,8 @@ import { OwnerClaimsRegistry, type OwnerDeath } from '../../backups/enrolment/ow
 import type { BackupRow } from '../../backups/storage/backup-rows.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { claimProblem } from '../../claims/claim-problems.js';
+import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 import { isFromPeer, type ApplyContext } from '../../statements/statement-handler.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
-import { latest, signedAt, SIGNS_OF_LIFE } from '../signs-of-life.js';
 import { DeathNoticeRepository } from './death-notice.repository.js';
 import { DeathQuestionRepository, type DeathQuestionRow } from './death-question.repository.js';
 
@@ -35,7 +34,7 @@ export class DeathQuestionService implements OnModuleInit {
     private readonly notices: DeathNoticeRepository,
     private readonly questions: DeathQuestionRepository,
     private readonly backups: BackupRepository,
-    private readonly statements: StatementRepository,
+    private readonly records: OwnerRecordService,
     private readonly notifier: DeathNotifier,
     private readonly owners: OwnerClaimsRegistry,
   ) {}
@@ -82,16 +81,15 @@ export class DeathQuestionService implements OnModuleInit {
   /** Lists the questions of a notice, or of some backups, with their current answers. */
   async list(where: Parameters<DeathQuestionRepository['list']>[1]): Promise<DeathQuestionRow[]> {
     const rows = await this.questions.list(this.db, where);
-    return Promise.all(rows.map(async (row) => ({ ...row, status: await this.answerTo(row) })));
+    const answerTo = await this.readAnswers(rows);
+    return rows.map((row) => ({ ...row, status: answerTo(row) }));
   }
 
   /** @returns The time of an owner's first sign of life after the notice, in Unix milliseconds, or null. */
   async answeredAt(noticeId: string): Promise<number | null> {
-    const answers: number[] = [];
-    for (const { backup_id, since } of await this.questions.list(this.db, { notice_id: noticeId })) {
-      const signs = await this.statements.list(this.db, { backup_id }, SIGNS_OF_LIFE);
-      answers.push(...signs.map(signedAt).filter((at) => at > since));
-    }
+    const asked = await this.questions.list(this.db, { notice_id: noticeId });
+    const signs = await this.readSigns(asked);
+    const answers = asked.flatMap(({ backup_id, since }) => signs.get(backup_id)?.find((at) => at > since) ?? []);
     return answers.length === 0 ? null : Math.min(...answers);
   }
 
@@ -99,7 +97,7 @@ export class DeathQuestionService implements OnModuleInit {
   async settle(): Promise<void> {
     for (const subjectId of await this.questions.listUnanswered(this.db)) {
       const asked = await this.questions.list(this.db, { notice_id: subjectId });
-      const answers = await Promise.all(asked.map((row) => this.answerTo(row)));
+      const answers = asked.map(await this.readAnswers(asked));
       for (const event of DEATH_NOTICE_STATUSES) {
         const changed = asked.filter((row, at) => answers[at] === event && row.status !== event);
         if (changed.length > 0) await this.db.write((tx) => this.note(tx, subjectId, event, changed));
@@ -118,8 +116,15 @@ export class DeathQuestionService implements OnModuleInit {
     if (backupIds.length > 0) await this.notifier.notify(tx, { subjectId, event, backupIds, reminder: null });
   }
 
-  private async answerTo({ backup_id: backupId, since }: DeathQuestionRow): Promise<DeathAnswer> {
-    const signs = await this.statements.list(this.db, { backup_id: backupId }, SIGNS_OF_LIFE);
-    return deathNoticeStatus(since, latest(signs.map(signedAt)), this.clock.now());
+  private async readAnswers(asked: readonly DeathQuestionRow[]): Promise<(row: DeathQuestionRow) => DeathAnswer> {
+    const signs = await this.readSigns(asked);
+    return (row) => deathNoticeStatus(row.since, signs.get(row.backup_id)?.at(-1) ?? null, this.clock.now());
+  }
+
+  private readSigns(asked: readonly DeathQuestionRow[]) {
+    return this.records.listSignsOfLife(
+      this.db,
+      asked.map((row) => row.backup_id),
+    );
   }
 }

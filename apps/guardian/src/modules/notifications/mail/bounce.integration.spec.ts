@@ -4,7 +4,6 @@ import { codeOf, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';
 import type { MailServer } from '../../../testing/mail-server.js';
-import { ReleaseRepository } from '../../claims/status/release.repository.js';
 import { BounceService } from '../../inheritance/bounce.service.js';
 import { headerOf, type MailingNode, startMailingNode } from '../mailing-node.fixture.js';
 
@@ -67,10 +66,7 @@ describeOnBothEngines('when mail that the server accepted for an owner bounces',
     expect(await codeOf(() => record(built, built.claim.id as string as BackupId))).toBe('BACKUP_NOT_CLAIMED');
     expect(await codeOf(async () => record(await node.openClaim()))).toBe('CLAIM_NOT_JOINED');
     node.clock.time += 14 * DAY;
-    const row = { claim_id: built.claim.id, manifest_id: notified.sealed.manifest.id, path: 'inheritance' };
-    await node.db.write((tx) =>
-      node.get(ReleaseRepository).insert(tx, { ...row, release_id: 'r', released_at: node.clock.now() }),
-    );
+    await node.markReleased(built, notified.sealed);
     expect(await codeOf(() => record())).toBe('CLAIM_RELEASED');
     const rival = await certified(await heirs.claim());
     await record(rival);

@@ -5,6 +5,8 @@ import {
   isFinalClaimStatus,
   type ClaimNotification,
   reminderSender,
+  itemsAtStake,
+  itemStatusOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
@@ -20,10 +22,8 @@ import { NotificationRepository, type Notification } from './notification.reposi
 const LIFETIME_MS = 60 * 86_400_000;
 
 /** The notifications that currently apply to a claim. */
-export function dueNotificationsOf(
-  { claim, facts, state, backups }: ClaimSnapshot,
-  now: number,
-): readonly ClaimNotification[] {
+export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readonly ClaimNotification[] {
+  const { claim, facts, state, backups } = snapshot;
   // Until the sealed identity is verified against the signed one, it could name anyone.
   if (claim.practice === 1 || claim.identity_status !== 'matches') return [];
   // The record of past notifications is erased, so they would be repeated.
@@ -34,10 +34,9 @@ export function dueNotificationsOf(
     isHeard: facts.votes.some(({ vote }) => vote.decision === 'approve'),
     admittedAt: facts.admittedAt,
     approvedAt: state.approvedAt,
-    backups: backups.map(({ row, state: own, overriddenAt }) => ({
-      backupId: row.backup_id,
-      state: own,
-      overriddenAt,
+    backups: itemsAtStake(backups).map((item) => ({
+      ...item,
+      hasEnded: itemStatusOf(snapshot, item, now) !== item.state.status,
     })),
     now,
   });

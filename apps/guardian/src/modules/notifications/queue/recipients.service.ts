@@ -1,18 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import { findOwnerMail, policiesForHeirs, type Plan } from '@wardkeep/protocol/internal';
-import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
-import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
-import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
-import { ClaimKindRegistry } from '../../claims/claim-kind.registry.js';
-import { ClaimNameRepository } from '../../claims/claim-name.repository.js';
+import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import type { ClaimRow } from '../../claims/claim.repository.js';
-import { ownerActionsOf } from '../../claims/status/owner-actions.js';
-import { isIntact, groupByBackup } from '../../claims/status/stored-backup.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
+import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 
 export const ROLES = ['owner', 'informed', 'executors'] as const;
 type Role = (typeof ROLES)[number];
@@ -45,40 +39,18 @@ interface Address {
 export class RecipientsService {
   constructor(
     private readonly db: Database,
-    private readonly clock: Clock,
     private readonly keystore: Keystore,
-    private readonly backups: BackupRepository,
-    private readonly names: ClaimNameRepository,
-    private readonly statements: StatementRepository,
-    private readonly overrides: OwnerKeyOverrideRepository,
+    private readonly owners: OwnerRecordService,
     private readonly plans: PlanService,
-    private readonly kinds: ClaimKindRegistry,
   ) {}
-
-  /** Lists the distinct backups under a claim's names that it may open. */
-  async listBackups(claim: ClaimRow): Promise<readonly BackupRow[]> {
-    const kind = this.kinds.get(claim.kind);
-    const names = kind.indexesNames ? await this.names.list(this.db, claim.claim_id) : [claim];
-    const found = new Map<string, BackupRow>();
-    for (const { lookup_tag: tag } of names) {
-      const rows = tag === null ? [] : await this.backups.listByIdentity(this.db, tag);
-      for (const row of rows) if (kind.mayClaim(row)) found.set(row.backup_id, row);
-    }
-    return [...found.values()];
-  }
 
   /** Lists everyone with an address in these backups' plans, recently replaced ones included, for `asked`. */
   async list(asked: Pick<ClaimRow, 'kind' | 'opened_at'>, rows: readonly BackupRow[]): Promise<readonly Recipient[]> {
-    if (rows.length === 0) return [];
-    const ids = rows.map((row) => row.backup_id);
-    const stored = await this.statements.list(this.db, { backup_id: ids }, ['commit', 'policy']);
-    const said = groupByBackup(stored.filter((each) => each.type !== 'policy' || isIntact(each)));
-    const overrides = groupByBackup(await this.overrides.list(this.db, ids, asked.kind));
+    const items = await this.owners.derive(this.db, rows, asked.kind);
     const found = new Map<string, Recipient>();
     for (const row of rows) {
       const { backup_id: backupId } = row;
-      const own = overrides.get(backupId) ?? [];
-      const { policies } = ownerActionsOf(row, said.get(backupId) ?? [], own, this.clock.now());
+      const { policies = [] } = items.get(backupId)?.versions.find((each) => each.manifestId === row.manifest_id) ?? {};
       for (const { id } of policiesForHeirs(policies, asked.opened_at).toReversed()) {
         for (const { place, mail } of peopleIn(id, await this.plans.find(id))) {
           const tag = this.keystore.lookupHmac(utf8(`notice/${place.role}/${mail.toLowerCase()}`));

@@ -1,17 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import { type ClaimKind, LIMITS, type Membership } from '@wardkeep/protocol/internal';
+import { type ClaimKind, LIMITS, type Membership, itemsAtStake } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
+import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
-import { signedAt, SIGNS_OF_LIFE } from '../../inheritance/signs-of-life.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
 import { dueNotificationsOf } from './notification-queue.service.js';
 import type { Notification } from './notification.repository.js';
-import { RecipientsService } from './recipients.service.js';
 
 /** The current facts behind a notification. */
 export interface Topic {
@@ -33,10 +31,9 @@ export class TopicService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly standing: ClaimStatusService,
-    private readonly people: RecipientsService,
     private readonly deaths: DeathQuestionService,
     private readonly backups: BackupRepository,
-    private readonly statements: StatementRepository,
+    private readonly owners: OwnerRecordService,
     private readonly windingDown: WindingDownService,
   ) {}
 
@@ -59,7 +56,7 @@ export class TopicService {
         (backupId === null || notification.backupIds.includes(backupId)),
     );
     if (!isCurrent) return null;
-    const dates = standing.backups
+    const dates = itemsAtStake(standing.backups)
       .filter(({ row }) => notification.backupIds.includes(row.backup_id))
       .map(({ state, overriddenAt }) =>
         notification.event === 'overruled' ? overriddenAt : (state.heirs?.waiting?.untilIfTold ?? state.releasableAt),
@@ -68,7 +65,9 @@ export class TopicService {
     return {
       kind: claim.kind,
       since: claim.opened_at,
-      backups: (await this.people.listBackups(claim)).filter((row) => isAbout(notification, row.backup_id)),
+      backups: (await this.standing.listNamed(standing))
+        .map(({ row }) => row)
+        .filter((row) => isAbout(notification, row.backup_id)),
       date: dates.length === 0 ? null : Math.min(...dates),
       membership,
     };
@@ -94,8 +93,8 @@ export class TopicService {
     const membership = await this.federation.current();
     const since = await this.windingDown.findStart(membership);
     if (since === null) return null;
-    const signs = await this.statements.list(this.database, { backup_id: backupIds }, SIGNS_OF_LIFE);
-    if (event === 'unheard' && signs.some((sign) => signedAt(sign) > since)) return null;
+    const signs = await this.owners.listSignsOfLife(this.database, event === 'unheard' ? backupIds : []);
+    if ([...signs.values()].flat().some((at) => at > since)) return null;
     const date = since + LIMITS.windingDownSilenceSeconds * 1000;
     return { kind: 'winding-down', since, backups: await this.listBackups(backupIds), date, membership };
   }

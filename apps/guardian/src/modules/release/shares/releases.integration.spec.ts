@@ -150,7 +150,7 @@ describeOnBothEngines('when shares are released', (databases) => {
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('released');
     });
 
-    it('stops at a veto, and rejects a veto after the release with CLAIM_RELEASED', async () => {
+    it('stops at a veto, also after a release, and then refuses the take-over', async () => {
       await node.approve(built.claim.id);
       expect(await codeOf(() => veto('thief'))).toBe('WRONG_SIGNER');
       await veto();
@@ -160,7 +160,9 @@ describeOnBothEngines('when shares are released', (databases) => {
       built = await node.openClaim();
       await node.approve(built.claim.id);
       await release();
-      expect(await codeOf(() => veto())).toBe('CLAIM_RELEASED');
+      await veto();
+      expect(await codeOf(() => release())).toBe('CLAIM_VETOED');
+      expect(await codeOf(() => takeOver())).toBe('CLAIM_VETOED');
     });
 
     it('releases 7 days after q overrides of a vetoing key, which a later rejection does not undo', async () => {
@@ -270,7 +272,7 @@ describeOnBothEngines('when shares are released', (databases) => {
       expect(await node.count('backups', `owner_key = '${textOf(keyOf('new owner'))}'`)).toBe(2);
     });
 
-    it('accepts a takeover after t guardians’ releases, despite its own delay and a late veto', async () => {
+    it('accepts a peer’s takeover after t guardians’ releases, despite its own delay and a late veto', async () => {
       for (const index of node.quorum) await node.voteAs(index, built.claim.id);
       await veto();
       const fields = {
@@ -281,9 +283,10 @@ describeOnBothEngines('when shares are released', (databases) => {
       };
       const [last, ...fewer] = node.others.slice(0, node.config.size.recoverThreshold);
       for (const index of fewer) await node.takeAs(index, 'release', fields);
-      expect(await codeOf(() => takeOver())).toBe('CLAIM_VETOED');
+      expect(await codeOf(() => takeOver(claimKey, 'new owner', 'peer/2'))).toBe('CLAIM_VETOED');
       await node.takeAs(last!, 'release', fields);
-      await takeOver();
+      expect(await codeOf(() => takeOver())).toBe('CLAIM_VETOED');
+      await takeOver(claimKey, 'new owner', 'peer/2');
       expect(await ownerKey()).toBe(textOf(keyOf('new owner')));
     });
   });

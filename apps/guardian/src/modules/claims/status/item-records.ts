@@ -1,0 +1,91 @@
+// Parses stored rows into the inputs of the protocol's `deriveOwners` and `deriveClaim`.
+import { memoize } from '@wardkeep/crypto/internal';
+import {
+  parseGuardianIndex,
+  type ItemRecord,
+  type OwnerAct,
+  type ReleaseRecord,
+  type VersionRecord,
+} from '@wardkeep/protocol/internal';
+import type { OverrideRow } from '../../backups/policies/owner-key-override.repository.js';
+import type { BackupRow } from '../../backups/storage/backup-rows.js';
+import { commitFactsOf, stagedPolicyOf } from '../../backups/storage/commit-facts.js';
+import { notBeforeOf } from '../../statements/accepted-statements.js';
+import type { StatementRow } from '../../statements/statement.repository.js';
+import { findBody, findHeader, isIntact } from './stored-backup.js';
+
+export const RELEASE_TYPES = ['release', 'release-request'] as const;
+
+const MAX_RECEIPTS = 10_000;
+const readReceipt = memoize((receipt) => ({ policyId: stagedPolicyOf(receipt) }), MAX_RECEIPTS);
+
+/** The rows of one backup. */
+interface ItemRows {
+  readonly backupId: string;
+  readonly ownerKey: string;
+  readonly versions: readonly BackupRow[];
+  readonly statements: readonly StatementRow[];
+  readonly overrides: readonly OverrideRow[];
+}
+
+/** A damaged text leaves the columns, so that a veto or a deletion still counts. */
+export function ownerActOf(row: StatementRow): OwnerAct {
+  const { backup_id: backupId, signer_key: by, received_at: receivedAt } = row;
+  const body = findBody(row.text);
+  const notBefore = body === null ? (row.not_before ?? 0) : notBeforeOf(row);
+  return { backupId: backupId ?? '', by, issuedAt: body?.issuedAt ?? receivedAt, notBefore, receivedAt };
+}
+
+/** Whether the versions or conditions of a backup cannot be known, because of this statement. */
+export const isUnreadable = (row: StatementRow): boolean =>
+  row.type === 'policy' ? !isIntact(row) : row.type === 'commit' && findBody(row.text)?.type !== 'commit';
+
+export function itemRecordOf({ backupId, ownerKey, versions, statements, overrides }: ItemRows): ItemRecord {
+  const parsed = statements
+    .filter((row) => !isUnreadable(row))
+    .map((row) => ({ row, body: findBody(row.text), act: ownerActOf(row) }));
+  const actsOf = (...types: string[]) => parsed.filter(({ row }) => types.includes(row.type)).map(({ act }) => act);
+  return {
+    backupId,
+    ownerKey,
+    versions: versions.map((row) => versionRecordOf(row, statements)),
+    commits: parsed.flatMap(({ row, body, act }) =>
+      body?.type === 'commit'
+        ? { ...act, ...commitFactsOf(row.text), manifestId: body.manifestId, backupVersion: body.backupVersion }
+        : [],
+    ),
+    // Only policy changes are shared. An unshared policy came with a version.
+    policies: parsed.flatMap(({ row, body, act }) =>
+      body?.type === 'policy' ? { ...act, id: row.id, body, isChange: row.shared === 1 } : [],
+    ),
+    deletions: actsOf('deletion'),
+    takeOvers: parsed.flatMap(({ body, act }) =>
+      body?.type === 'owner-key'
+        ? { ...act, by: body.newOwnerKey, claimId: body.claimId, manifestId: body.manifestId }
+        : [],
+    ),
+    otherActs: actsOf('check-in', 'veto'),
+    overrides: new Map(overrides.map((row) => [row.owner_key, { effectiveAt: row.effective_at, since: row.since }])),
+  };
+}
+
+function versionRecordOf(row: BackupRow, statements: readonly StatementRow[]): VersionRecord {
+  const header = findHeader(row);
+  const commit = statements.find(({ type, manifest_id: id }) => type === 'commit' && id === row.manifest_id);
+  return {
+    manifestId: row.manifest_id,
+    backupVersion: row.backup_version,
+    madeBy: header?.ownerKey ?? commit?.signer_key ?? '',
+    committedAt: row.committed_at ?? 0,
+    paths: header?.paths ?? {},
+    source: row.receipt === null ? { copiedAt: row.staged_at } : readReceipt(row.receipt),
+  };
+}
+
+/** @param self - This guardian's index. */
+export function releaseRecordOf(row: StatementRow, self: number | null): ReleaseRecord {
+  const { config_id: configId, signer_index: index } = row;
+  const about = { claimId: row.claim_id ?? '', manifestId: row.manifest_id ?? '', notBefore: notBeforeOf(row) };
+  if (configId === null || index === null) return { ...about, by: 'claimant' };
+  return { ...about, by: index === self ? 'self' : { configId, index: parseGuardianIndex(index) } };
+}

@@ -1,0 +1,115 @@
+import { Injectable } from '@nestjs/common';
+import { deriveOwners, type ClaimKind, type ItemRecord, type ItemState } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
+import { type Reads, together } from '../../../platform/database/index.js';
+import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
+import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
+import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
+import { isUnreadable, itemRecordOf, RELEASE_TYPES } from './item-records.js';
+import { groupByBackup, isRowIntact } from './stored-backup.js';
+
+const ACTS = ['commit', 'policy', 'deletion', 'owner-key'] as const;
+/** Check-ins are many, and only heirs depend on signs of life. */
+const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto'] } as const;
+
+const IDS_PER_QUERY = 1000;
+
+interface StoredItems {
+  readonly items: readonly ItemRecord[];
+  /** Manifest ids of the given versions whose manifest, commit or policy is damaged here. */
+  readonly damaged: readonly string[];
+}
+
+/** Loads the records from which the protocol derives the state of owners (docs/protocol/owner.md). */
+@Injectable()
+export class OwnerRecordService {
+  constructor(
+    private readonly clock: Clock,
+    private readonly backups: BackupRepository,
+    private readonly statements: StatementRepository,
+    private readonly overrides: OwnerKeyOverrideRepository,
+  ) {}
+
+  /** The committed versions under any of a person's names. */
+  async listVersions(reader: Reads, tags: readonly Uint8Array[]): Promise<BackupRow[]> {
+    const rows = await together(tags.map((tag) => this.backups.listByIdentity(reader, tag)));
+    return [...new Map(rows.flat().map((row) => [row.manifest_id, row])).values()];
+  }
+
+  /**
+   * Loads the backups of some committed versions.
+   *
+   * @param formerTags - Also loads the erased backups under these names, whose statements and key changes still count.
+   */
+  async read(
+    reader: Reads,
+    rows: readonly BackupRow[],
+    kind: ClaimKind,
+    formerTags: readonly Uint8Array[] = [],
+  ): Promise<StoredItems> {
+    const former = await together(formerTags.map((tag) => this.backups.listFormer(reader, tag)));
+    const keys = new Map([...former.flat(), ...rows].map((row) => [row.backup_id, row.owner_key]));
+    const ids = [...keys.keys()];
+    if (ids.length === 0) return { items: [], damaged: [] };
+    const [stored, overridden] = await together([
+      this.statements.list(reader, { backup_id: ids }, TYPES[kind]),
+      this.overrides.list(reader, ids, kind),
+    ]);
+    const versions = groupByBackup([...rows, ...(await this.#listOthers(reader, rows, stored))]);
+    const [statements, overrides] = [groupByBackup(stored), groupByBackup(overridden)];
+    const unreadable = new Set(stored.filter(isUnreadable).map((row) => row.backup_id));
+    return {
+      items: [...keys].map(([backupId, ownerKey]) =>
+        itemRecordOf({
+          backupId,
+          ownerKey,
+          versions: versions.get(backupId) ?? [],
+          statements: statements.get(backupId) ?? [],
+          overrides: overrides.get(backupId) ?? [],
+        }),
+      ),
+      damaged: rows.filter((row) => !isRowIntact(row) || unreadable.has(row.backup_id)).map((row) => row.manifest_id),
+    };
+  }
+
+  /** The releases of any version of these backups, to any claim. */
+  async listReleases(reader: Reads, items: readonly ItemRecord[]): Promise<StatementRow[]> {
+    const ids = items.flatMap(({ commits }) => commits.map(({ manifestId }) => manifestId));
+    const found: StatementRow[] = [];
+    for (let at = 0; at < ids.length; at += IDS_PER_QUERY)
+      found.push(
+        ...(await this.statements.list(reader, { manifest_id: ids.slice(at, at + IDS_PER_QUERY) }, RELEASE_TYPES)),
+      );
+    return found;
+  }
+
+  /** As {@link read}, and derives the state of each backup, by id. */
+  async derive(...args: Parameters<OwnerRecordService['read']>): Promise<ReadonlyMap<string, ItemState>> {
+    const owners = deriveOwners((await this.read(...args)).items, this.clock.now());
+    return new Map(owners.flatMap(({ items }) => items.map((item) => [item.record.backupId, item] as const)));
+  }
+
+  /** The times at which the owner of each backup signed anything, for any of her backups, oldest first. */
+  async listSignsOfLife(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, readonly number[]>> {
+    const found = new Map<string, readonly number[]>();
+    for (const backupId of backupIds) {
+      const [newest] = found.has(backupId) ? [] : await this.backups.listVersions(reader, backupId);
+      const row = newest === undefined ? null : await this.backups.find(reader, newest.manifest_id);
+      if (row === null) continue;
+      const tags = [row.lookup_tag];
+      for (const [id, item] of await this.derive(reader, await this.listVersions(reader, tags), 'inheritance', tags))
+        if (backupIds.includes(id)) found.set(id, item.signsOfLife());
+    }
+    return found;
+  }
+
+  /** A backup's other versions may be filed under another identity. */
+  async #listOthers(reader: Reads, rows: readonly BackupRow[], stored: readonly StatementRow[]): Promise<BackupRow[]> {
+    const given = new Set<string | null>(rows.map((row) => row.manifest_id));
+    const ids = stored.flatMap((row) =>
+      row.type === 'commit' && !given.has(row.manifest_id) ? (row.backup_id ?? []) : [],
+    );
+    if (ids.length === 0) return [];
+    return (await this.backups.listCommitted(reader, [...new Set(ids)])).filter((row) => !given.has(row.manifest_id));
+  }
+}

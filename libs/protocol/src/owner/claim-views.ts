@@ -1,0 +1,42 @@
+/** Selects from a derived claim what its claimant and its owners are shown. */
+import type { BackupState } from '../claims/backup-state.js';
+import { type ClaimState, hasExpiredFor } from '../claims/claim-state.js';
+import { isAtStake, type ClaimedVersion, type DerivedClaim } from './derive-claim.js';
+
+/** The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay. */
+export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
+  const isOver = (at: number | null): boolean => at !== null && at <= now;
+  if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
+  return versions.filter((each) => each.isClaimable && (isOver(state.delayEndsAt) || isOver(each.state.releasableAt)));
+}
+
+/**
+ * The version whose status is that of its item: a released one, or else the claimable one that opens first, or else the newest.
+ * Items that a fresh start has put out of the claim's reach are omitted.
+ */
+export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): V[] {
+  const opensAt = ({ isClaimable, state }: V): number => (isClaimable ? state.releasableAt : null) ?? Number.MAX_VALUE;
+  const compare = (a: V, b: V): number =>
+    Number(b.state.status === 'released') - Number(a.state.status === 'released') ||
+    Number(b.isClaimable) - Number(a.isClaimable) ||
+    opensAt(a) - opensAt(b) ||
+    b.backupVersion - a.backupVersion;
+  const items = new Map<string, V>();
+  for (const version of versions) {
+    const other = items.get(version.backupId);
+    if (other === undefined || compare(version, other) < 0) items.set(version.backupId, version);
+  }
+  return [...items.values()].filter(isAtStake);
+}
+
+/** What a claim has done to an item, or can still do. A claim that has opened one item can end for the others. */
+export function itemStatusOf(
+  { state, ballot, tally }: Omit<DerivedClaim, 'versions'>,
+  { state: own }: ClaimedVersion,
+  now: number,
+): BackupState['status'] | 'withdrawn' | 'rejected' | 'expired' {
+  if (own.status === 'released') return 'released';
+  if (state.isWithdrawn) return 'withdrawn';
+  if (state.status === 'rejected' || ballot.config.size.hasClosingRejections(tally.rejecters)) return 'rejected';
+  return state.status === 'expired' || hasExpiredFor(state, own, now) ? 'expired' : own.status;
+}

@@ -1,0 +1,112 @@
+/** Applies the rules of inheritance to one version of an owner's item. Times are milliseconds since 1970. */
+import type { BackupState } from '../claims/backup-state.js';
+import { isClosedByRejections } from '../claims/claim-state.js';
+import type { EarlierClaim } from '../inheritance/heirs-progress.js';
+import { earlierClaim, heirsBackupState } from '../inheritance/heirs-state.js';
+import { heirsTermsOn, type HeirsTerms } from '../inheritance/heirs-terms.js';
+import { bounceInForce, effectiveHolds } from '../inheritance/waiting.js';
+import type { GuardianIndex } from '../membership/federation-size.js';
+import type { Membership } from '../membership/membership.js';
+import type { PathHeader } from '../statements/backups.js';
+import type { Path } from '../statements/fields.js';
+import { deadlineOf, defaultsSince, joinedAt } from './federation-history.js';
+import type { ItemState } from './owner-state.js';
+import type { ClaimRecord, HeirsRecord } from './records.js';
+import type { VersionState } from './versions.js';
+
+/** Who derives the state, and when. */
+export interface Viewpoint {
+  readonly membership: Membership;
+  /** The index of the evaluating guardian; null for any other caller. */
+  readonly self: GuardianIndex | null;
+  readonly now: number;
+}
+
+/** A version and the path that a claim opens on it. */
+export interface Target {
+  readonly item: ItemState;
+  readonly version: VersionState;
+  readonly on: Path;
+  readonly path: PathHeader;
+  readonly released: boolean;
+  /** The earliest start of its waiting period. */
+  readonly waitsFrom: number;
+}
+
+/** The conditions for the heirs of a claim; null if the owner excludes heirs from the only path. */
+export function termsForHeirs(
+  { version, on, path }: Pick<Target, 'version' | 'on' | 'path'>,
+  openedAt: number,
+  membership: Membership,
+): HeirsTerms | null {
+  const rules = { membership: defaultsSince(membership, openedAt), unlock: path.unlock };
+  return heirsTermsOn(on, version.policies, rules, openedAt);
+}
+
+/** When the overrides that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */
+export function overrideFor(item: ItemState, { vetoes }: ClaimRecord): number | null {
+  const { ownerKey: by, backupId } = item.record;
+  const times = [...vetoes, { by, backupId }].flatMap((act) => item.overriddenAt(act) ?? []);
+  const isBlocked = item.standing(vetoes).some((veto) => item.overriddenAt(veto) === null);
+  return isBlocked || times.length === 0 ? null : Math.max(...times);
+}
+
+export function heirsVersionState(
+  target: Target,
+  claim: ClaimRecord,
+  viewpoint: Viewpoint,
+): { readonly state: BackupState; readonly terms: HeirsTerms } | null {
+  const { item, version, released, waitsFrom } = target;
+  const { claimId, ballots, openedAt, heirs } = claim;
+  const { membership, self, now } = viewpoint;
+  const { backupId } = item.record;
+  const terms = termsForHeirs(target, openedAt, membership);
+  if (terms === null || heirs === undefined) return null;
+  const signs = item.signsOfLife();
+  const state = heirsBackupState({
+    ...{ claimId, backupId, ballots, openedAt, terms, released, waitsFrom, self, now },
+    ...warningOf(heirs, backupId),
+    matches: heirs.matches,
+    matchedAt: heirs.matchedAt,
+    certified: heirs.certified.filter(({ body }) => body.backupId === backupId),
+    joinedAt: joinedAt(membership, self),
+    bouncedAt: bounceInForce(heirs.bouncedAt.get(backupId) ?? null, version.policies, openedAt),
+    signedBefore: signs.findLast((at) => at <= openedAt) ?? null,
+    signedLast: signs.at(-1) ?? null,
+    holds: effectiveHolds(heirs.holds),
+    earlier: heirs.continues === null ? null : inheritedFrom(heirs.continues, target, viewpoint),
+    decidedBy: deadlineOf(claim, membership),
+    vetoed: item.standing(claim.vetoes).length > 0,
+    overriddenAt: overrideFor(item, claim),
+  });
+  return { state, terms };
+}
+
+function warningOf({ warnedAt }: HeirsRecord, backupId: string) {
+  const toldAt = warnedAt.get(backupId);
+  return toldAt === undefined ? { isOwnerTold: false } : { isOwnerTold: true, toldAt };
+}
+
+/** Progress carries over from a continued claim only for items that both cover. */
+function inheritedFrom(
+  { claim, isSamePerson }: NonNullable<HeirsRecord['continues']>,
+  target: Target,
+  viewpoint: Viewpoint,
+): EarlierClaim | null {
+  const { item, version } = target;
+  const { backupId } = item.record;
+  const { heirs, covers } = claim;
+  if (heirs === undefined || !item.versions.some(({ manifestId }) => covers.has(manifestId))) return null;
+  const found = heirsVersionState({ ...target, released: false }, claim, viewpoint);
+  if (found === null) return null;
+  const progress = earlierClaim(found.state, {
+    ...warningOf(heirs, backupId),
+    isRejected: isClosedByRejections(claim.ballots, claim.claimId),
+    decidedBy: deadlineOf(claim, viewpoint.membership),
+    isSamePerson,
+    holds: effectiveHolds(heirs.holds),
+  });
+  // Even if a new policy ends the bounce for the later claim, the earlier claim's mail did not arrive.
+  const hasBounced = bounceInForce(heirs.bouncedAt.get(backupId) ?? null, version.policies, claim.openedAt) !== null;
+  return progress !== null && hasBounced ? { ...progress, isOwnerTold: false } : progress;
+}

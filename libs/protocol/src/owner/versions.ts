@@ -1,0 +1,109 @@
+/** Which versions of an item stand, and under which policies and deletions. Times are milliseconds since 1970. */
+import type { KnownPolicy } from '../backups/applicable-policies.js';
+import { deletionCovers } from '../backups/backup-history.js';
+import { isVoidedByOverride } from '../recovery/veto.js';
+import { claimableVersions } from '../release/claimable-versions.js';
+import { PATHS } from '../statements/fields.js';
+import type { CommitAct, ItemRecord, VersionRecord } from './records.js';
+
+export interface StandingPolicy extends KnownPolicy {
+  readonly id: string;
+}
+
+export interface VersionState extends VersionRecord {
+  /** Whether this is the newest version, or one that an override has restored. */
+  readonly isCurrent: boolean;
+  /** Whether an override has voided its commit. */
+  readonly isVoid: boolean;
+  /** The policy enrolled with the version, and the others that took effect and are not void. */
+  readonly policies: readonly StandingPolicy[];
+  /** Whether this node lacks the policy enrolled with the version, and so does not know the owner's conditions. */
+  readonly lacksPolicy: boolean;
+  /** When the owner key in force deleted the version, or null. */
+  readonly deletedAt: number | null;
+}
+
+export function versionsOf(item: ItemRecord, now: number): VersionState[] {
+  const current = currentVersions(item, now);
+  const enrolledAt = enrolmentTimes(item);
+  return item.versions.map((version) => {
+    const own = enrolledPolicyId(item, version);
+    return {
+      ...version,
+      committedAt: Math.min(version.committedAt, commitOf(item, version)?.receivedAt ?? Infinity),
+      isCurrent: current.has(version.manifestId),
+      isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),
+      policies: policiesOf(item, version, enrolledAt, now),
+      lacksPolicy: item.policies.every(({ id }) => id !== own),
+      deletedAt: deletionOf(item, version, now),
+    };
+  });
+}
+
+/** Whether an override on an item voids what a key signed and guardians accepted at a time. */
+export const isVoid = ({ overrides }: ItemRecord, key: string, acceptedAt: number, now: number): boolean =>
+  isVoidedByOverride(overrides.get(key) ?? null, acceptedAt, now);
+
+const commitOf = ({ commits }: ItemRecord, { manifestId }: VersionRecord): CommitAct | undefined =>
+  commits.find((commit) => commit.manifestId === manifestId);
+
+/** The receipts give the real time of a commit that reached this node late. */
+const madeAt = (item: ItemRecord, version: VersionRecord): number =>
+  Math.min(version.committedAt, commitOf(item, version)?.committedAt ?? Infinity);
+
+/** Never the lowest-numbered policy: a thief of the key could have signed that later. */
+const enrolledPolicyId = (item: ItemRecord, version: VersionRecord): string | undefined =>
+  'policyId' in version.source ? version.source.policyId : commitOf(item, version)?.policyId;
+
+function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
+  const held = item.versions.map((version) => ({ ...version, committedAt: madeAt(item, version) }));
+  // A version that was lost, not transferred or erased still supersedes earlier ones.
+  const absent = item.commits
+    .filter(({ manifestId }) => held.every((each) => each.manifestId !== manifestId))
+    .filter(({ backupVersion }) => held.some((each) => each.backupVersion < backupVersion))
+    .map((commit) => ({ ...commit, madeBy: commit.by }));
+  return new Set(claimableVersions([...held, ...absent], item.overrides, now).map(({ manifestId }) => manifestId));
+}
+
+/** By policy id: when a version that was staged with it was first committed. */
+function enrolmentTimes(item: ItemRecord): ReadonlyMap<string | undefined, number> {
+  const times = [
+    ...item.commits.map(({ policyId, receivedAt }) => [policyId, receivedAt] as const),
+    ...item.versions.map((version) => [enrolledPolicyId(item, version), version.committedAt] as const),
+  ];
+  return new Map(times.toSorted(([, a], [, b]) => b - a));
+}
+
+function policiesOf(
+  item: ItemRecord,
+  version: VersionRecord,
+  enrolledAt: ReturnType<typeof enrolmentTimes>,
+  now: number,
+): StandingPolicy[] {
+  const ownId = enrolledPolicyId(item, version);
+  const ownNumber = item.policies.find(({ id }) => id === ownId)?.body.number ?? 0;
+  return item.policies.flatMap(({ id, body, by, isChange, notBefore, receivedAt }) => {
+    const committedAt = isChange ? receivedAt : enrolledAt.get(id);
+    if (committedAt === undefined) return [];
+    const policy = { id, body, receivedAt: Math.max(receivedAt, committedAt) };
+    if (id === ownId) return [policy];
+    // Without conditions for a path, a later policy would open that path to anyone.
+    const lacksPath = PATHS.some((path) => version.paths[path] !== undefined && body.paths[path] === undefined);
+    if ((lacksPath && body.number >= ownNumber) || isVoid(item, by, notBefore, now)) return [];
+    // A policy that a thief may have signed adds its conditions, but never ends those of earlier policies.
+    return [isVoid(item, by, receivedAt, now) ? { ...policy, receivedAt: Infinity } : policy];
+  });
+}
+
+function deletionOf(item: ItemRecord, version: VersionRecord, now: number): number | null {
+  const { source, committedAt } = version;
+  const commit = commitOf(item, version) ?? { deletableFrom: 0 };
+  const times = item.deletions
+    .filter(({ by, notBefore }) => by === item.ownerKey && !isVoid(item, by, notBefore, now))
+    .filter((deletion) => deletionCovers(deletion, commit, committedAt))
+    // The arrival time of a deletion from before this node joined is unknown, so assume the earliest possible one.
+    .map(({ issuedAt, receivedAt }) =>
+      'copiedAt' in source && receivedAt <= source.copiedAt ? Math.min(issuedAt, receivedAt) : receivedAt,
+    );
+  return times.length === 0 ? null : Math.min(...times);
+}
