@@ -22,3 +22,12 @@ export type {
 export type { StandingPolicy } from './owner/versions.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
+export { successorSize, successorThresholds } from './membership/federation-size.js';
+export {
+  absentGuardians,
+  consentCovers,
+  mayEraseOldEpoch,
+  waivableGuardians,
+  type OperatorConsent,
+} from './reshare/consent.js';
+export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';

@@ -1,6 +1,5 @@
 import {
   ADMIN_ROUTES,
-  FederationSize,
   type InvitationView,
   parseCardBundle,
   ProtocolError,
@@ -8,6 +7,7 @@ import {
   type ReshareRequest,
   reshareView,
   type ReshareView,
+  successorSize,
 } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -64,8 +64,10 @@ export function addReshareCommands(program: Command, session: Session): void {
       '--reason <reason>': `reason: ${RESHARE_REASONS.join(', ')}`,
       '--leaving <index...>': 'indexes of the guardians that leave',
       '--joining <file...>': 'cards of the guardians that join (wardkeep guardian card), one per line (- for stdin)',
-      '--recover-threshold <t>': 'number of shares needed to reconstruct a key (default: a majority)',
-      '--approval-threshold <q>': 'number of approvals that a claim needs (default: the recovery threshold)',
+      '--recover-threshold <t>':
+        'number of shares needed to reconstruct a key (default: as now, adjusted to the new size)',
+      '--approval-threshold <q>':
+        'number of approvals that a claim needs (default: t if they are equal now, else as now, adjusted)',
       ...YES_OPTION,
     },
     schema: z.strictObject({
@@ -205,16 +207,13 @@ async function plannedLines(node: NodeConsole, request: ReshareRequest): Promise
   if (unknown !== undefined)
     throw new ProtocolError('GUARDIAN_UNKNOWN', `federation has no guardian ${String(unknown)}`);
   const staying = present.filter((index) => !leaving.includes(index));
-  const size = FederationSize.defaults(staying.length + joining.length);
-  const { recoverThreshold = size.recoverThreshold } = request;
-  const { approvalThreshold = recoverThreshold } = request;
   return changeLines({
     reason,
     leaving: leaving.map(guardianNamer(names)),
     joining: joining.map((card) => parseCardBundle(card).card.body.name),
     staying: staying.map(guardianNamer(names)),
     before: sizeOf(current),
-    after: FederationSize.of(size.guardians, recoverThreshold, approvalThreshold),
+    after: successorSize(sizeOf(current), staying.length + joining.length, request),
   });
 }
 

@@ -198,6 +198,36 @@ export class FederationSize implements FederationSizeNumbers {
   }
 }
 
+/**
+ * The size after a reshare. A threshold that is not chosen stays as it is. If n changes, it keeps its margin above a
+ * majority, as far as one guardian can still be absent. A q that equals t follows a chosen t.
+ *
+ * @param guardians - the new n
+ * @throws ProtocolError FEDERATION_SIZE_INVALID
+ */
+export function successorSize(
+  before: FederationSizeNumbers,
+  guardians: number,
+  chosen: { readonly recoverThreshold?: number | undefined; readonly approvalThreshold?: number | undefined } = {},
+): FederationSize {
+  const usual = successorThresholds(before, guardians);
+  const highest = Math.max(chosen.approvalThreshold ?? guardians, majority(guardians));
+  const t = chosen.recoverThreshold ?? Math.min(usual.recoverThreshold, highest);
+  const q = before.approvalThreshold === before.recoverThreshold ? t : Math.max(t, usual.approvalThreshold);
+  return FederationSize.of(guardians, t, chosen.approvalThreshold ?? q);
+}
+
+/** The thresholds of {@link successorSize} if none is chosen. A form can show them while its n is still invalid. */
+export function successorThresholds(
+  before: FederationSizeNumbers,
+  guardians: number,
+): Omit<FederationSizeNumbers, 'guardians'> {
+  const least = majority(guardians);
+  const most = guardians === before.guardians ? guardians : Math.max(least, guardians - 1);
+  const carried = (threshold: number): number => Math.min(most, least + threshold - majority(before.guardians));
+  return { recoverThreshold: carried(before.recoverThreshold), approvalThreshold: carried(before.approvalThreshold) };
+}
+
 /** floor(n/2) + 1, the smallest whole number above n/2. */
 function majority(guardians: number): number {
   return Math.floor(guardians / 2) + 1;

@@ -96,7 +96,8 @@ export function proposeSuccessor(
     generation,
     name,
     previous: current.id,
-    policies,
+    // Terms have no `trial`.
+    policies: { ...policies, ...(current.policies.trial === true && { trial: true }) },
     guardians: guardians
       .toSorted((a, b) => a.index - b.index)
       .map((guardian) => ({ index: guardian.index, card: guardian.card.text })),

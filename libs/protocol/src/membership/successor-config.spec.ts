@@ -122,6 +122,13 @@ describe('when a guardian proposes the next config', () => {
     expect(await codeOf(() => verifySuccessorConfig(proposed.statement.text, membership))).toBe('QUORUM_NOT_REACHED');
   });
 
+  it('keeps a trial a trial after its terms have changed', () => {
+    const trial = foundedFederation(5, { policies: { ...config.policies, trial: true } });
+    const terms = { configId: trial.config.id, name: config.name, policies: config.policies } as never;
+    const signer = { index: 3, generation: 1, key: keyOf(3) };
+    expect(proposeSuccessor(proposal, trial.membership.with({ terms }), signer).policies.trial).toBe(true);
+  });
+
   it('is agreed once q old guardians and all new ones have signed, in any order', () => {
     const first = propose();
     const keys = [...[...seats.values()].map(({ key }) => key), keyOf(1), keyOf(5)];

@@ -1,4 +1,9 @@
-import type { ConfigView, FederationSize, ReshareRequest } from '@wardkeep/protocol/internal';
+import {
+  type ConfigView,
+  type FederationSize,
+  type ReshareRequest,
+  successorThresholds,
+} from '@wardkeep/protocol/internal';
 import type { TakenCard } from '../federation/card-draft.js';
 import { sizeOf, type Thresholds, thresholdsOf, type ThresholdsDraft } from '../federation/thresholds.js';
 
@@ -8,17 +13,9 @@ export interface ReshareDraft extends ThresholdsDraft {
   readonly leaving: readonly string[];
 }
 
-/** The current thresholds if the size is unchanged. Otherwise a majority, keeping the current gap between the two. */
-export function usualThresholds(config: Thresholds & Pick<ConfigView, 'guardians'>, guardians: number): Thresholds {
-  const { recoverThreshold, approvalThreshold } = config;
-  if (guardians === config.guardians.length) return { recoverThreshold, approvalThreshold };
-  const majority = Math.floor(guardians / 2) + 1;
-  const more = approvalThreshold - recoverThreshold;
-  return {
-    recoverThreshold: majority,
-    approvalThreshold: Math.max(majority, Math.min(guardians - 1, majority + more)),
-  };
-}
+/** The thresholds that the node would choose for this number of guardians. */
+export const usualThresholds = (config: Thresholds & Pick<ConfigView, 'guardians'>, guardians: number): Thresholds =>
+  successorThresholds({ ...config, guardians: config.guardians.length }, guardians);
 
 export interface ReshareChanges {
   readonly joins: readonly string[];

@@ -136,16 +136,16 @@ describe('when a node without a federation is invited', () => {
   afterAll(() => nodes?.stop());
 
   /** An invitation for this node to replace a federation's third guardian. */
-  const invitationOf = async (seed: string, recoverThreshold = 2) => {
+  const invitationOf = async (seed: string, recoverThreshold = 2, epoch = 2) => {
     const federation = buildFederation({ guardians: 3, seed });
     const { membership, config, now } = federation;
-    const seat = await newcomer.get(InvitationService).cardFor(2);
-    const next = [1, 2].map((index) => buildGuardian(index, seededRng(`${seed} ${String(index)}`), now, { epoch: 2 }));
+    const seat = await newcomer.get(InvitationService).cardFor(epoch);
+    const next = [1, 2].map((index) => buildGuardian(index, seededRng(`${seed} ${String(index)}`), now, { epoch }));
     const staying = next.map(({ index, card }) => ({ index, card: verifyCard(card.text) }));
     const guardians = [...staying, { index: 4, card: verifyCard(seat.card.text) }];
     const { signing } = guardianAt(federation, 1);
     const size = { recoverThreshold, approvalThreshold: recoverThreshold };
-    const successor = proposeSuccessor({ epoch: 2, guardians, ...size, issuedAt: now }, membership, {
+    const successor = proposeSuccessor({ epoch, guardians, ...size, issuedAt: now }, membership, {
       index: 1,
       generation: 1,
       key: signing,
@@ -196,5 +196,21 @@ describe('when a node without a federation is invited', () => {
       });
     }
     expect((await invite((await invitationOf('other')).body)).body.code).toBe('ALREADY_SEALED');
+  });
+
+  it('stays in the accepted reshare when the config or invitation of an aborted one is replayed', async () => {
+    const join = async (epoch: number) => {
+      const { id, body, agreedWith } = await invitationOf('one', 2, epoch);
+      await invite(body);
+      await accept(id);
+      const whole = { ...body, agreed: agreedWith((await invite(body)).body.signatures) };
+      await invite(whole);
+      return whole;
+    };
+    const [aborted, accepted] = [await join(3), await join(4)];
+    expect((await invite({ ...accepted, agreed: aborted.agreed })).body.code).toBe('WRONG_CONFIG');
+    expect((await invite(aborted)).body.code).toBe('INVITATION_ACCEPTED');
+    expect((await newcomer.get(FederationService).current()).agreed?.epoch).toBe(4);
+    expect((await invite(accepted)).body.isJoined).toBe(true);
   });
 });

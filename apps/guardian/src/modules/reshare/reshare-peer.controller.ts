@@ -26,14 +26,13 @@ import { RecordReportService } from '../records/record-report.service.js';
 import { ConsentQuorumService } from './consensus/consent-quorum.service.js';
 import { ReshareBatchRepository } from './state/reshare-batch.repository.js';
 import { ReshareContentRepository } from './state/reshare-content.repository.js';
+import { ReshareRecordService } from './state/reshare-record.service.js';
 
 const peerProblem = defineProblems<'CONTENT_NOT_FOUND' | 'EPOCH_REFUSED'>({
   /** The node does not have the requested payload or reshare data. */
   CONTENT_NOT_FOUND: 404,
   EPOCH_REFUSED: 409,
 });
-/** How many epochs ahead a guardian generates keys. Each failed proposal uses up one. */
-const MAX_EPOCHS_AHEAD = 64;
 /** Approximate size limit of a peer response. */
 const MAX_RESPONSE_CHARACTERS = 2_000_000;
 
@@ -51,6 +50,7 @@ export class ResharePeerController {
     private readonly named: DetailsTransferService,
     private readonly batches: ReshareBatchRepository,
     private readonly consents: ConsentQuorumService,
+    private readonly reshares: ReshareRecordService,
   ) {}
 
   @Post('seat')
@@ -59,11 +59,9 @@ export class ResharePeerController {
     @ZodBody(nextEpochKeysBody) { epoch }: z.infer<typeof nextEpochKeysBody>,
   ): Promise<{ card: string; announcement: string }> {
     const { current } = await this.federation.current();
-    if (epoch <= current.epoch || epoch > current.epoch + MAX_EPOCHS_AHEAD)
-      throw peerProblem(
-        'EPOCH_REFUSED',
-        `epoch must be one of the ${String(MAX_EPOCHS_AHEAD)} after ${String(current.epoch)}`,
-      );
+    const { highest } = await this.reshares.epochs();
+    if (epoch <= current.epoch || epoch > highest)
+      throw peerProblem('EPOCH_REFUSED', `epoch must be ${String(current.epoch + 1)} to ${String(highest)}`);
     const { card, announcement } = await this.own.prepareNextEpoch(epoch);
     return { card: card.text, announcement: announcement.text };
   }

@@ -14,9 +14,9 @@ export const reshareRequest = z.strictObject({
   leaving: z.array(indexField).max(50).default([]),
   /** Cards of the guardians that join. */
   joining: z.array(z.string().max(16_384)).max(50).default([]),
-  /** Defaults to a majority. */
+  /** Defaults to the current one. If the number of guardians changes, it keeps its margin above a majority. */
   recoverThreshold: z.int().min(1).max(255).optional(),
-  /** Defaults to `recoverThreshold`. */
+  /** Defaults to `recoverThreshold` if the two are equal now; otherwise it is carried over in the same way. */
   approvalThreshold: z.int().min(1).max(255).optional(),
 });
 export type ReshareRequest = z.input<typeof reshareRequest>;

@@ -7,6 +7,7 @@ import {
   type StatementId,
   signingKeyField,
   parseGuardianIndex,
+  successorDecision,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
@@ -59,8 +60,7 @@ export class ProposalService {
     await this.readiness.ensureInformed();
     const membership = await this.federation.current();
     const { current, federationId } = membership;
-    const records = await this.reshares.listOpen();
-    const epoch = 1 + Math.max(current.epoch, ...records.map(({ proposal }) => proposal.successor.epoch));
+    const { next: epoch } = await this.reshares.epochs();
     const { successor, guardians, now } = await this.successors.propose(request, membership, epoch);
     const keys = current.guardians.map((guardian) => ({
       index: guardian.index,
@@ -88,13 +88,18 @@ export class ProposalService {
   /**
    * Agrees to a proposal. Idempotent.
    *
-   * @throws ProblemError CARD_NOT_INCLUDED, RESHARE_NOT_FOUND, RESHARE_OVER, RESHARE_PENDING, RESHARES_TOO_MANY; and if
-   *   this node has not caught up.
+   * @throws ProblemError CARD_NOT_INCLUDED, PROPOSAL_INVALID, RESHARE_NOT_FOUND, RESHARE_OVER, RESHARE_PENDING,
+   *   RESHARES_TOO_MANY; and if this node has not caught up.
    */
   async agree(operator: OperatorCaller, reshareId: string): Promise<void> {
     await this.readiness.ensureInformed();
     await this.#queue.run(async () => {
       const record = await this.reshares.getOpen(reshareId);
+      const epochs = await this.reshares.epochs();
+      requireAllowed(
+        successorDecision(record.proposal.successor, await this.federation.current(), epochs),
+        proposalProblem,
+      );
       await this.#requireNoConflict(record.proposal);
       await this.db.write(async (tx) => {
         if (this.db.provider === 'postgresql') await this.#requireNoConflict(record.proposal);

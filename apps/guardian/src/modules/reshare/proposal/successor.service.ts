@@ -9,7 +9,8 @@ import {
   reshareRequest,
   Membership,
   parseCardBundle,
-  FederationSize,
+  indexNewcomers,
+  successorSize,
   proposeSuccessor,
   type ProposedSuccessor,
   cosignConfig,
@@ -90,15 +91,12 @@ export class SuccessorService {
     );
     const cards = await fromInput(() => request.joining.map(parseCardBundle));
     const newcomers = await Promise.all(cards.map((bundle) => this.#cardOfNewcomer(bundle, epoch)));
-    const highest = Math.max(...membership.chain.flatMap(({ config }) => config.guardians.map((each) => each.index)));
-    const guardians = [...members, ...newcomers.map((bundle, at) => ({ index: highest + 1 + at, ...bundle }))];
+    const guardians = [...members, ...(await fromInput(() => indexNewcomers(newcomers, membership)))];
     const key = this.keystore.signingKey(current.epoch);
     const generation = this.keystore.generationOf(current.epoch);
     const now = this.clock.now();
     const successor = await fromInput(() => {
-      const size = FederationSize.defaults(guardians.length);
-      const { recoverThreshold = size.recoverThreshold } = request;
-      const { approvalThreshold = recoverThreshold } = request;
+      const { recoverThreshold, approvalThreshold } = successorSize(membership.size, guardians.length, request);
       const afterTheft = request.reason === 'theft' ? ({ afterTheft: true } as const) : {};
       const proposal = { epoch, guardians, recoverThreshold, approvalThreshold, issuedAt: now, ...afterTheft };
       return proposeSuccessor(proposal, membership, { index, generation, key });

@@ -2,14 +2,17 @@ import { Injectable } from '@nestjs/common';
 import {
   type CourseRecord,
   dealingProgress,
-  type GuardianIndex,
   type LeftBehindBackup,
   MAX_LEFT_BEHIND,
   type ReshareRecord,
   type SealedConfig,
   shortfallOf,
   type UndealtBackup,
-  parseGuardianIndex,
+  absentGuardians,
+  consentCovers,
+  mayEraseOldEpoch,
+  type OperatorConsent,
+  waivableGuardians,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
@@ -26,17 +29,8 @@ interface Question {
   readonly backups?: readonly LeftBehindBackup[];
 }
 
-/** An operator's stored consent. Earlier releases stored only the number of backups. */
-interface Consent {
-  readonly missing: readonly number[];
-  readonly leftBehind: number;
-  readonly manifestIds?: readonly string[];
-}
-
 /** Consent covers either the epoch transition or the erasure of the old epoch. */
 type ConsentScope = 'moving' | 'erasing';
-/** How long an absent new guardian delays the question whether to erase the old epoch. */
-const ABSENT_MS = 7 * 86_400_000;
 
 /** An outcome that old guardians can vote for. */
 interface Choice {
@@ -120,7 +114,7 @@ export class ConsentService {
       .toSorted((a, b) => b.by.length - a.by.length);
     const course = ready && record.courses.get(ready.courseId);
     if (ready === undefined || course === undefined || ready.by.length < agreed.size.minReceipts) return null;
-    const missing = absentOf(agreed, new Set(ready.by));
+    const missing = absentGuardians(agreed, new Set(ready.by));
     const backups = await this.#describe(causesOf(record, course));
     const question = await this.#unlessAllowed('moving', record, questionOf(missing, backups));
     return { course, root: ready.root, question };
@@ -128,27 +122,19 @@ export class ConsentService {
 
   /** Asks whether to erase the old epoch, which absent new guardians need for their shares. Null if not needed. */
   async #erasureQuestion(record: ReshareRecord, agreed: SealedConfig): Promise<Question | null> {
-    const { active, proposal } = record;
-    const missing = absentOf(agreed, active);
-    if (missing.length === 0 || active.size < agreed.size.minReceipts) return null;
     const movedAt = (await this.configs.sealingTimes()).get(agreed.id) ?? this.clock.now();
-    // After a theft the old shares must not stay valid for another week.
-    const waitMs = proposal.body.reason === 'theft' ? 0 : ABSENT_MS;
-    const isDue = this.clock.now() - movedAt >= waitMs;
-    return isDue ? this.#unlessAllowed('erasing', record, { missing, leftBehind: 0 }) : null;
+    const missing = waivableGuardians(record, agreed, this.clock.now() - movedAt);
+    return this.#unlessAllowed('erasing', record, questionOf(missing, []));
   }
 
-  /** Whether the old epoch may be erased: the reshare is committed, and each new guardian is active or was waived. */
   async mayErase(record: ReshareRecord, agreed: SealedConfig): Promise<boolean> {
-    if (record.certificate?.decision !== 'commit') return false;
-    const missing = absentOf(agreed, record.active);
-    return (await this.#unlessAllowed('erasing', record, { missing, leftBehind: 0 })) === null;
+    return mayEraseOldEpoch(record, agreed, await this.#consentTo('erasing', record));
   }
 
   /** Stores the operator's consent, which also covers later, smaller questions. `shown`: the backups they saw. */
   async allow(what: ConsentScope, { id }: ReshareRecord, question: Question, shown?: readonly string[]): Promise<void> {
     const manifestIds = idsOf(question).filter((each) => shown?.includes(each) ?? true);
-    const consent: Consent = { missing: question.missing, leftBehind: manifestIds.length, manifestIds };
+    const consent: OperatorConsent = { missing: question.missing, leftBehind: manifestIds.length, manifestIds };
     await this.db.write((tx) => this.settings.save(tx, `allowed/${what}/${id}`, JSON.stringify(consent)));
   }
 
@@ -163,15 +149,13 @@ export class ConsentService {
   }
 
   /** @returns The question; null if nothing is missing or the stored consent covers it. */
-  async #unlessAllowed(what: ConsentScope, { id }: ReshareRecord, question: Question): Promise<Question | null> {
+  async #unlessAllowed(what: ConsentScope, record: ReshareRecord, question: Question): Promise<Question | null> {
+    return consentCovers(await this.#consentTo(what, record), question.missing, idsOf(question)) ? null : question;
+  }
+
+  async #consentTo(what: ConsentScope, { id }: ReshareRecord): Promise<OperatorConsent> {
     const text = await this.settings.find(`allowed/${what}/${id}`);
-    const { missing, leftBehind, manifestIds }: Consent =
-      text === null ? { missing: [], leftBehind: 0 } : (JSON.parse(text) as Consent);
-    const isCovered =
-      question.missing.every((index) => missing.includes(index)) &&
-      question.leftBehind <= leftBehind &&
-      idsOf(question).every((each) => manifestIds?.includes(each) ?? true);
-    return isCovered ? null : question;
+    return text === null ? { missing: [], leftBehind: 0 } : (JSON.parse(text) as OperatorConsent);
   }
 }
 
@@ -191,6 +175,3 @@ function causesOf(record: ReshareRecord, { leftBehind }: CourseRecord): UndealtB
     (id) => known.find(({ manifestId }) => manifestId === id) ?? { manifestId: id, lacking: [], silent: [] },
   );
 }
-
-const absentOf = ({ guardians }: SealedConfig, present: ReadonlySet<GuardianIndex>): number[] =>
-  guardians.map(({ index }) => index).filter((index) => !present.has(parseGuardianIndex(index)));

@@ -10,6 +10,8 @@ import {
   type StatementId,
   type StatementType,
   STATEMENT_SCHEMAS,
+  successorEpochs,
+  type SuccessorEpochs,
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { defineProblems } from '../../../platform/problem/index.js';
@@ -67,6 +69,13 @@ export class ReshareRecordService {
   /** @throws ProblemError RESHARE_NOT_FOUND. */
   async getOpen(reshareId: string): Promise<ReshareRecord> {
     return requireFound((await this.listOpen()).find(({ id }) => id === reshareId));
+  }
+
+  /** The numbers that the next epoch can have. */
+  async epochs(): Promise<SuccessorEpochs> {
+    const membership = await this.federation.current();
+    const { index } = this.federation.ownPosition(membership);
+    return successorEpochs(membership.current.epoch, await this.listOpen(), index);
   }
 
   async #read(): Promise<readonly ReshareRecord[]> {

@@ -28,17 +28,21 @@ export class EpochErasureService {
   ) {}
 
   /** Deletes an aborted epoch's shares and keys. Called repeatedly, because work in flight can store more. */
-  async discard({ id, proposal, membership: { current: before } }: ReshareRecord): Promise<void> {
-    const { epoch } = proposal.successor;
-    const hasBegun = (await this.federation.current()).findEpoch(epoch) !== null;
+  async discard({ id, proposal, standing, membership: { current: before } }: ReshareRecord): Promise<void> {
+    const { epoch, id: configId } = proposal.successor;
+    const membership = await this.federation.current();
+    const { agreed } = membership;
+    const isTaken = membership.findEpoch(epoch) !== null || (agreed?.epoch === epoch && agreed.id !== configId);
+    // Any guardian can propose the number of another reshare, but this one signs each number only once.
     // A newcomer keeps its keys: it has no others, and they identify it if it is invited again.
-    const hasKeys = !hasBegun && this.keystore.opensEpoch(epoch) && this.federation.findSelf(before) !== null;
+    const own = this.federation.findSelf(before)?.index;
+    const hasKeys = !isTaken && this.keystore.opensEpoch(epoch) && standing.agreeing.some((index) => index === own);
     // Shares are stored in the same transaction as their batch.
     const hasParts = (await this.contents.hasAny(id)) || (await this.batches.list(this.db, id)).size > 0;
     if (!hasKeys && !hasParts) return;
     await this.db.writeBulk(async (tx) => {
       // If another reshare has reached the same epoch number, the shares belong to that one.
-      if (!hasBegun) {
+      if (!isTaken) {
         await this.epochParts.dropEpoch(tx, epoch);
         await this.parts.dropEpoch(tx, epoch);
       }

@@ -28,7 +28,7 @@ const invitationProblem = defineProblems<
   ALREADY_SEALED: 409,
   CARD_NOT_INCLUDED: 422,
   EPOCH_REFUSED: 409,
-  /** The node has already accepted another federation's invitation. */
+  /** The node has already accepted another federation's invitation, or a later one. */
   INVITATION_ACCEPTED: 409,
   /** The node has no such invitation. */
   INVITATION_NOT_FOUND: 404,
@@ -86,10 +86,8 @@ export class InvitationService {
     const known = await this.#find();
     if (known?.proposal.id !== proposal.id) {
       await this.#requireFree(membership.federationId);
-      const isOther = known !== null && known.membership.federationId !== membership.federationId;
-      // The same federation may replace its invitation, because it may have had to start again.
-      if (isOther && known.isAccepted && this.clock.now() < known.proposal.body.deadline)
-        throw invitationProblem('INVITATION_ACCEPTED', 'this node is about to join another federation');
+      if (known?.isAccepted === true && this.clock.now() < known.proposal.body.deadline)
+        requireReplaces({ membership, proposal }, known);
       await this.#save(body, false);
       this.log.info({ federationId: membership.federationId, epoch: successor.epoch }, 'invited to a federation');
       return { signatures: [], isJoined: false };
@@ -157,4 +155,13 @@ export class InvitationService {
     if (federationId !== undefined && federationId !== membership.federationId)
       throw invitationProblem('ALREADY_SEALED', 'this node belonged to another federation: initialise a new node');
   }
+}
+
+/** A federation may replace its invitation, because it may have had to start again. Anyone can replay an earlier one. */
+function requireReplaces({ membership, proposal }: VerifiedInvitation, accepted: VerifiedInvitation): void {
+  if (membership.federationId !== accepted.membership.federationId)
+    throw invitationProblem('INVITATION_ACCEPTED', 'this node is about to join another federation');
+  const { successor, body } = accepted.proposal;
+  if (proposal.successor.epoch < successor.epoch && proposal.body.issuedAt <= body.issuedAt)
+    throw invitationProblem('INVITATION_ACCEPTED', 'this node has accepted a later invitation');
 }

@@ -10,6 +10,7 @@ import {
   verifyReshareProposal,
   verifyUrlAnnouncement,
   parseEnvelopeOf,
+  ProtocolError,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
@@ -63,7 +64,13 @@ export class NewcomerService {
 
   /** Stores the config chain and agreed successor. This node then replicates statements and receives dealings. */
   async join(body: InvitationBody, { membership, proposal }: VerifiedInvitation, agreed: string): Promise<void> {
-    const config = await fromInput(() => verifySuccessorConfig(agreed, membership));
+    const config = await fromInput(() => {
+      const signed = verifySuccessorConfig(agreed, membership);
+      // The config of an aborted reshare has all its signatures too.
+      if (signed.id !== proposal.successor.id)
+        throw new ProtocolError('WRONG_CONFIG', 'the agreed config is not that of the accepted proposal');
+      return signed;
+    });
     if ((await this.configs.findAgreed()) === config.statement.text) return;
     // Abort earlier reshares that proposed another config for the same epoch.
     for (const record of await this.reshares.list())
