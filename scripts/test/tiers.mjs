@@ -22,6 +22,7 @@ export const LISTED = Object.freeze({
     'libs/client/src/stale-device.',
     'libs/protocol/src/encryption/identity/identity-properties.',
     'libs/protocol/src/encryption/memorable/normalize-memorable.',
+    'libs/protocol/src/owner/histories.',
     'libs/protocol/src/reshare/ballot-timeouts.',
     'libs/protocol/src/reshare/ballots.',
     'libs/protocol/src/reshare/many-epochs.',
@@ -84,7 +85,8 @@ export const LISTED = Object.freeze({
     `),
   ],
   full: [
-    // The slowest integration tests
+    // The slowest unit and integration tests
+    'libs/protocol/src/owner/long-histories.',
     ...modules(`
       reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),

@@ -7,6 +7,8 @@ import { SWC_OPTIONS } from '../support/swc-options.mjs';
 export default {
   rootDir: '../..',
   testEnvironment: 'node',
+  // These cover nearly every line of their folder, so they would add minutes to each surviving mutant.
+  testPathIgnorePatterns: ['/owner/(long-)?histories\\.spec'],
   testTimeout: 120_000,
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', SWC_OPTIONS] },

@@ -48,7 +48,7 @@ type OverrideRejectionCode = 'BACKUP_NOT_FOUND' | 'NOTHING_TO_OVERRIDE';
 
 /** The actions of an owner key on a claimed backup. */
 export interface OwnerActions {
-  /** Owner key in force, base64url. */
+  /** The owner key in question, base64url; usually the one in force. */
   readonly ownerKey: string;
   /** Owner keys whose vetoes of the claim hold for this backup. */
   readonly vetoedBy: readonly string[];
@@ -73,8 +73,7 @@ export function overrideDecision(
   if (backup === null) return rejection('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
   const { ownerKey, vetoedBy, acts, enrolledPolicies, isReplaced } = backup;
   const hasActed = acts.some(({ id, type }) => type !== 'policy' || !enrolledPolicies.has(id));
-  if (vetoedBy.length > 0 || hasActed || isReplaced)
-    return { allowed: true, ownerKey: keyToOverride(ownerKey, vetoedBy) };
+  if (vetoedBy.includes(ownerKey) || hasActed || isReplaced) return { allowed: true, ownerKey };
   return rejection('NOTHING_TO_OVERRIDE', 'the owner key of the backup has done nothing that an override would undo');
 }
 

@@ -5,6 +5,7 @@ import {
   type StatementId,
   type OverrideRequest,
   signingKeyField,
+  keyToOverride,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads } from '../../../platform/database/index.js';
@@ -87,7 +88,7 @@ export class OverrideService {
     reader: Reads,
     { row, backupId, backupVersion: version, vetoedBy }: BackupSnapshot,
   ): Promise<OwnerActions> {
-    const { owner_key: ownerKey } = row;
+    const ownerKey = keyToOverride(row.owner_key, vetoedBy);
     const about = { backup_id: backupId, signer_key: ownerKey };
     const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
     return {
