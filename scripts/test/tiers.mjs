@@ -17,6 +17,7 @@ export const LISTED = Object.freeze({
     'libs/client/src/claimant/recover.',
     'libs/client/src/claimant/recovery/take-over.',
     'libs/client/src/epoch-transition.',
+    'libs/client/src/owner/departed-guardians.',
     'libs/client/src/owner/enrol.',
     'libs/client/src/owner/phrase-check.',
     'libs/client/src/stale-device.',
@@ -70,7 +71,7 @@ export const LISTED = Object.freeze({
     // Main flows, rules and samples of crashes
     ...e2e(`
       byzantine-releases ceremony cli enrolment inheritance interrupted-enrolment killed-reshare postgresql
-      recovery reshare rollback-catch-up secret-leaks signed-invalid-input stolen-phone vetoes votes
+      recovery reshare rollback-catch-up secret-leaks signed-invalid-input standing-conditions stolen-phone vetoes votes
     `),
     'test/simulation/scripted-lives.',
     // Earlier releases

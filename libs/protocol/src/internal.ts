@@ -31,3 +31,4 @@ export {
   type OperatorConsent,
 } from './reshare/consent.js';
 export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
+export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';

@@ -157,7 +157,7 @@ async function openInEpoch(
 }
 
 /**
- * Stops at q responses if each lists backups and t agree on every listed backup. Otherwise a guardian may be hiding or
+ * Stops at q responses if each lists backups and t agree on every listed backup and its policy. Otherwise a guardian may be hiding or
  * inventing a backup, so the rest are asked too.
  */
 function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim>[2]> {
@@ -166,7 +166,7 @@ function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim
     const listing = [...responses].filter(([, response]) => response.backups.length > 0);
     if (!config.size.hasApprovalQuorum(listing.map(([index]) => index))) return false;
     const listed = new Set(listing.flatMap(([, response]) => response.backups.map(({ manifest }) => manifest.id)));
-    return agreedBackups(responses, config).length === listed.size;
+    return agreedBackups(responses, config).filter(({ policy }) => policy !== null).length === listed.size;
   };
 }
 

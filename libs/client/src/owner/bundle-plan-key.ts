@@ -36,8 +36,8 @@ export async function buildKeyRecord({ policy, bundlePlanKey, seed, ...rest }: K
   return (await buildPolicy(input, rng)).policy.text;
 }
 
-/** True for the entry of `words` that stores the key. */
-export const isKeyRecord = (text: string): boolean => parseEnvelope(text).body.type === 'policy';
+/** True for the entries of `words` that store this key or a staged policy. The key comes first. */
+export const isPolicyRecord = (text: string): boolean => parseEnvelope(text).body.type === 'policy';
 
 type WithRecord = Pick<StoredBackup, 'backupId' | 'words'>;
 

@@ -3,18 +3,29 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   buildPolicy,
   parseEnvelopeOf,
-  requireValidInheritancePolicy,
   type BackupId,
   type Body,
   type FederationId,
   type Plan,
+  type PolicyToSign,
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
-import type { ClientContext, GuardianOutcome } from '../internal/index.js';
+import {
+  changeState,
+  InputError,
+  readState,
+  type ClientContext,
+  type GuardianOutcome,
+  type StoredBackup,
+} from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { findContentKey } from './bundle-plan-key.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
-import { openOwnBackup, changeBackup } from './owner-statement.js';
+import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
+import { isSameBackup } from './enrolment/seal-version.js';
+import { isSealedFor } from './enrolment/stage-and-commit.js';
+import { highestPolicyNumber, policyNumberOf, wordsAbove } from './enrolment/staged-policies.js';
+import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
 
 /** Input to {@link changePolicy}. Looser conditions apply after 7 days for recovery and 30 for inheritance. */
@@ -37,6 +48,7 @@ export interface PolicyChange {
  * await changePolicy(context, { backupId, paths: { ...paths, recovery }, plan: plan ?? EMPTY_PLAN });
  * ```
  * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED
+ * @throws InputError INPUT_INVALID if a renewal was interrupted during its commit and must be resumed first
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError
  */
 export function changePolicy(context: ClientContext, change: PolicyChange): Promise<readonly GuardianOutcome[]> {
@@ -53,28 +65,46 @@ export function changePolicy(context: ClientContext, change: PolicyChange): Prom
 export async function amendPolicy(
   context: ClientContext,
   { backupId, federationId }: Pick<PolicyChange, 'backupId' | 'federationId'>,
-  amend: (newest: Body<'policy'>, plan: Plan | null) => Pick<PolicyChange, 'paths' | 'plan'>,
+  amend: (newest: Body<'policy'>, plan: Plan | null) => Omit<PolicyToSign, 'number'>,
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
-  const known = parseEnvelopeOf(stored.policy, 'policy').body;
+  const { backups, enrolments } = await readState(context);
+  const committing = enrolments.find((each) => isSameBackup(each, stored) && each.commit !== null);
   // The plan is sealed to the current guardians, so it is rebuilt after an epoch transition.
   const { text, outcomes } = await acrossEpochs(context, joined, async (federation) => {
     const { membership, config } = federation;
     // Another device of the owner may have set a newer policy.
     const latest = await fetchLatestVersion(context, federation, owner, backupId);
-    const number = Math.max(known.number + 1, latest?.numbers.policyNumber ?? 0);
+    const number = Math.max(highestPolicyNumber(stored) + 1, latest?.numbers.policyNumber ?? 0);
     const newest = withNewest(stored, latest);
-    const { paths, plan } = amend(parseEnvelopeOf(newest.policy, 'policy').body, await readPlan(newest, owner));
+    // The change would outrank the renewal's conditions without being based on them.
+    if (committing !== undefined && newest.manifest === stored.manifest && isSealedFor(committing, config))
+      throw new InputError('INPUT_INVALID', 'a renewal of this backup was interrupted: resume it first');
+    const { paths: asked, plan } = amend(parseEnvelopeOf(newest.policy, 'policy').body, await readPlan(newest, owner));
     const unlock = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance?.unlock;
     const issuedAt = context.clock.now();
-    if (paths.inheritance !== undefined) requireValidInheritancePolicy(paths.inheritance, config, { issuedAt, unlock });
+    const signed = [newest, ...backups].map(({ policy }) => policy);
+    const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
+    const paths = { ...asked, ...(inheritance && { inheritance }) };
     const contentKey = await findContentKey(stored, owner, number);
     const input = { membership, ownerKey: key, backupId, policy: { number, paths, plan }, issuedAt, contentKey };
     const { policy, parcels } = await buildPolicy(input, context.rng).finally(() => contentKey?.wipe());
     const statement = { text: policy.text, parcels: [...parcels] };
     return { text: policy.text, outcomes: await submitToQuorum(context, federation, statement) };
   });
-  await changeBackup(context, stored, { policy: text });
+  await savePolicy(context, { ...stored, policy: text });
   return outcomes;
+}
+
+/** Stores a backup's standing policy, and forgets the staged ones that it outranks. */
+async function savePolicy(context: ClientContext, changed: StoredBackup): Promise<void> {
+  await changeState(context, (state) => ({
+    ...state,
+    backups: state.backups.map((old) =>
+      isSameBackup(old, changed)
+        ? { ...old, policy: changed.policy, ...(old.words && { words: wordsAbove(old, policyNumberOf(changed)) }) }
+        : old,
+    ),
+  }));
 }

@@ -41,6 +41,7 @@ import { requestHealth } from './check-up/request.js';
 import type { BackupHealth, CheckUpResult, HoldingStatus, EpochTransition, ReportedClaim } from './check-up/result.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
+import { mayBeOutranked, reaffirmPolicy } from './reaffirm-policy.js';
 
 /** A guardian's response with its verified health statement. */
 interface VerifiedHealth {
@@ -58,6 +59,7 @@ interface OwnerKeyResponses {
 /**
  * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
  * collects the claims on them. After an epoch transition it asks the new guardians and stores the new epoch parts.
+ * It also signs the standing policy again where `dropEnrolment` or `recover` could not.
  *
  * @example
  * ```ts
@@ -79,6 +81,8 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   );
   const healths = perOwnerKey.flatMap(assessBackups);
   await saveEpochParts(context, healths);
+  for (const { stored, health } of healths)
+    if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
   const claims = perOwnerKey.flatMap(claimsIn);
   const [one] = perOwnerKey;
   await saveReleasedToHeirs(

@@ -1,12 +1,18 @@
 /** Discards an interrupted enrolment. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { type ClientContext, InputError, openFederation, changeState } from '../internal/index.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
+import { withStagedPolicies } from './enrolment/staged-policies.js';
 import { getPending } from './enrolment/stored-enrolment.js';
+import { reaffirmPolicy } from './reaffirm-policy.js';
 
 /**
  * Discards an interrupted enrolment. Guardians expire their staged parts themselves.
+ *
+ * Dropping a renewal also signs the standing policy again with a higher number, because a guardian could submit the
+ * renewal's policy as a change. If too few guardians accept that now, the drop succeeds and the next `checkUp` does it.
  *
  * @example
  * ```ts
@@ -17,13 +23,15 @@ import { getPending } from './enrolment/stored-enrolment.js';
  *   have it
  */
 export async function dropEnrolment(context: ClientContext, backupId?: BackupId): Promise<void> {
+  await cryptoReady();
   const stored = await getPending(context, backupId);
   const { config } = await openFederation(context, stored.federationId);
   if (stored.commit !== null && isSealedFor(stored, config)) {
     throw new InputError('INPUT_INVALID', 'enrolment is already committed and can only be resumed');
   }
   await changeState(context, (state) => ({
-    ...state,
+    ...withStagedPolicies(state),
     enrolments: state.enrolments.filter((entry) => !isSameBackup(entry, stored)),
   }));
+  await reaffirmPolicy(context, stored);
 }

@@ -122,10 +122,10 @@ async function nextTry(
     const moved = await refreshFederation(context, federation.federationId);
     if (moved.config.id === federation.config.id) return null;
     // A staged version number is never reused, because two signed manifests with one number would be an equivocation.
-    const { origin, backupVersion, policyNumber } = numbers;
+    const { backupVersion, policyNumber } = numbers;
     return {
       federation: moved,
-      numbers: { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 },
+      numbers: { ...numbers, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 },
     };
   }
   const higher = higherNumbers(error, numbers);

@@ -18,7 +18,7 @@ import {
   type StoredBackup,
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
-import { isKeyRecord } from './bundle-plan-key.js';
+import { isPolicyRecord } from './bundle-plan-key.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
 
@@ -100,7 +100,7 @@ function findResendable(texts: readonly string[], { body }: OwnerStatement): Own
 
 async function saveStatement(context: ClientContext, stored: StoredBackup, text: string): Promise<void> {
   const words = [...(stored.words ?? []), text].filter(
-    (each, at, all) => at >= all.length - MAX_STORED_STATEMENTS || isKeyRecord(each),
+    (each, at, all) => at >= all.length - MAX_STORED_STATEMENTS || isPolicyRecord(each),
   );
   await changeBackup(context, stored, { words });
 }

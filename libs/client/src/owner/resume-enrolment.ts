@@ -2,7 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
-import { type ClientContext, openFederation } from '../internal/index.js';
+import { type ClientContext, openFederation, readState } from '../internal/index.js';
 import { refreshIfStale } from '../refresh-federation.js';
 import { findCommitted } from './enrolment/find-committed.js';
 import {
@@ -11,7 +11,7 @@ import {
   isSealedFor,
   stageAndCommit,
 } from './enrolment/stage-and-commit.js';
-import { getPending } from './enrolment/stored-enrolment.js';
+import { getPending, requireNewestPolicy } from './enrolment/stored-enrolment.js';
 
 /**
  * Continues an interrupted enrolment.
@@ -23,7 +23,7 @@ import { getPending } from './enrolment/stored-enrolment.js';
  * ```
  * @param backupId - optional if only one enrolment is pending
  * @throws InputError NOT_ENROLLED if none is pending; ENROLMENT_OUTDATED if the guardians have changed and do not have
- *   the backup: drop it and enrol again
+ *   the backup, or its policy has changed since: drop it and enrol again
  * @throws TooFewGuardiansError as `enrol`
  */
 export async function resumeEnrolment(
@@ -33,6 +33,7 @@ export async function resumeEnrolment(
 ): Promise<EnrolmentResult> {
   await cryptoReady();
   const stored = await getPending(context, backupId);
+  requireNewestPolicy(await readState(context), stored);
   const federation = await openFederation(context, stored.federationId);
   return acrossEpochs(context, await refreshIfStale(context, federation), async (current) =>
     isSealedFor(stored, current.config)

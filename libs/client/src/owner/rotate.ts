@@ -52,15 +52,19 @@ export async function rotateFrom(
     const key = known === undefined ? null : getOwnerKey(state, known);
     const latest =
       key === null || source === 'stored' ? null : await fetchLatestVersion(context, federation, key, backupId);
-    const kept = known === undefined ? {} : await inheritedSettings(withNewest(known, latest), key, request);
+    const newest = known && withNewest(known, latest);
+    const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
     const filled = { ...request, ...kept, label: request.label ?? known?.label };
-    return enrolVersion(context, filled, numbers);
+    return enrolVersion(context, filled, { ...numbers, replacedPolicy: newest?.policy });
   }
   const owner = findOwnerKey(state, federationId);
   const found = owner === null ? null : await fetchLatestVersion(context, federation, owner, backupId);
-  if (owner === null || found === null) throw new InputError('NOT_ENROLLED', 'this device knows no such backup');
-  const plan = planFor(request, await readPlan({ backupId, policy: found.policyText }, owner));
-  return enrolVersion(context, { ...request, policy: request.policy ?? found.policy, plan }, found.numbers);
+  const policy = found?.policy ?? null;
+  if (owner === null || found === null || policy === null)
+    throw new InputError('NOT_ENROLLED', 'this device knows no such backup');
+  const plan = planFor(request, await readPlan({ backupId, policy }, owner));
+  const filled = { ...request, policy: request.policy ?? parseEnvelopeOf(policy, 'policy').body.paths.recovery, plan };
+  return enrolVersion(context, filled, { ...found.numbers, replacedPolicy: policy });
 }
 
 /** A new contact text changes only that part of the previous plan. */

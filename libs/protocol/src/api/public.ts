@@ -81,7 +81,7 @@ export type MailCodeResult = (typeof MAIL_CODE_RESULTS)[number];
 export const checkUpBody = z.strictObject({ request: envelopeTextField });
 export const checkUpResponse = z.object({
   health: envelopeTextField,
-  /** Manifests, epoch parts and newest policies of the owner's backups. */
+  /** Manifests, epoch parts and standing policies of the owner's backups. */
   statements: z.array(envelopeTextField).max(256),
   /** Claims on the owner's backups. */
   claims: z
@@ -119,6 +119,11 @@ export const checkUpResponse = z.object({
   mailCode: z.enum(MAIL_CODE_RESULTS).optional(),
   /** Backups for which this node has the owner's address and a mail server. Older nodes leave it out. */
   warnsByMail: z.array(base64urlOf(16)).max(64).optional(),
+  /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */
+  voidPolicies: z
+    .array(z.object({ backupId: base64urlOf(16), number: z.int().min(0) }))
+    .max(64)
+    .optional(),
 });
 export type CheckUpResponse = z.infer<typeof checkUpResponse>;
 
@@ -173,7 +178,7 @@ export const evidenceResponse = z.object({ stored: z.literal(true) });
 const claimedBackup = z.object({
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
-  /** The newest policy, which a claimant keeps when taking the backup over. */
+  /** The standing policy, which a claimant keeps when taking the backup over. */
   policy: envelopeTextField,
   status: z.enum(['waiting', 'releasable', 'vetoed', 'released']),
   /** Approvals that this backup's policy asks for. */

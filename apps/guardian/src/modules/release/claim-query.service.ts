@@ -20,6 +20,7 @@ import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { GuessCounterService } from './attempts/guess-counter.service.js';
+import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
@@ -37,6 +38,7 @@ export class ClaimQueryService {
     private readonly claimStatus: ClaimStatusService,
     private readonly counters: GuessCounterService,
     private readonly quorumRead: QuorumReadService,
+    private readonly policies: CarriedPolicyService,
   ) {}
 
   /**
@@ -100,7 +102,7 @@ export class ClaimQueryService {
       {
         manifest: row.manifest,
         epochPart: contents.epochPart,
-        policy: row.policy,
+        policy: await this.policies.get(row, backup.policies),
         status: state.status,
         approvalsNeeded: state.approvalsNeeded,
         releasableAt: state.releasableAt,

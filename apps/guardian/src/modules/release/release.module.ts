@@ -12,6 +12,7 @@ import { TicketHandler } from './attempts/ticket.handler.js';
 import { TicketService } from './attempts/ticket.service.js';
 import { UnlockHandler } from './attempts/unlock.handler.js';
 import { UnlockService } from './attempts/unlock.service.js';
+import { CarriedPolicyService } from './carried-policy.service.js';
 import { ClaimQueryController } from './claim-query.controller.js';
 import { ClaimQueryService } from './claim-query.service.js';
 import { HeldPartsService } from './held-parts.service.js';
@@ -30,6 +31,7 @@ import { ReleasesController } from './shares/releases.controller.js';
     GuessCounterService,
     UnlockService,
     AttemptCheckService,
+    CarriedPolicyService,
     ClaimQueryService,
     EvaluationService,
     GuessCounterRepository,

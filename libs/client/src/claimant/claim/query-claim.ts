@@ -25,8 +25,8 @@ import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './hei
 export interface AgreedBackup {
   readonly manifest: VerifiedManifest;
   readonly epochPart: VerifiedEpochPart;
-  /** The policy that most of them report. */
-  readonly policy: ParsedStatement<'policy'>;
+  /** The policy that t of them report, or null. Fewer could invent conditions for the new owner to sign. */
+  readonly policy: ParsedStatement<'policy'> | null;
   /** Each guardian's own view. */
   readonly views: ReadonlyMap<GuardianIndex, ReportedBackup>;
   /** The median of the reported commit times, in milliseconds since 1970. */
@@ -101,7 +101,7 @@ export function agreedBackups(
   const reports = [...responses].flatMap(([index, response]) => response.backups.map((value) => ({ index, value })));
   return groupByAgreement(reports, ({ manifest, epochPart }) => `${manifest.id}/${epochPart.id}`)
     .filter((group) => config.size.hasRecoverQuorum(group.indexes.map(parseGuardianIndex)))
-    .map(({ value: { manifest, epochPart, policy: first }, values }) => {
+    .map(({ value: { manifest, epochPart }, values }) => {
       const views = new Map([...values].map(([index, view]) => [parseGuardianIndex(index), view]));
       const times = [...views.values()].map((view) => view.committedAt);
       const committedAt = median(times);
@@ -109,7 +109,8 @@ export function agreedBackups(
         [...values].map(([index, { policy }]) => ({ index, value: policy })),
         (policy) => policy.id,
       );
-      return { manifest, epochPart, policy: policies?.value ?? first, views, committedAt };
+      const isAgreed = policies !== undefined && config.size.hasRecoverQuorum(policies.indexes.map(parseGuardianIndex));
+      return { manifest, epochPart, policy: isAgreed ? policies.value : null, views, committedAt };
     })
     .sort((a, b) => b.committedAt - a.committedAt || (a.manifest.id < b.manifest.id ? -1 : 1));
 }

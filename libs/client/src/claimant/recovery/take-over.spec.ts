@@ -103,6 +103,22 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     expect((await readState({ store })).claims[0]!.takeOvers).toHaveLength(1);
   });
 
+  it('adopts only a policy that t guardians report', async () => {
+    const forge = (index: number): void =>
+      nodes.corrupt(index, 'queryClaim', (honest) => {
+        const response = honest() as { backups: object[] };
+        const body = { ...kept.backup.policy.body, paths: { recovery: { delaySeconds: 0 } } };
+        const policy = signStatement<'policy'>(body, formerKey).text;
+        return { ...response, backups: response.backups.map((backup) => ({ ...backup, policy })) };
+      });
+    const { guardians } = kept.federation;
+    for (const { index } of guardians.slice(0, 2)) forge(index);
+    const { ownership } = await recoverThen('install', drop(guardians[4]!.url));
+    expect(ownership).toMatchObject({ status: 'unchanged', error: { code: 'TOO_FEW_GUARDIANS', needed: 3, got: 2 } });
+    await recoverThen('install');
+    expect((await readState({ store })).backups).toMatchObject([{ policy: kept.backup.policy.text }]);
+  });
+
   it('reports the key as installed if only the rotation fails', async () => {
     for (const { index } of kept.federation.guardians)
       nodes.corrupt(index, 'stage', () => problem(403, 'QUOTA_EXCEEDED'));

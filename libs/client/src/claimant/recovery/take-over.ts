@@ -2,26 +2,32 @@
 import { encodeBase64url, generateSigningKeyPair, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
-  openOwnPlan,
   parseEnvelopeOf,
   parseLookupId,
   type BackupId,
   type BackupSecret,
+  type ParsedStatement,
   type SigningKeyText,
 } from '@wardkeep/protocol/internal';
 import { submitStatements } from '../../internal/submit.js';
 import {
   changeState,
   withProgress,
+  groupByAgreement,
+  InputError,
+  readState,
   summarizeOutcomes,
+  TooFewGuardiansError,
   withEntry,
   type StoredBackup,
   type ClientContext,
   type GuardianOutcome,
 } from '../../internal/index.js';
 import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
-import type { EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
-import type { VersionToEnrol } from '../../owner/enrolment/seal-version.js';
+import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
+import { openOwnBackup } from '../../owner/owner-statement.js';
+import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
+import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
@@ -35,6 +41,7 @@ import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
 export interface Ownership {
   readonly status: 'rotated' | 'installed' | 'unchanged';
   readonly installed?: InstalledOwnerKey;
+  /** Missing if an earlier call has rotated the backup. */
   readonly rotation?: EnrolmentResult;
   /** The error that stopped the take-over. The secrets were still recovered. */
   readonly error?: unknown;
@@ -70,37 +77,52 @@ export async function settleOwnership(
   let installed: InstalledOwnerKey | undefined;
   try {
     installed = await installOwnerKey(context, correct, wanted);
-    if (wanted.afterwards === 'install') return { status: 'installed', installed };
-    const { claim } = correct.guess;
-    const request: RotateRequest = {
-      federationId: claim.federation.federationId,
-      backupId: installed.backupId,
-      identity: parseLookupId(claim.stored.lookupId.reveal()),
-      memorable: wanted.memorable,
-      secrets: wanted.secrets,
-      ...(await inheritedSettings(correct, wanted)),
-      // The backup already holds these shares, so its owner has accepted any conflict.
-      despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
-      label: wanted.secrets[0]?.label,
-      // Guardians may be offline during a recovery. They get their parcels from the others.
-      minReceipts: 'fewest',
-    };
-    return { status: 'rotated', installed, rotation: await rotateFrom(context, request, 'stored') };
+    const { stored } = await openOwnBackup(context, installed.backupId, correct.guess.claim.federation.federationId);
+    // Rotating again would replace what the owner has stored since with the secrets of the released version.
+    if (isRenewed(stored)) return { status: 'rotated', installed };
+    if (wanted.afterwards === 'rotate')
+      return { status: 'rotated', installed, rotation: await renew(context, correct, stored, wanted) };
+    await reaffirmPolicy(context, stored);
+    return { status: 'installed', installed };
   } catch (error) {
     return installed === undefined ? { status: 'unchanged', error } : { status: 'installed', installed, error };
   }
 }
 
-/** Keeps the former owner's plan and inheritance path. */
-async function inheritedSettings(
-  { guess: { backup } }: CorrectGuess,
-  { planKey, executorPhrase }: TakeOverInput,
-): Promise<Pick<VersionToEnrol, 'inheritance' | 'plan'>> {
-  const { paths } = backup.manifest.body.header;
-  const { body } = backup.policy;
-  const plan = (await openOwnPlan(body, planKey)) ?? undefined;
-  if (paths.inheritance === undefined) return { plan, inheritance: null };
-  return { plan, inheritance: { phrase: executorPhrase, policy: body.paths.inheritance } };
+/** Whether the backup's current version was made by its current owner key. */
+export const isRenewed = ({ manifest, ownerKey }: StoredBackup): boolean =>
+  parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey === ownerKey;
+
+/** Rotates with the same secrets, words, conditions and plan. */
+async function renew(
+  context: ClientContext,
+  { guess: { claim } }: CorrectGuess,
+  { federationId, backupId, policy, manifest }: StoredBackup,
+  { memorable, secrets, executorPhrase: phrase }: TakeOverInput,
+): Promise<EnrolmentResult> {
+  // Guardians may be offline during a recovery. They get their parcels from the others.
+  const minReceipts = 'fewest';
+  const pending = (await readState(context)).enrolments.find((each) => each.backupId === backupId);
+  if (pending !== undefined && pending.commit !== null && isSealedFor(pending, claim.federation.config))
+    return resumeEnrolment(context, backupId, { minReceipts });
+  const hasHeirs = parseEnvelopeOf(manifest, 'manifest').body.header.paths.inheritance !== undefined;
+  const { inheritance } = parseEnvelopeOf(policy, 'policy').body.paths;
+  // The default would leave the backup to anyone with the phrase.
+  if (hasHeirs && inheritance === undefined)
+    throw new InputError('INPUT_INVALID', 'guardians reported no conditions for heirs: renew the backup and set them');
+  const request: RotateRequest = {
+    federationId,
+    backupId,
+    identity: parseLookupId(claim.stored.lookupId.reveal()),
+    memorable,
+    secrets,
+    inheritance: hasHeirs ? { phrase, policy: inheritance } : null,
+    // The backup already holds these shares, so its owner has accepted any conflict.
+    despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
+    label: secrets[0]?.label,
+    minReceipts,
+  };
+  return rotateFrom(context, request, 'stored');
 }
 
 /**
@@ -117,6 +139,19 @@ async function installOwnerKey(
   const { claim, backup } = correct.guess;
   const { federation } = claim;
   const { backupId } = backup.manifest.body.header;
+  const { policy } = backup;
+  if (policy === null) {
+    const [largest] = groupByAgreement(
+      [...backup.views].map(([index, value]) => ({ index, value })),
+      (view) => view.policy.id,
+    );
+    throw new TooFewGuardiansError(
+      'query-claim',
+      federation.config.size.recoverThreshold,
+      largest?.indexes.length ?? 0,
+      [],
+    );
+  }
   const { seed, statement } = await prepare(context, correct, backupId);
   const { outcomes } = await withProgress(context, 'install-owner-key', () =>
     submitStatements(context, federation, [...releases, statement], {
@@ -125,14 +160,21 @@ async function installOwnerKey(
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
   const owner = { federationId: federation.federationId, key, seed, createdAt: context.clock.now() };
-  const kept = { membership: federation.membership, policy: backup.policy.body, bundlePlanKey: planKey, seed };
+  const kept = { membership: federation.membership, policy: policy.body, bundlePlanKey: planKey, seed };
   const record = await buildKeyRecord({ ...kept, issuedAt: owner.createdAt }, context.rng);
-  const taken = { ...backupOf(correct, key), words: [record] };
-  await changeState(context, (state) => ({
-    ...state,
-    owners: withEntry(state.owners, owner, (old) => old.key === key),
-    backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
-  }));
+  const taken = { ...backupOf(correct, policy, key), words: [record] };
+  await changeState(context, (state) =>
+    // A repeated recovery must not put the released version back in place of a later one.
+    state.owners.some((old) => old.key === key)
+      ? state
+      : {
+          ...state,
+          owners: [...state.owners, owner],
+          backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
+          // A renewal by the replaced key can no longer be committed.
+          enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
+        },
+  );
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
 }
 
@@ -156,8 +198,8 @@ async function prepare(context: ClientContext, correct: CorrectGuess, backupId: 
 }
 
 /** The device's entry for the recovered backup. It has no receipts until it is rotated. */
-function backupOf({ guess }: CorrectGuess, ownerKey: SigningKeyText): StoredBackup {
-  const { manifest, epochPart, policy, committedAt } = guess.backup;
+function backupOf({ guess }: CorrectGuess, policy: ParsedStatement<'policy'>, ownerKey: SigningKeyText): StoredBackup {
+  const { manifest, epochPart, committedAt } = guess.backup;
   const { backupId, backupVersion } = manifest.body.header;
   return {
     federationId: guess.claim.federation.federationId,

@@ -59,7 +59,7 @@ export const backupState = z.strictObject({
   endsAt: timestampField.optional(),
   /** Time at which this device learned of a release to heirs. */
   heirsSince: timestampField.optional(),
-  /** The owner's recent statements, oldest first, so that a retry sends the same text. After a recovery, also the bundle's plan key. */
+  /** The owner's recent statements, oldest first, so that a retry sends the same text. Also the bundle's plan key and staged policies. */
   words: z.array(envelopeTextField).optional(),
 });
 export type StoredBackup = z.output<typeof backupState>;

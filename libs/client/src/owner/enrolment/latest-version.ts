@@ -1,12 +1,12 @@
 /** Fetches the latest version and policy of a backup from the guardians. */
 import {
+  parseEnvelope,
   parseEnvelopeOf,
   parseGuardianIndex,
   verifyManifest,
   type BackupId,
   type BackupOrigin,
   type Body,
-  type RecoveryPolicy,
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../../internal/across-epochs.js';
 import {
@@ -20,6 +20,7 @@ import {
 import { requestHealth } from '../check-up/request.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 import type { VersionNumbers } from './seal-version.js';
+import { policyNumberOf, stagedPoliciesOf } from './staged-policies.js';
 
 /** The signed manifest of a version, and its newest policy. */
 interface CommittedVersion {
@@ -31,14 +32,17 @@ interface CommittedVersion {
 /** The guardians' view of a backup, which may be newer than this device's. */
 interface LatestVersion {
   readonly numbers: VersionNumbers;
-  readonly policy: RecoveryPolicy;
-  /** The signed policy statement, which contains the encrypted plan. */
-  readonly policyText: string;
+  /** The policy statement of the newest committed version, or of a staged one if none was ever committed; null unless t agree. */
+  readonly policy: string | null;
   /** The newest committed version; null unless t guardians agree on it. */
   readonly committed: CommittedVersion | null;
+  /** The highest policy number of any committed version, void ones included. */
+  readonly committedPolicyNumber: number;
+  /** Every guardian's newest committed version, unverified. */
+  readonly reported: readonly CommittedVersion[];
 }
 
-interface VersionReport extends Omit<LatestVersion, 'numbers'>, VersionNumbers {
+interface VersionReport extends Omit<LatestVersion, 'numbers' | 'reported'>, VersionNumbers {
   readonly origin: BackupOrigin;
 }
 
@@ -46,7 +50,7 @@ interface VersionReport extends Omit<LatestVersion, 'numbers'>, VersionNumbers {
  * Asks the guardians for the latest version and policy of a backup. Only values that t guardians agree on count, so
  * Byzantine guardians can neither inflate the numbers nor loosen the policy.
  *
- * @returns the numbers for the next version, and the latest policy; null unless t guardians agree
+ * @returns the numbers for the next version, and the latest policy; null unless t guardians know the backup
  */
 export async function fetchLatestVersion(
   context: ClientContext,
@@ -69,23 +73,39 @@ export async function fetchLatestVersion(
       ? largest.value
       : null;
   };
-  const latest = agreedOn((value) => JSON.stringify({ ...value, committed: null }));
-  if (latest === null) return null;
-  const { origin, backupVersion, policyNumber, policy, policyText } = latest;
-  const numbers = { origin, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 };
-  const committed = agreedOn((value) => JSON.stringify(value.committed))?.committed ?? null;
-  return { numbers, policy, policyText, committed };
+  const origin = agreedOn((value) => JSON.stringify(value.origin))?.origin;
+  if (origin === undefined) return null;
+  // The t-th highest is at most an honest guardian's number.
+  const highest = (name: 'backupVersion' | 'policyNumber' | 'committedPolicyNumber'): number =>
+    reports.map(({ value }) => value[name]).sort((a, b) => b - a)[size.recoverThreshold - 1] ?? 0;
+  return {
+    numbers: { origin, backupVersion: highest('backupVersion') + 1, policyNumber: highest('policyNumber') + 1 },
+    committedPolicyNumber: highest('committedPolicyNumber'),
+    policy: agreedOn((value) => value.policy ?? '')?.policy ?? null,
+    committed: agreedOn((value) => JSON.stringify(value.committed))?.committed ?? null,
+    reported: reports.flatMap(({ value }) => value.committed ?? []),
+  };
+}
+
+/** Whether a version carries the policy of another one, which this device staged and never committed. */
+export function hasStagedPolicy(stored: StoredBackup, { manifest, policy }: CommittedVersion): boolean {
+  const { number, issuedAt } = parseEnvelopeOf(policy, 'policy').body;
+  const isStaged = stagedPoliciesOf(stored).some((each) => each.number === number && each.issuedAt === issuedAt);
+  return isStaged && parseEnvelopeOf(manifest, 'manifest').body.issuedAt !== issuedAt;
 }
 
 /** @returns the stored backup with the manifest and policy that another device of the owner has committed since, if any */
 export function withNewest(stored: StoredBackup, found: LatestVersion | null): StoredBackup {
   const committed = found?.committed ?? null;
   if (committed === null) return stored;
-  const numberOf = (policy: string): number => parseEnvelopeOf(policy, 'policy').body.number;
+  // What a former key signed beyond the recovered version and policy is void.
+  const isOwn = (text: string): boolean => parseEnvelope(text).body.signer.key === stored.ownerKey;
+  const { backupVersion, manifest, policy } = committed;
+  const isChanged = policyNumberOf(committed) > policyNumberOf(stored) && !hasStagedPolicy(stored, committed);
   return {
     ...stored,
-    manifest: committed.backupVersion > stored.backupVersion ? committed.manifest : stored.manifest,
-    policy: numberOf(committed.policy) > numberOf(stored.policy) ? committed.policy : stored.policy,
+    manifest: backupVersion > stored.backupVersion && isOwn(manifest) ? manifest : stored.manifest,
+    policy: isChanged && isOwn(policy) ? policy : stored.policy,
   };
 }
 
@@ -114,14 +134,17 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
       // No owner key is expected, because a former owner may have signed it. The backup id is a hash of the origin.
       const { header } = verifyManifest(manifest, { federationId }).body;
       if (header.backupId !== backupId) return null;
-      const policy = newest.paths.recovery ?? {};
+      const committed = newestCommitted(held, manifests, policies);
+      // Parsed here, so that a malformed one is blamed on its sender.
+      if (committed !== null) parseEnvelopeOf(committed.manifest, 'manifest');
+      const voided = (response.voidPolicies ?? []).flatMap((each) => (each.backupId === backupId ? each.number : []));
       return {
         origin: header.origin,
         backupVersion: Math.max(...versions),
-        policyNumber: newest.number,
-        policy,
-        policyText: newest.text,
-        committed: newestCommitted(held, manifests, policies),
+        policyNumber: Math.max(newest.number, ...voided),
+        committedPolicyNumber: Math.max(committed === null ? 0 : policyNumberOf(committed), ...voided),
+        policy: committed?.policy ?? newest.text,
+        committed,
       };
     },
     { step: 'check-up' },

@@ -12,7 +12,6 @@ import {
   pathEntries,
   planKeyOf,
   QUORUM_PHRASE,
-  requireValidInheritancePolicy,
   sealBackup,
   withOwnerContact,
   type BackupId,
@@ -35,11 +34,12 @@ import {
   type DeviceState,
   type StoredEnrolment,
   type JoinedFederation,
-  InputError,
 } from '../../internal/index.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
+import { prepareForHeirs } from './policy-for-heirs.js';
+import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
 
 /** The contents of one backup version. */
 export interface VersionToEnrol {
@@ -80,6 +80,8 @@ export interface VersionNumbers {
   readonly origin: BackupOrigin | null;
   readonly backupVersion: number;
   readonly policyNumber: number;
+  /** The policy that this version replaces, which another device of the owner may have signed. */
+  readonly replacedPolicy?: string | undefined;
 }
 
 /** The numbers of a new backup. */
@@ -96,7 +98,7 @@ export function nextNumbers(
   );
   const [one] = known;
   if (one === undefined) return null;
-  const policies = known.map(({ policy }) => parseEnvelopeOf(policy, 'policy').body.number);
+  const policies = known.map(highestPolicyNumber);
   return {
     origin: parseEnvelopeOf(one.manifest, 'manifest').body.header.origin,
     backupVersion: Math.max(...known.map((entry) => entry.backupVersion)) + 1,
@@ -132,14 +134,14 @@ export async function sealVersion(
   const backupId = backupIdOf(origin);
   const paths = pathsOf(version);
   const now = context.clock.now();
-  const { inheritance } = version;
-  if (inheritance?.policy !== undefined && !Array.isArray(inheritance.policy.executors))
-    throw new InputError('INPUT_INVALID', 'inheritance policy must be complete: start from DEFAULT_INHERITANCE');
+  const signed = [numbers.replacedPolicy ?? [], state.backups.map(({ policy }) => policy)].flat();
+  const { inheritance } = paths;
   // Checked before storing: guardians would reject the policy, leaving an enrolment that can only be dropped.
-  if (inheritance !== undefined && inheritance !== null)
-    requireValidInheritancePolicy(inheritance.policy ?? DEFAULT_INHERITANCE, federation.config, {
+  const forHeirs =
+    inheritance &&
+    prepareForHeirs(version.inheritance?.policy ?? DEFAULT_INHERITANCE, signed, federation.config, {
       issuedAt: now,
-      unlock: paths.inheritance?.unlock,
+      unlock: inheritance.unlock,
     });
   // Not awaited, so that its Argon2id call runs concurrently with those of the paths.
   const lookupId = lookupIdOf(version.identity, federation, now);
@@ -154,7 +156,7 @@ export async function sealVersion(
         lookupId,
         paths: await withPhraseCheck(context, paths, owner, backupId),
         secrets,
-        policy: policyOf(version, numbers.policyNumber),
+        policy: policyOf(version, forHeirs, numbers.policyNumber),
         issuedAt: now,
       },
       context.rng,
@@ -187,11 +189,13 @@ export async function storeVersion(
   context: ClientContext,
   { entry, owner }: Pick<SealedVersion, 'entry' | 'owner'>,
 ): Promise<StoredEnrolment> {
-  await changeState(context, (latest) => ({
-    ...latest,
-    owners: withEntry(latest.owners, owner.stored, ({ key }) => key === owner.stored.key),
-    enrolments: withEntry(latest.enrolments, entry, (old) => isSameBackup(old, entry)),
-  }));
+  await changeState(context, (latest) =>
+    withStagedPolicies({
+      ...withStagedPolicies(latest),
+      owners: withEntry(latest.owners, owner.stored, ({ key }) => key === owner.stored.key),
+      enrolments: withEntry(latest.enrolments, entry, (old) => isSameBackup(old, entry)),
+    }),
+  );
   return entry;
 }
 
@@ -250,14 +254,9 @@ function inheritanceOf({ phrase }: InheritanceToEnrol): PathToSeal {
   return { unlock: 'phrase', memorable };
 }
 
-function policyOf(version: VersionToEnrol, number: number) {
-  const { memorable, policy = {}, inheritance } = version;
-  const paths = {
-    ...(memorable === null ? {} : { recovery: policy }),
-    ...(inheritance === undefined || inheritance === null
-      ? {}
-      : { inheritance: inheritance.policy ?? DEFAULT_INHERITANCE }),
-  };
+function policyOf(version: VersionToEnrol, inheritance: InheritancePolicy | undefined, number: number) {
+  const { memorable, policy = {} } = version;
+  const paths = { ...(memorable === null ? {} : { recovery: policy }), ...(inheritance && { inheritance }) };
   return { number, paths, plan: planOf(version) };
 }
 

@@ -14,11 +14,20 @@ import {
   readState,
   withEntry,
   type ClientContext,
+  type DeviceState,
   type StoredEnrolment,
   type JoinedFederation,
 } from '../../internal/index.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from './seal-version.js';
+import { policyNumberOf } from './staged-policies.js';
+
+/** @throws InputError ENROLMENT_OUTDATED if the version would be committed under a policy that was made for its predecessor */
+export function requireNewestPolicy({ backups }: DeviceState, pending: StoredEnrolment): void {
+  const replaced = backups.find((backup) => isSameBackup(backup, pending));
+  if (pending.commit === null && replaced !== undefined && policyNumberOf(replaced) >= policyNumberOf(pending))
+    throw new InputError('ENROLMENT_OUTDATED', 'a policy was signed after this renewal began: drop it and renew again');
+}
 
 /** Signs the commit exactly once, and stores it before it is sent. */
 export async function saveCommit(
@@ -29,7 +38,9 @@ export async function saveCommit(
 ): Promise<StoredEnrolment> {
   if (stored.commit !== null) return stored;
   const { config } = federation;
-  const owner = getOwnerKey(await readState(context), stored);
+  const state = await readState(context);
+  requireNewestPolicy(state, stored);
+  const owner = getOwnerKey(state, stored);
   const common = { config, ownerKey: owner.key, issuedAt: context.clock.now() };
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
   const signed = signCommit(version, receipts, parcels, common);

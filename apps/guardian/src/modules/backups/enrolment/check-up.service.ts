@@ -58,14 +58,29 @@ export class CheckUpService {
     for (const row of rows) versions.push({ ...(await this.proofs.prove(row, request.nonce, membership)), row });
     const backups = versions.map(({ held }) => held);
     const health = await this.federation.sign('health', { nonce: request.nonce, backups });
-    const statements = versions.flatMap(({ statements: intact, row }) => [...intact, row.policy]);
+    const standing = await this.claims.findPolicies(rows);
+    const statements = versions.flatMap(({ statements: intact, row }) => [
+      ...intact,
+      standing.get(row.manifest_id) ?? row.policy,
+    ]);
+    const voidPolicies = rows
+      .filter((row) => standing.has(row.manifest_id))
+      .map((row) => ({ backupId: row.backup_id, number: row.policy_number }));
     const [takeOvers, claims, deaths, warnsByMail] = await together([
       this.claims.findTakeOvers(request.signer.key),
       this.claims.find(rows),
       this.claims.findDeaths(rows),
       this.channels.listReachable(rows),
     ]);
-    const response = { health: health.text, statements, claims, deaths, takeOvers, warnsByMail };
+    const response = {
+      health: health.text,
+      statements,
+      claims,
+      deaths,
+      takeOvers,
+      warnsByMail,
+      ...(standing.size > 0 && { voidPolicies }),
+    };
     const { mailCode: code } = request;
     return code === undefined ? response : { ...response, mailCode: await this.channels.sendCode(code, rows) };
   }

@@ -17,6 +17,8 @@ interface ClaimSource {
   findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]>;
   /** The backups that a key lost to a claim, each once. */
   findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]>;
+  /** By manifest id, the standing policy of each version whose row holds another. */
+  findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>>;
 }
 
 /** Lets a higher layer supply the claims for a check-up, so that backups do not depend on claims. */
@@ -39,6 +41,10 @@ export class OwnerClaimsRegistry {
 
   async findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]> {
     return this.#sourceOf('findTakeOvers').findTakeOvers?.(ownerKey) ?? [];
+  }
+
+  async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {
+    return this.#sourceOf('findPolicies').findPolicies?.(rows) ?? new Map();
   }
 
   #sourceOf(method: keyof ClaimSource): Partial<ClaimSource> {

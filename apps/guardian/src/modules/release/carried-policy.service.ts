@@ -1,0 +1,43 @@
+import { Injectable } from '@nestjs/common';
+import { findCarriedPolicy, type StandingPolicy } from '@wardkeep/protocol/internal';
+import { Database } from '../../platform/database/index.js';
+import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
+import type { BackupRow } from '../backups/storage/backup-rows.js';
+import { OwnerRecordService } from '../claims/status/owner-record.service.js';
+import { findHeader, isRowIntact } from '../claims/status/stored-backup.js';
+import { StatementRepository } from '../statements/statement.repository.js';
+
+/** Finds the policy that claimants and owners are given. They sign it again, and a version's row may hold a void one. */
+@Injectable()
+export class CarriedPolicyService {
+  constructor(
+    owners: OwnerClaimsRegistry,
+    private readonly db: Database,
+    private readonly records: OwnerRecordService,
+    private readonly statements: StatementRepository,
+  ) {
+    owners.register(this);
+  }
+
+  /** Falls back to the row's policy only while this node lacks the version's record, and so releases nothing. */
+  async get(row: BackupRow, standing: readonly StandingPolicy[]): Promise<string> {
+    const id = findCarriedPolicy(standing, findHeader(row)?.paths ?? {})?.id ?? row.policy_id;
+    const [other] = id === row.policy_id ? [] : await this.statements.list(this.db, { id: [id] });
+    return other?.text ?? row.policy;
+  }
+
+  async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {
+    // The policy that the receipt names always stands, so most check-ups read nothing more.
+    const changed = rows.filter(
+      (row) => row.status === 'committed' && row.receipt?.includes(row.policy_id) !== true && isRowIntact(row),
+    );
+    const items = await this.records.derive(this.db, changed, 'recovery');
+    const found = new Map<string, string>();
+    for (const row of changed) {
+      const version = items.get(row.backup_id)?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
+      const policy = await this.get(row, version?.policies ?? []);
+      if (policy !== row.policy) found.set(row.manifest_id, policy);
+    }
+    return found;
+  }
+}

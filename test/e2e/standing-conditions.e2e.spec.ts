@@ -1,0 +1,163 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import {
+  changeOwnerContact,
+  changePolicy,
+  checkUp,
+  dropEnrolment,
+  enrol,
+  fetchPolicy,
+  nameExecutors,
+  readPolicy,
+  readState,
+  recover,
+  resumeEnrolment,
+  rotate,
+  type ClientContext,
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, withOwnerContact } from '@wardkeep/protocol/internal';
+import { drop, lie, withFaults, type Fault } from '@wardkeep/testing';
+import { claimAs, findCase, newIdentity, SharedTime, untilApproved, untilReleasable } from './claims/index.js';
+import { RunningFederation, waitFor } from './harness/index.js';
+
+const ALL = [1, 2, 3];
+const DAY = 86_400_000;
+const memorable = 'the blue boat at Arosa';
+const secrets = () => [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
+
+let federation: RunningFederation;
+let time: SharedTime;
+beforeAll(async () => {
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  time = new SharedTime(federation);
+});
+afterAll(() => federation?.close());
+
+const faulty = (device: ClientContext, fault: Fault): ClientContext => ({
+  ...device,
+  transport: withFaults(device.transport, fault),
+});
+
+async function conditions(device: ClientContext, mail: string, delaySeconds: number) {
+  const { named, told } = await nameExecutors(device, [{ identity: newIdentity() }]);
+  return {
+    paths: { recovery: { delaySeconds }, inheritance: { ...DEFAULT_INHERITANCE, executors: named } },
+    plan: withOwnerContact({ ...EMPTY_PLAN, executors: told }, { mail }),
+  };
+}
+
+async function enrolled() {
+  const device = await time.device();
+  const identity = newIdentity();
+  const hers = await conditions(device, 'anna@example.org', 60);
+  const { recovery: policy, inheritance } = hers.paths;
+  const asked = { policy, plan: hers.plan, inheritance: { phrase: null, policy: inheritance } };
+  const { backupId } = await enrol(device, { identity, memorable, secrets: secrets(), ...asked });
+  return { device, identity, backupId, hers, renewal: { backupId, identity, memorable, secrets: secrets() } };
+}
+
+describe("when guardians have overridden a thief's policy", () => {
+  async function overridden() {
+    const owner = await enrolled();
+    const { backupId, identity } = owner;
+    await changePolicy(owner.device, { backupId, ...(await conditions(owner.device, 'thief@example.org', 0)) });
+    const claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+    await untilApproved(federation, claim, ALL, 2);
+    const override = { backupId, identity, method: 'in-person', documents: ['passport'] };
+    for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claim.claimId}/override`, override);
+    for (const index of ALL)
+      await waitFor('the overrides to spread', async () => {
+        return typeof (await findCase(federation, index, claim.claimId))?.backups[0]?.overriddenAt === 'number';
+      });
+    await time.pass(8 * DAY);
+    await untilReleasable(claim);
+    return { ...owner, device: claim.device };
+  }
+
+  it.each([
+    ['rotate', 'rotated'],
+    ['install', 'installed'],
+  ] as const)("signs the owner's conditions above it in a recovery with %s", async (afterwards, status) => {
+    const { device, backupId, hers } = await overridden();
+    const { ownership } = await recover(device, { memorable, afterwards });
+    expect([ownership.status, ownership.error]).toEqual([status, undefined]);
+    expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number: 3 });
+  });
+
+  it("bases later changes on the owner's conditions if the recovery only installed the key", async () => {
+    const { device, backupId, hers, renewal } = await overridden();
+    await recover(faulty(device, drop('/v1/owner/check-up')), { memorable, afterwards: 'install' });
+    // Clients of earlier releases adopt the highest policy in a check-up, whoever signed it.
+    const reported: string[] = [];
+    const watch = lie('/v1/owner/check-up', (body: { statements: string[] }) => {
+      reported.push(...body.statements.filter((text) => text.includes('"type":"policy"')));
+      return body;
+    });
+    expect(await fetchPolicy(faulty(device, watch), backupId)).toMatchObject({ ...hers, number: 1 });
+    expect(reported.map((text) => parseEnvelopeOf(text, 'policy').body.number)).toEqual([1, 1, 1]);
+    await changeOwnerContact(device, { backupId, contact: '+41 44' });
+    await rotate(device, renewal);
+    const plan = withOwnerContact(hers.plan, { contact: '+41 44' });
+    expect(await readPolicy(device, backupId)).toMatchObject({ paths: hers.paths, plan });
+  });
+});
+
+describe('when a renewal with other conditions fails', () => {
+  type Owner = Awaited<ReturnType<typeof enrolled>>;
+  async function failRenewal({ device, renewal }: Owner, reached: number, change: { inheritance?: null } = {}) {
+    const away = ALL.slice(reached).map((index) => `${federation.at(index).url}/v1/enrolments/stage`);
+    const cut = drop(({ url }) => away.includes(url));
+    const renewing = rotate(faulty(device, cut), { ...renewal, policy: { delaySeconds: 0 }, ...change });
+    await expect(renewing).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+    return (await readState(device)).enrolments[0]!;
+  }
+
+  /** Submits a renewal's policy as a change, as any guardian that received it can. */
+  async function resubmit({ policy: text, policyParcels: parcels }: Awaited<ReturnType<typeof failRenewal>>) {
+    const body = JSON.stringify({ statements: [{ text, parcels }] });
+    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
+    for (const index of ALL) {
+      const response = await fetch(`${federation.at(index).url}/v1/statements`, request);
+      expect(await response.json()).toMatchObject({ results: [{ accepted: true }] });
+    }
+  }
+
+  it('signs the standing policy with a higher number when a renewal without heirs is dropped', async () => {
+    const owner = await enrolled();
+    await failRenewal(owner, 2, { inheritance: null });
+    await dropEnrolment(owner.device);
+    expect(await fetchPolicy(owner.device, owner.backupId)).toMatchObject({ ...owner.hers, number: 3 });
+  });
+
+  it('drops it offline, and outranks it and the renewal that it replaced in the next check-up, once', async () => {
+    const owner = await enrolled();
+    const { device, backupId, hers } = owner;
+    const replaced = await failRenewal(owner, 0);
+    await failRenewal(owner, 0);
+    await dropEnrolment(faulty(device, drop('/v1/')));
+    expect((await readState(device)).enrolments).toEqual([]);
+    await resubmit(replaced);
+    await checkUp(device);
+    await checkUp(device);
+    expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number: 4 });
+  });
+
+  it('outranks the policy of an abandoned renewal that was resubmitted, and does not resume it', async () => {
+    const owner = await enrolled();
+    await resubmit(await failRenewal(owner, 0));
+    await time.pass(DAY);
+    await checkUp(owner.device);
+    expect(await fetchPolicy(owner.device, owner.backupId)).toMatchObject({ ...owner.hers, number: 3 });
+    await expect(resumeEnrolment(owner.device)).rejects.toMatchObject({ code: 'ENROLMENT_OUTDATED' });
+  });
+
+  it('can still be resumed after a check-up', async () => {
+    const owner = await enrolled();
+    const { policy } = await failRenewal(owner, 2);
+    await time.pass(DAY);
+    await checkUp(owner.device);
+    await resumeEnrolment(owner.device);
+    const { number, paths } = parseEnvelopeOf(policy, 'policy').body;
+    expect(await fetchPolicy(owner.device, owner.backupId)).toMatchObject({ number, paths });
+  });
+});
