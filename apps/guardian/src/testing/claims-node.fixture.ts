@@ -220,8 +220,8 @@ export async function buildRecoveryNode(
     listen,
     stop,
 
-    /** A committed backup, of the person of {@link IDENTITY} unless it says otherwise. */
-    async enrol(owner = 'ada', policy?: object, choices: VersionChoices = {}): Promise<SealedBackup> {
+    /** The first half of {@link enrol}. Returns this node's receipt as `own`. */
+    async stage(owner: string, policy: object | undefined, choices: VersionChoices) {
       const sealed = await sealFor(federation, owner, policy, choices);
       const head = {
         manifest: sealed.manifest.text,
@@ -230,7 +230,12 @@ export async function buildRecoveryNode(
         policyParcels: [...sealed.policyParcels],
         parcel: sealed.parcels.get(OWN_INDEX) ?? '',
       };
-      const own = await get(StagingService).stage(head, heldPayload(sealed.payload));
+      return { sealed, own: await get(StagingService).stage(head, heldPayload(sealed.payload)) };
+    },
+
+    /** A committed backup, of the person of {@link IDENTITY} unless it says otherwise. */
+    async enrol(owner = 'ada', policy?: object, choices: VersionChoices = {}): Promise<SealedBackup> {
+      const { sealed, own } = await this.stage(owner, policy, choices);
       const { backupId, backupVersion } = sealed.manifest.body.header;
       const ids = { manifestId: sealed.manifest.id, epochPartId: sealed.epochPart.id };
       const version = { backupId, backupVersion, ...ids };

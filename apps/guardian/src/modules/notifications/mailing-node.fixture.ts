@@ -50,8 +50,9 @@ export async function startMailingNode(
   db: Database,
   heirs: InheritancePolicy = INHERITANCE_POLICY,
   owner: Plan['owner'] = reach('ada'),
+  more: Parameters<typeof buildRecoveryNode>[2] = [],
 ): Promise<MailingNode> {
-  const node = await buildRecoveryNode(db, undefined, [NotificationsModule]);
+  const node = await buildRecoveryNode(db, undefined, [NotificationsModule, ...more]);
   const sealed = await node.enrol('ada', undefined, { heirs, plan: { ...EMPTY_PLAN, ...PLAN, owner } });
   const port = await findFreePort();
   const settings = { host: '127.0.0.1', port, user: '', from: 'g@example.org', password: null };

@@ -17,6 +17,7 @@ import { ClaimQueryController } from './claim-query.controller.js';
 import { ClaimQueryService } from './claim-query.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
+import { ReleaseGateService } from './release-gate.service.js';
 import { ReleaseRecordService } from './shares/release-record.service.js';
 import { ReleaseRequestHandler } from './shares/release-request.handler.js';
 import { ReleaseHandler } from './shares/release.handler.js';
@@ -38,6 +39,7 @@ import { ReleasesController } from './shares/releases.controller.js';
     HeldPartsService,
     OprfService,
     PathCommitmentsService,
+    ReleaseGateService,
     ReleaseHandler,
     ReleaseRecordService,
     ReleaseRequestHandler,

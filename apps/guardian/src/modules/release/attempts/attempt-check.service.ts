@@ -6,14 +6,14 @@ import {
   type AttemptFields,
   type Membership,
 } from '@wardkeep/protocol/internal';
-import { Clock } from '../../../platform/clock/clock.js';
-import { type Reads, together } from '../../../platform/database/index.js';
+import { together, Database, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { FreezeService } from '../../membership/freeze.service.js';
 import { attemptProblem } from '../attempt-problems.js';
-import { requireReleasable, type Releasable } from '../release-decision.js';
+import type { Releasable } from '../release-decision.js';
+import { ReleaseGateService } from '../release-gate.service.js';
 import { GuessCounterService, type StoredCounter } from './guess-counter.service.js';
 
 /** An attempt that passed every check except the one on its number. */
@@ -27,10 +27,11 @@ export interface AllowedAttempt {
 @Injectable()
 export class AttemptCheckService {
   constructor(
-    private readonly clock: Clock,
+    private readonly db: Database,
     private readonly federation: FederationService,
     private readonly freeze: FreezeService,
     private readonly claimStatus: ClaimStatusService,
+    private readonly gate: ReleaseGateService,
     private readonly counters: GuessCounterService,
   ) {}
 
@@ -50,20 +51,24 @@ export class AttemptCheckService {
   /**
    * Requires that the backup is releasable to the attempt's claim, on the attempt's path.
    *
-   * @param reader - The transaction that acts on the result, or the database for a preliminary check.
    * @throws ProblemError EPOCH_OVER, ALPHA_MISMATCH, and as `requireReleasable`
    */
-  async require(reader: Reads, attempt: AttemptFields): Promise<AllowedAttempt> {
-    const { manifestId, path } = attempt;
-    const [, snapshot] = await together([
-      this.freeze.requireNotFrozen(reader),
-      this.claimStatus.get(reader, attempt.claimId),
-    ]);
-    const { membership } = snapshot;
-    await fromInput(() => membership.requireCurrent(attempt.configId));
-    const backup = requireReleasable(snapshot, manifestId, this.clock.now());
-    if (path !== backup.on) throw attemptProblem('ALPHA_MISMATCH', 'the attempt and the claim are for different paths');
-    const counter = await this.counters.readOf(reader, backup);
-    return { membership, backup, counter };
+  async require(tx: Tx, attempt: AttemptFields): Promise<AllowedAttempt> {
+    const { snapshot, backup } = await this.gate.decide(tx, attempt, attempt.configId);
+    requirePath(attempt, backup);
+    return { membership: snapshot.membership, backup, counter: await this.counters.readOf(tx, backup) };
   }
+
+  /** As {@link require}, before the transaction; see `ReleaseGateService.precheck`. */
+  async precheck(attempt: AttemptFields): Promise<Omit<AllowedAttempt, 'counter'>> {
+    const [, { backup }] = await together([this.freeze.requireNotFrozen(this.db), this.gate.precheck(attempt)]);
+    const membership = await this.federation.current();
+    await fromInput(() => membership.requireCurrent(attempt.configId));
+    requirePath(attempt, backup);
+    return { membership, backup };
+  }
+}
+
+function requirePath({ path }: AttemptFields, { on }: Releasable): void {
+  if (path !== on) throw attemptProblem('ALPHA_MISMATCH', 'the attempt and the claim are for different paths');
 }

@@ -11,7 +11,7 @@ import {
   type GuardianStatement,
   type TicketQuorum,
 } from '@wardkeep/protocol/internal';
-import { Database, type Reads, together, type Tx } from '../../../platform/database/index.js';
+import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -52,7 +52,7 @@ export class EvaluationService {
     if (alphaDigestOf(alpha) !== attempt.alphaDigest)
       throw attemptProblem('ALPHA_MISMATCH', 'alpha does not match the digest in the attempt request');
     const quorum = await this.readQuorum(body.tickets, attempt);
-    const [allowed, earlier] = await together([this.requireAllowed(this.db, attempt), this.findOwn(attempt)]);
+    const [allowed, earlier] = await together([this.conditions.precheck(attempt), this.findOwn(attempt)]);
     const evaluation = earlier ?? (await this.oprf.evaluate(attempt, alpha, allowed));
     // Check again in the transaction that records it: a veto or rejection may have arrived meanwhile.
     await this.db.write(async (tx) => {
@@ -74,8 +74,8 @@ export class EvaluationService {
   }
 
   /** Applies a ticket's checks, except that the number may be spent: other nodes can count it before this one. */
-  private async requireAllowed(reader: Reads, attempt: AttemptFields): Promise<AllowedAttempt> {
-    const allowed = await this.conditions.require(reader, attempt);
+  private async requireAllowed(tx: Tx, attempt: AttemptFields): Promise<AllowedAttempt> {
+    const allowed = await this.conditions.require(tx, attempt);
     const limit = highestAttempt(allowed.counter);
     if (attempt.attempt > limit)
       throw attemptProblem('PATH_LOCKED', `path is locked after ${String(limit)} guesses`, { limit });

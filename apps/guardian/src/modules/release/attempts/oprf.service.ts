@@ -24,7 +24,7 @@ export class OprfService {
   async evaluate(
     attempt: AttemptFields,
     alpha: PointBytes,
-    { membership, backup }: AllowedAttempt,
+    { membership, backup }: Omit<AllowedAttempt, 'counter'>,
   ): Promise<GuardianStatement<'evaluation'>> {
     const { index } = this.federation.self(membership);
     const contents = await this.commitments.find(this.db, backup.row, attempt.path, membership);

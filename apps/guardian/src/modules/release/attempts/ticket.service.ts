@@ -90,7 +90,7 @@ export class TicketService {
   private async readQuorum(attempt: AttemptFields): Promise<void> {
     const fresh = this.quorumRead.findFresh(attempt);
     if (fresh !== null) return fresh;
-    const { backup } = await this.conditions.require(this.db, attempt);
+    const { backup } = await this.conditions.precheck(attempt);
     const { claimId, manifestId } = attempt;
     await this.quorumRead.ensure({ claimId, backupId: backup.row.backup_id, manifestId });
   }

@@ -2,16 +2,14 @@ import { Injectable } from '@nestjs/common';
 import { type ReleaseRequest, sealedDigest } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { together, type Tx } from '../../../platform/database/index.js';
-import { fromInput } from '../../../platform/problem/index.js';
 import { ClaimSettlementService } from '../../claims/status/claim-settlement.service.js';
-import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { ReleaseRepository } from '../../claims/status/release.repository.js';
 import { LogService } from '../../log/log.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { FreezeService } from '../../membership/freeze.service.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';
 import { GuessCounterRepository } from '../attempts/guess-counter.repository.js';
-import { requireReleasable, type Releasable } from '../release-decision.js';
+import type { Releasable } from '../release-decision.js';
+import { ReleaseGateService } from '../release-gate.service.js';
 
 /** Signs and records a release, in the transaction that must commit before the parts leave the node. */
 @Injectable()
@@ -19,9 +17,8 @@ export class ReleaseRecordService {
   constructor(
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly freeze: FreezeService,
     private readonly log: LogService,
-    private readonly claimStatus: ClaimStatusService,
+    private readonly gate: ReleaseGateService,
     private readonly settlement: ClaimSettlementService,
     private readonly store: StatementStoreService,
     private readonly attempts: GuessCounterRepository,
@@ -32,9 +29,8 @@ export class ReleaseRecordService {
   async record(tx: Tx, request: ReleaseRequest, sealed: string, configId: string): Promise<string> {
     const { claimId, manifestId, path, attempt } = request.body;
     const now = this.clock.now();
-    const [, snapshot] = await together([this.freeze.requireNotFrozen(tx), this.claimStatus.get(tx, claimId)]);
-    await fromInput(() => snapshot.membership.requireCurrent(configId));
-    const certificate = certificateIds(requireReleasable(snapshot, manifestId, now));
+    const { snapshot, backup } = await this.gate.decide(tx, request.body, configId);
+    const certificate = certificateIds(backup);
     const release = await this.federation.sign('release', {
       claimId,
       manifestId,

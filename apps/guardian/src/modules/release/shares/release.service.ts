@@ -5,17 +5,15 @@ import {
   verifyReleaseRequest,
   type ReleaseResponse,
 } from '@wardkeep/protocol/internal';
-import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { wipeParts } from '../../backups/storage/parts-at-rest.js';
 import { PayloadRepository } from '../../backups/storage/payload.repository.js';
-import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { QuorumReadService } from '../../replication/quorum-read.service.js';
 import { HeldPartsService } from '../held-parts.service.js';
-import { requireReleasable } from '../release-decision.js';
+import { ReleaseGateService } from '../release-gate.service.js';
 import { ReleaseRecordService } from './release-record.service.js';
 
 /**
@@ -26,11 +24,10 @@ import { ReleaseRecordService } from './release-record.service.js';
 export class ReleaseService {
   constructor(
     private readonly db: Database,
-    private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly quorumRead: QuorumReadService,
-    private readonly claimStatus: ClaimStatusService,
+    private readonly gate: ReleaseGateService,
     private readonly parts: HeldPartsService,
     private readonly payloads: PayloadRepository,
     private readonly records: ReleaseRecordService,
@@ -48,9 +45,8 @@ export class ReleaseService {
     await this.readiness.ensure();
     const parsed = await fromInput(() => parseEnvelopeOf(text, 'release-request'));
     const { manifestId, claimId, path } = parsed.body;
-    const snapshot = await this.claimStatus.get(this.db, claimId);
-    const { membership, claim } = snapshot;
-    const backup = requireReleasable(snapshot, manifestId, this.clock.now());
+    const { claim, backup } = await this.gate.precheck(parsed.body);
+    const membership = await this.federation.current();
     const keys = { sessionKey: claim.session_key, claimKey: backup.path.claimKey };
     const expected = { membership, claimId, manifestId, path: backup.on, ...keys };
     const self = this.federation.self(membership);

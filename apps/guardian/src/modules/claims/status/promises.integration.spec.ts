@@ -1,0 +1,192 @@
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { Module } from '@nestjs/common';
+import { systemRng } from '@wardkeep/crypto/internal';
+import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import { originOf } from '@wardkeep/testing';
+import { codeOf, DELAY, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
+import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
+import { describeOnBothEngines } from '../../../testing/databases.js';
+import { DAY, heirsOn, INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
+import { OWN_INDEX } from '../../../testing/node-under-test.js';
+import { TermsHandler } from '../../federation/terms.handler.js';
+import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
+import { startMailingNode, type MailingNode } from '../../notifications/mailing-node.fixture.js';
+
+const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
+const RENEWAL = { backupVersion: 2, number: 2 };
+const idOf = ({ manifest }: SealedBackup) => manifest.body.header.backupId;
+
+@Module({ providers: [TermsHandler] })
+class TermsModule {}
+
+describeOnBothEngines('when a node derives an owner’s state from its records', (databases) => {
+  let mail: MailingNode;
+  let node: RecoveryNode;
+  let first: SealedBackup;
+  let heirs: ReturnType<typeof heirsOn>;
+  beforeEach(async () => {
+    mail = await startMailingNode(await databases.open(), undefined, undefined, [TermsModule]);
+    ({ node, sealed: first } = mail);
+    heirs = heirsOn(node);
+    node.clock.time += 1000;
+  });
+  afterEach(() => mail.stop());
+
+  const addItem = (owner = 'ada', policy = {}, choices = {}) =>
+    node.enrol(owner, policy, { origin: { ...originOf(keyOf(owner)), nonce: 'A'.repeat(22) as never }, ...choices });
+  const approvedClaim = async () => {
+    const built = await node.openClaim();
+    await node.approve(built.claim.id);
+    return built;
+  };
+  const signersOf = async ({ claim, session }: BuiltClaim, sealed: SealedBackup) => ({
+    wanted: { claimId: claim.id, manifestId: sealed.manifest.id, path: 'recovery' as const },
+    keys: { session: session.signing, claimKey: await node.claimKeyOf(sealed) },
+  });
+  const requestOf = async (built: BuiltClaim, sealed: SealedBackup, guardianIndex: number = OWN_INDEX) => {
+    const { wanted, keys } = await signersOf(built, sealed);
+    return buildReleaseRequest(
+      { ...wanted, attempt: 1, guardianIndex },
+      node.config,
+      keys,
+      node.clock.now(),
+      systemRng,
+    );
+  };
+  const release = (built: BuiltClaim, sealed: SealedBackup) =>
+    codeOf(async () => node.releases.release((await requestOf(built, sealed)).text, false));
+  const recover = async (sealed: SealedBackup, owner: string) => {
+    const built = await approvedClaim();
+    expect(await release(built, sealed)).toBe('ok');
+    const { wanted, keys } = await signersOf(built, sealed);
+    const fields = { ...wanted, backupId: idOf(sealed), newOwnerKey: textOf(keyOf(owner)) as never };
+    await node.statements.accept({ text: buildOwnerKey(fields, node.config, keys, node.clock.now()).text }, 'client');
+    return built;
+  };
+  const veto = ({ claim }: BuiltClaim, sealed = first) =>
+    node.sayAs('ada', 'veto', { claimId: claim.id, backupId: idOf(sealed) });
+  const daysLeft = async ({ claim }: BuiltClaim, { manifest } = first) => {
+    const { backups } = await node.standing.get(node.db, claim.id);
+    return (backups.find(({ row }) => row.manifest_id === manifest.id)!.state.releasableAt! - node.clock.now()) / DAY;
+  };
+  const statusesShown = async () => (await node.checkUpOf('ada')).claims.map(({ status }) => status);
+
+  it('ignores the policy of a renewal that was never committed', async () => {
+    await node.stage('ada', { delaySeconds: 0 }, RENEWAL);
+    node.clock.time += 45 * DAY;
+    const [stranger, recovery] = [await heirs.claim(), await node.openClaim()];
+    await heirs.certify(stranger);
+    const backups = [{ backupId: idOf(first), persons: [{ personId: stranger.claim.id, executorDigest: null }] }];
+    for (const index of node.quorum) await heirs.matchAs(index, stranger, [], { number: 2, backups });
+    await node.approve(recovery.claim.id, 0);
+    expect(await release(recovery, first)).toBe('DELAY_NOT_OVER');
+    node.clock.time += 60 * DAY;
+    expect(await heirs.ticket(stranger, first)).toBe('EXECUTOR_NOT_NAMED');
+  });
+
+  it('leaves the owner the rest of a doubled wait after a late warning', async () => {
+    const built = await heirs.claim();
+    await heirs.certify(built, first);
+    node.clock.time += 17 * DAY;
+    await mail.start();
+    await mail.read();
+    expect(await node.ownerNotices.listTold(node.db, built.claim.id)).toEqual(
+      new Map([[idOf(first), node.clock.now()]]),
+    );
+    expect(await daysLeft(built)).toBe(11);
+  });
+
+  it('keeps a wait when one approval more than needed is withdrawn', async () => {
+    const built = await heirs.claim();
+    await heirs.certify(built, first);
+    await heirs.approveAs(node.others.at(-1)!, built);
+    await heirs.matchAs(node.others.at(-1)!, built, [first]);
+    node.clock.time += 20 * DAY;
+    await node.voteAs(node.quorum[0]!, built.claim.id, 'reject');
+    expect(await daysLeft(built)).toBe(8);
+  });
+
+  it('keeps a running wait under shorter terms, and a live claim through a reshare for theft', async () => {
+    const slow = await addItem('ada', { delaySeconds: 20 * 86_400 });
+    const built = await node.openClaim();
+    await node.approve(built.claim.id, 0);
+    const policies = { ...node.config.policies, recoveryDelaySeconds: 0 };
+    for (const index of node.quorum)
+      await node.takeAs(index, 'federation-terms', { configId: node.config.id, number: 1, name: 'New', policies });
+    expect((await node.federationService.refresh())?.policies).toEqual(policies);
+    expect(await release(built, first)).toBe('DELAY_NOT_OVER');
+    node.clock.time += 40 * DAY;
+    await node.moveTo({ afterTheft: true, now: node.clock.now() }, first, slow);
+    await node.sweeper.sweep();
+    await node.approve(built.claim.id, 20 * DAY);
+    expect(await heirs.ticket(built, slow, 1, 'recovery')).toBe('ok');
+  });
+
+  it('keeps a veto through her recovery and for her next item, until guardians override the former key', async () => {
+    const stopped = await approvedClaim();
+    const { id: claimId } = stopped.claim;
+    await veto(stopped);
+    await recover(first, 'new phone');
+    const next = await addItem('new phone');
+    node.clock.time += DELAY;
+    expect([await release(stopped, first), await release(stopped, next)]).toEqual(['CLAIM_VETOED', 'CLAIM_VETOED']);
+    const backupId = idOf(next);
+    await node.votes.vote(claimId, { decision: 'approve', ...PAPERS }, OPERATOR);
+    await node.overrides.override(claimId, { ...PAPERS, backupId }, OPERATOR);
+    for (const index of node.fewer)
+      await node.takeAs(index, 'override', { claimId, backupId, ownerKey: textOf(keyOf('ada')) });
+    node.clock.time += 7 * DAY;
+    expect([await release(stopped, first), await release(stopped, next)]).toEqual(['CLAIM_VETOED', 'ok']);
+  });
+
+  it('opens no later version to a claim that has had a release, and makes other claims wait again', async () => {
+    const [leaked, rival] = [await approvedClaim(), await approvedClaim()];
+    expect(await release(leaked, first)).toBe('ok');
+    node.clock.time += 1000;
+    const later = [await node.enrol('ada', {}, RENEWAL), await addItem()];
+    for (const sealed of later) expect(await release(rival, sealed)).toBe('DELAY_NOT_OVER');
+    node.clock.time += DELAY;
+    for (const sealed of [first, ...later]) expect(await release(leaked, sealed)).toBe('BACKUP_SUPERSEDED');
+    for (const sealed of later) expect(await release(rival, sealed)).toBe('ok');
+  });
+
+  it('refuses a recovery the version that it rotated to, and still serves the one that it opened', async () => {
+    const built = await recover(first, 'new phone');
+    const rotated = await node.enrol('new phone', {}, { ...RENEWAL, origin: originOf(keyOf('ada')) });
+    node.clock.time += DELAY;
+    expect([await release(built, rotated), await release(built, first)]).toEqual(['BACKUP_SUPERSEDED', 'ok']);
+  });
+
+  it('counts a veto on one item as a sign of life for all, and not for a spouse who shares the key', async () => {
+    const will = await addItem('ada', {}, { heirs: { ...INHERITANCE_POLICY, silenceSeconds: 180 * 86_400 } });
+    node.clock.time += 200 * DAY;
+    await node.deaths.publish({ identity: IDENTITY, contact: '+41 44' }, OPERATOR);
+    node.clock.time += 1000;
+    const answers = () => node.get(DeathQuestionService).list({ backup_id: [idOf(will)] });
+    await addItem('ada', {}, { lookup: 'spouse', origin: { ...originOf(keyOf('ada')), nonce: 'Q'.repeat(22) } });
+    expect(await answers()).toMatchObject([{ status: 'asked' }]);
+    await veto(await heirs.claim());
+    expect(await answers()).toMatchObject([{ status: 'answered' }]);
+    const again = await heirs.claim();
+    await heirs.certify(again, will);
+    expect(await daysLeft(again, will)).toBe(180);
+  });
+
+  it('reports a renewed backup that only other guardians released as released, and sends no reminder', async () => {
+    const renewed = await node.enrol('ada', {}, RENEWAL);
+    await mail.start();
+    const built = await approvedClaim();
+    await mail.read();
+    expect(await statusesShown()).toEqual(['releasable']);
+    for (const index of node.quorum) {
+      const { id, text } = await requestOf(built, renewed, index);
+      const { wanted } = await signersOf(built, renewed);
+      await node.statements.accept({ text }, `peer/${index}`);
+      await node.takeAs(index, 'release', { ...wanted, requestId: id, certificate: [id], sealedDigest: id });
+    }
+    expect(await statusesShown()).toEqual(['released']);
+    expect(await mail.later(0)).toEqual(['ada@example.org: Wardkeep: Your backup was released']);
+    expect((await node.standing.getClaim(built.claim.id)).status).toBe('released');
+    for (let week = 0; week < 5; week++) expect(await mail.later(6 * DAY)).toEqual([]);
+  });
+});
