@@ -16,7 +16,7 @@ export default {
     '^@wardkeep/(\\w+)$': '<rootDir>/libs/$1/src/index.ts',
     '^@wardkeep/(\\w+)/internal$': '<rootDir>/libs/$1/src/internal.ts',
     '^@wardkeep/testing/(.+)$': '<rootDir>/libs/testing/src/$1.ts',
-    '^#(curve25519|ed25519|argon2id|sha2)$': '<rootDir>/libs/crypto/src/$1/node.ts',
+    '^#(curve25519|ed25519|argon2id|age-passphrase|sha2|xchacha)$': '<rootDir>/libs/crypto/src/$1/node.ts',
     '^(\\.{1,2}/.*)\\.js$': '$1',
   },
   setupFiles: ['<rootDir>/test/support/argon2-memoized.mjs'],
