@@ -12,6 +12,7 @@ import { limitsPage } from './limits.js';
 import { code, table } from './markdown.js';
 import { labelsPage, statementsPage } from './protocol.js';
 import { sourcesOf } from './source.js';
+import { trustedCorePage } from './trusted-core.js';
 import { webhooksPage } from './webhooks.js';
 
 export const REFERENCE = join(ROOT, 'docs/reference');
@@ -26,6 +27,7 @@ export const PAGES: Readonly<Record<string, () => string>> = {
   'statements.md': statementsPage,
   'derivation-labels.md': labelsPage,
   'webhooks.md': webhooksPage,
+  'trusted-core.md': trustedCorePage,
   'deprecated.md': deprecatedPage,
 };
 
