@@ -100,7 +100,7 @@ export function commitTo(federation: TestFederation, agreed: AgreedConfig, root:
     decision: 'commit',
   } as const;
   const votes = quorumOf(federation).map(
-    ({ index }) => signAsGuardian(federation, index, 'reshare-vote', decided).text,
+    ({ index }) => signAsGuardian(federation, index, 'reshare-vote', { ...decided, issuedAt: now }).text,
   );
   const step = { config, certificate: verifyCommitCertificate(votes, membership, config) };
   const chain = [...membership.chain, step] as unknown as MembershipFacts['chain'];
