@@ -186,6 +186,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['GET /peer/v1/hello | public | peer (statement)', api.helloResponse, 'Get the node’s card, version and time'],
   ['POST /peer/v1/notices | public | peer (header)', api.changeNotificationsResponse, 'Get the notification status'],
   ['POST /peer/v1/offer | public | peer (header)', api.offerResponse, 'Offer statement ids'],
+  ['POST /peer/v1/holdings | public | peer (header)', api.holdingsResponse, 'Ask which versions a guardian holds'],
   ['POST /peer/v1/parcel | public | peer (header)', api.deliveryResponse, 'Deliver a missed enrolment'],
   ['POST /peer/v1/pull | public | peer (header)', api.pullResponse, 'Pull statements after a cursor'],
   ['POST /peer/v1/push | public | peer (header)', api.pushResponse, 'Push statements'],

@@ -5,6 +5,15 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
+export {
+  droppedVersions,
+  hasFreshReceipts,
+  type Holdings,
+  isCommittedNowhere,
+  isSuccessorHeld,
+  wasDroppedUncommitted,
+} from './backups/succession.js';
 export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
 export { formerPoliciesOf } from './owner/federation-history.js';

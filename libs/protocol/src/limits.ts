@@ -88,7 +88,7 @@ export const LIMITS = Object.freeze({
   ticketsPerClaim: 10,
   /** Maximum difference between two clocks, in seconds. */
   clockSkewSeconds: 60,
-  /** Retention of an uncommitted version for which the guardian gave a receipt, in seconds. */
+  /** Minimum retention of an uncommitted version for which the guardian gave a receipt, in seconds. */
   receiptedStagingSeconds: 30 * 24 * 3600,
   /** Retention of an uncommitted version without a receipt, in seconds. */
   stagingSeconds: 24 * 3600,

@@ -46,8 +46,12 @@ const refuse = defineProblems<'NOT_ACTING'>({ NOT_ACTING: 503 });
 /** Fakes a peer's response to a POST. Throws to reject the request or to be unreachable. */
 type PeerAnswers = (index: number, path: string, content: unknown) => Promise<unknown>;
 
-/** Peers that return empty quorum reads, and are down for every other request. */
-export const emptyPeers: PeerAnswers = async (_, path) => {
+/** Peers that return empty quorum reads, hold every version, and are down for every other request. */
+export const emptyPeers: PeerAnswers = async (_, path, content) => {
+  if (path === '/peer/v1/holdings') {
+    const { manifestIds } = content as { manifestIds: string[] };
+    return { committed: manifestIds, intact: manifestIds };
+  }
   if (path === '/peer/v1/bearing') return { statements: [], next: 0, end: true };
   throw new Error('peer is down');
 };

@@ -223,6 +223,12 @@ export const commit = defineStatement('commit', 'owner', {
   absentParcels: perGuardian({ digest: digestField }),
 });
 
+/** A guardian learned of a version's commit only when its shares were gone. With q of these, the commit is disregarded. */
+export const versionDropped = defineStatement('version-dropped', 'guardian', {
+  backupId: backupIdField,
+  manifestId: statementIdField,
+});
+
 /** An owner challenges one guardian to prove that it holds its shares. The response is a `health` statement. */
 export const checkUpRequest = defineStatement('check-up-request', 'owner', {
   /** The addressed guardian. Without it, another guardian could replay the request there first and use up its nonce. */

@@ -43,6 +43,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   policy: backups.policy,
   receipt: backups.receipt,
   commit: backups.commit,
+  'version-dropped': backups.versionDropped,
   'check-up-request': backups.checkUpRequest,
   health: backups.health,
   'check-in': backups.checkIn,

@@ -3,6 +3,7 @@ import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
 import { OwnerKeyOverrideRepository } from '../backups/policies/owner-key-override.repository.js';
+import { DroppedVersionService } from '../backups/retention/dropped-version.service.js';
 import { OwnerRepository } from '../backups/storage/owner.repository.js';
 import { commitFactsOf, listCommits } from '../backups/storage/commit-facts.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
@@ -19,6 +20,7 @@ export class BackupEntryService {
     private readonly owners: OwnerRepository,
     private readonly overrides: OwnerKeyOverrideRepository,
     private readonly counters: GuessCounterService,
+    private readonly dropped: DroppedVersionService,
   ) {}
 
   /** Adopts the reported owner key, unless the reports lack a key change that this node knows and so are outdated. */
@@ -69,7 +71,14 @@ export class BackupEntryService {
       } else if (isNew && body.type === 'unlock') await this.counters.recount(tx, body.manifestId, body.path);
       else if (isNew && entry.shared) await this.owners.charge(tx, body.signer.key, text.length);
     }
+    await this.dropped.disregardCommits(tx, subject.id, now);
     return rest;
+  }
+
+  /** Hands the other entries to live intake, and objects to commits that came too late. Returns whether both are settled. */
+  async settle(backupId: string, rest: readonly CheckedEntry[]): Promise<boolean> {
+    const isTaken = await this.entries.offer(rest);
+    return (await this.dropped.report(backupId)) && isTaken;
   }
 }
 

@@ -12,7 +12,7 @@ import { findCommitFacts } from '../backups/storage/commit-facts.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupEntryService } from './backup-entry.service.js';
-import { type CheckedEntry, type CheckedRecord, RecordEntryService } from './record-entry.service.js';
+import type { CheckedEntry, CheckedRecord } from './record-entry.service.js';
 
 /** The shortest time between a transfer and an erasure that it schedules: a claim that blocks it must have been matched first. */
 const ERASURE_GRACE_MS = 86_400_000;
@@ -48,7 +48,6 @@ export class BackupRecordService {
     private readonly federation: FederationService,
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
-    private readonly entries: RecordEntryService,
     private readonly planKeys: PlanKeyService,
     private readonly deletions: DeletionService,
     private readonly retirement: RetirementService,
@@ -90,11 +89,10 @@ export class BackupRecordService {
     return keys;
   }
 
-  /** Offers the rest to live intake, after the merge's transaction. Returns whether no statement had to be parked. */
+  /** Offers the rest to live intake, after the merge's transaction. Returns whether nothing has to be tried again. */
   async finish({ record, rest }: Merged): Promise<boolean> {
-    if (rest.length === 0) return true;
-    const isDone = await this.entries.offer(rest);
-    await this.db.write((tx) => this.#keepPlanKeys(tx, record));
+    const isDone = await this.backupEntries.settle(record.subject.id, rest);
+    if (rest.length > 0) await this.db.write((tx) => this.#keepPlanKeys(tx, record));
     return isDone;
   }
 

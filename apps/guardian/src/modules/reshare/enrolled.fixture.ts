@@ -41,6 +41,7 @@ interface VersionChoices {
 /** A version with the key that signs what its owner says later. */
 export interface Enrolled extends SealedBackup {
   readonly ownerKey: SigningKey;
+  readonly commit: string;
   /** Carries the owner's commit to a guardian. */
   commitOn(node: FederationNode): Promise<void>;
 }
@@ -94,5 +95,5 @@ export async function enrolOn(
   const commitOn = (node: FederationNode): Promise<void> =>
     node.get(CommitService).commit({ commit, absentParcels: [] });
   if (isCommitted) for (const node of nodes) await commitOn(node);
-  return { ...sealed, ownerKey, commitOn };
+  return { ...sealed, ownerKey, commit, commitOn };
 }

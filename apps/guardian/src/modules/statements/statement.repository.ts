@@ -202,6 +202,12 @@ export class StatementRepository {
     if (attachments !== null) await tx.run(query.set({ attachments }).where('attachments', 'is not', null));
   }
 
+  /** Takes a version's commits out of their backup's record, and returns their number. They stay known and logged. */
+  detachCommits(tx: Tx, backupId: string, manifestId: string): Promise<number> {
+    const about = matches({ backup_id: backupId, manifest_id: manifestId }, 'commit');
+    return tx.run(kysely.updateTable('statements').set({ backup_id: null, manifest_id: null }).where(about));
+  }
+
   /** Erases attachments. The signed text stays, so the log is unaffected. */
   async dropAttachments(tx: Tx, about: About, types: Types): Promise<void> {
     await tx.run(kysely.updateTable('statements').set({ attachments: null }).where(matches(about, types)));

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { verifyCommit, type Commit, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
+import {
+  hasFreshReceipts,
+  verifyCommit,
+  type Commit,
+  type ParsedStatement,
+  type VerifiedStatement,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';
@@ -11,6 +17,7 @@ import { EpochPartRepository } from '../storage/epoch-part.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { FreezeService } from '../../membership/freeze.service.js';
 import {
+  type AcceptContext,
   type ApplyContext,
   HandlesStatement,
   isFromPeer,
@@ -44,12 +51,20 @@ export class CommitHandler implements StatementHandler<'commit'> {
     private readonly retirement: RetirementService,
   ) {}
 
-  async verify(statement: ParsedStatement<'commit'>): Promise<Commit> {
+  /** @param context - Omitted for a commit that is already stored. */
+  async verify(statement: ParsedStatement<'commit'>, context?: AcceptContext): Promise<Commit> {
     const { manifestId, epoch } = statement.body;
     const [row, part] = await together([this.find(manifestId), this.epochParts.find(this.db, manifestId, epoch)]);
     if (part === null) throw notStaged();
     const version = { ...versionOf(row, part), ownerKey: row.owner_key };
-    return verifyCommit(statement, await this.federation.current(), version, row.receipt);
+    const membership = await this.federation.current();
+    const commit = verifyCommit(statement, membership, version, row.receipt);
+    // Other signers may have dropped their shares by now. They keep them for a commit that a peer accepted in time.
+    const isFirst = context !== undefined && !isFromPeer(context.origin) && row.status === 'staged';
+    const { current } = membership;
+    if (isFirst && epoch === current.epoch && !hasFreshReceipts(commit.body, current.size, context.receivedAt))
+      throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');
+    return commit;
   }
 
   async apply(

@@ -218,6 +218,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
     });
 
     it('drops a staged version after 30 days, or after one day if it has no receipt', async () => {
+      node.peers.answer = async () => ({ committed: [], intact: [] });
       const kept = await sealFor(node.federation, 'ada');
       const bare = await sealFor(node.federation, 'bo');
       await node.staging.stage(stageOf(kept));

@@ -5,6 +5,7 @@ import {
   LIMITS,
   parseEnvelopeOf,
   occupiesVersionSlot,
+  stagingCutoffs,
   type GuardianIndex,
   Membership,
 } from '@wardkeep/protocol/internal';
@@ -130,7 +131,9 @@ export class StagingAdmissionService {
     const { backupId, ownerKey } = enrolment.manifest.body.header;
     const live = await this.backups.listLive(tx, backupId);
     if (live.length < LIMITS.versionsPerBackup) return;
-    const counted = live.filter(({ manifest, delete_at: deleteAt }) => {
+    const counted = live.filter(({ manifest, delete_at: deleteAt, ...row }) => {
+      // An abandoned renewal is kept while any guardian is away, and must not stop the owner from renewing meanwhile.
+      if (row.committed_at === null && row.staged_at <= stagingCutoffs(now).withReceipt) return false;
       const { header } = parseEnvelopeOf(manifest, 'manifest').body;
       // Counted against the key that enrolled the version, not the current owner key.
       return header.ownerKey === ownerKey && occupiesVersionSlot(deleteAt, header, now);

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type CommitFacts, deletionCovers, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { type CommitFacts, deletionCovers, LIMITS, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 import { isLive } from '../storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
@@ -78,6 +78,25 @@ export class DeletionService {
     if (commits.some(({ backupVersion }) => backupVersion > newest.row.backup_version)) return false;
     await this.backups.amend(tx, version.manifest_id, { delete_at: null });
     return true;
+  }
+
+  /**
+   * The later versions of which one must be held before a due version is erased. Empty if it is not replaced, or if the
+   * owner has deleted it and that deletion has had its own delay.
+   */
+  async listNeededSuccessors(
+    reader: Reads,
+    due: Pick<VersionRow, 'backup_id' | 'backup_version'>,
+    now: number,
+  ): Promise<string[]> {
+    const { versions, commits, deletions } = await this.#read(reader, due.backup_id);
+    const effective = deletions.filter(({ receivedAt }) => receivedAt + LIMITS.ownerChangeSeconds * 1000 <= now);
+    const deleted = versions.find((version) => isCovered(version, effective))?.row;
+    const isOver = deleted !== undefined && (!isLive(deleted) || (deleted.delete_at ?? Infinity) <= now);
+    if (isOver && deleted.backup_version >= due.backup_version) return [];
+    return commits
+      .filter(({ backupVersion }) => backupVersion > due.backup_version)
+      .map(({ manifestId }) => manifestId);
   }
 
   async #read(reader: Reads, backupId: string): Promise<History> {

@@ -74,7 +74,7 @@ const recordLocks = (eb: Version) =>
     .where('s.key', '=', eb(eb.val('pending-history/'), '||', eb.ref('b.backup_id')).$castTo<string>())
     .where('s.value', 'like', '{"isLocked":true%');
 
-const selectDue = precompile((now: number, limit: number) =>
+const selectDue = precompile((now: number, limit: number, skip: number) =>
   kysely
     .selectFrom('backups as b')
     .select(columnsOf(DUE))
@@ -84,23 +84,25 @@ const selectDue = precompile((now: number, limit: number) =>
     .where((eb) => eb.not(eb.exists(inheritanceClaims(eb, now))))
     .where((eb) => eb.not(eb.exists(overrides(eb, now))))
     .where((eb) => eb.not(eb.exists(recordLocks(eb))))
-    .limit(limit),
+    .orderBy('delete_at')
+    .limit(limit)
+    .offset(skip),
 );
 
 @Injectable()
 export class DueVersionsRepository {
   /** Versions staged no later than `since`, or without a receipt and no later than `bareSince`. */
-  listAbandoned(reader: Reads, bareSince: number, since: number, limit: number): Promise<DueRow[]> {
+  listAbandoned(reader: Reads, bareSince: number, since: number, limit: number, skip = 0): Promise<DueRow[]> {
     const query = selectRows('backups', DUE)
       .where('status', '=', 'staged')
       .where((eb) =>
         eb.or([eb('receipt', 'is', null).and('staged_at', '<=', bareSince), eb('staged_at', '<=', since)]),
       );
-    return reader.all(query.limit(limit), DUE);
+    return reader.all(query.orderBy('staged_at').limit(limit).offset(skip), DUE);
   }
 
   /** Replaced or deleted versions past their deadline, unless a claim, an override or a record lock keeps them. */
-  listDue(reader: Reads, now: number, limit: number): Promise<DueRow[]> {
-    return reader.all(selectDue(now, limit), DUE);
+  listDue(reader: Reads, now: number, limit: number, skip = 0): Promise<DueRow[]> {
+    return reader.all(selectDue(now, limit, skip), DUE);
   }
 }

@@ -1,16 +1,26 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelopeOf, stagingCutoffs, type BackupStatus } from '@wardkeep/protocol/internal';
+import {
+  isCommittedNowhere,
+  isSuccessorHeld,
+  parseEnvelopeOf,
+  stagingCutoffs,
+  type BackupStatus,
+} from '@wardkeep/protocol/internal';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { BackupContentService } from '../storage/backup-content.service.js';
 import { BackupRepository, type DueRow } from '../storage/backup.repository.js';
 import { DeletionService } from './deletion.service.js';
 import { DueVersionsRepository } from './due-versions.repository.js';
+import { HoldingsService } from './holdings.service.js';
 import { OwnerRepository } from '../storage/owner.repository.js';
 import { PlanKeyRepository } from '../policies/plan-key.repository.js';
 
 /** Versions retired per transaction. */
 const BATCH = 50;
+
+type DuePage = (reader: Reads, skip: number) => Promise<readonly DueRow[]>;
 
 /** Erases abandoned, superseded and deleted versions and refunds their quota. Attempt counters are never erased. */
 @Injectable()
@@ -24,6 +34,8 @@ export class RetirementService {
     private readonly statements: StatementRepository,
     private readonly planKeys: PlanKeyRepository,
     private readonly deletions: DeletionService,
+    private readonly federation: FederationService,
+    private readonly holdings: HoldingsService,
   ) {}
 
   /** Erases a version's content and refunds its quota. Returns false if its status was not `from`. */
@@ -48,33 +60,56 @@ export class RetirementService {
     return this.retire(tx, row.manifest_id, row.status, await this.finalStatusOf(tx, row), now);
   }
 
-  /** Retires every version that is due, and returns their number. */
-  async sweep(now: number): Promise<number> {
+  /** Retires every version that is due and that the owner cannot need, and returns their number. */
+  async sweep(now: number, signal?: AbortSignal): Promise<number> {
     const { withoutReceipt, withReceipt } = stagingCutoffs(now);
-    const forgotten = await this.retireAll(
-      (reader) => this.due.listAbandoned(reader, withoutReceipt, withReceipt, BATCH),
-      now,
-    );
-    return forgotten + (await this.retireAll((reader) => this.due.listDue(reader, now, BATCH), now));
+    const abandoned: DuePage = (reader, skip) =>
+      this.due.listAbandoned(reader, withoutReceipt, withReceipt, BATCH, skip);
+    const due: DuePage = (reader, skip) => this.due.listDue(reader, now, BATCH, skip);
+    return (await this.retireAll(abandoned, now, signal)) + (await this.retireAll(due, now, signal));
   }
 
-  private async retireAll(list: (reader: Reads) => Promise<readonly DueRow[]>, now: number): Promise<number> {
+  private async retireAll(list: DuePage, now: number, signal?: AbortSignal): Promise<number> {
     let retired = 0;
-    for (let found = BATCH; found === BATCH;) {
-      // Check without the write lock first, then again inside the transaction.
-      if ((await list(this.db)).length === 0) break;
-      const outcomes = await this.db.write(async (tx) => {
-        const done: boolean[] = [];
-        for (const row of await list(tx)) {
-          const isKept = row.status !== 'staged' && (await this.deletions.cancelUnfounded(tx, row));
-          done.push(!isKept && (await this.erase(tx, row, now)));
-        }
-        return done;
-      });
-      found = outcomes.length;
-      retired += outcomes.filter(Boolean).length;
+    for (let [found, kept] = [BATCH, 0]; found === BATCH && signal?.aborted !== true;) {
+      const rows = await list(this.db, kept);
+      if (rows.length === 0) break;
+      const dispensable = await this.selectDispensable(rows, now, signal);
+      // The list is read again, because a claim or a commit may have arrived while the peers were asked.
+      if (dispensable.size > 0)
+        retired += await this.db.write(async (tx) => {
+          let erased = 0;
+          for (const row of await list(tx, kept)) {
+            if (!dispensable.has(row.manifest_id)) continue;
+            const isUnfounded = row.status !== 'staged' && (await this.deletions.cancelUnfounded(tx, row));
+            if (!isUnfounded && (await this.erase(tx, row, now))) erased += 1;
+          }
+          return erased;
+        });
+      found = rows.length;
+      kept += rows.length - dispensable.size;
     }
     return retired;
+  }
+
+  /** Keeps staged shares that an absent guardian may have committed, and a version whose successor cannot be opened. */
+  private async selectDispensable(rows: readonly DueRow[], now: number, signal?: AbortSignal): Promise<Set<string>> {
+    const questions: { row: DueRow; about: string[] }[] = [];
+    for (const row of rows) {
+      const receipted = row.status === 'staged' && row.receipt !== null ? [row.manifest_id] : [];
+      const about =
+        row.status === 'committed' ? await this.deletions.listNeededSuccessors(this.db, row, now) : receipted;
+      questions.push({ row, about });
+    }
+    const { current } = await this.federation.current();
+    const holdings = await this.holdings.askAll([...new Set(questions.flatMap(({ about }) => about))], current, signal);
+    const dispensable = questions.filter(({ row, about }) => {
+      if (about.length === 0) return true;
+      return row.status === 'staged'
+        ? isCommittedNowhere(row.manifest_id, holdings, current.size)
+        : isSuccessorHeld(about, holdings, current.size);
+    });
+    return new Set(dispensable.map(({ row }) => row.manifest_id));
   }
 
   private async finalStatusOf(tx: Tx, row: DueRow): Promise<BackupStatus> {

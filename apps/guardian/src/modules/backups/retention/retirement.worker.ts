@@ -19,7 +19,7 @@ export class RetirementWorker implements BeforeApplicationShutdown {
     @Inject(LOG) private readonly log: Log,
   ) {
     this.#task = new RepeatingTask({
-      work: () => this.sweep(),
+      work: (signal) => this.sweep(signal),
       everyMs: null,
       retryMs: RETRY_MS,
       onFailure: (error) => this.log.error({ err: error }, 'failed to retire backups'),
@@ -36,8 +36,8 @@ export class RetirementWorker implements BeforeApplicationShutdown {
     await this.#task.stop();
   }
 
-  private async sweep(): Promise<void> {
-    const retired = await this.retirement.sweep(this.#syncedAt);
+  private async sweep(signal: AbortSignal): Promise<void> {
+    const retired = await this.retirement.sweep(this.#syncedAt, signal);
     if (retired > 0) this.log.info({ retired }, 'backups retired');
   }
 }

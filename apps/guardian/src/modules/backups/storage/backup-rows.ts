@@ -32,6 +32,7 @@ export const DUE = {
   backup_id: 'text',
   backup_version: 'integer',
   status: BACKUP_STATUSES,
+  receipt: 'text?',
 } as const satisfies Shape;
 export type DueRow = RowOf<typeof DUE>;
 
@@ -47,6 +48,8 @@ export const LOOKUP = { manifest_id: 'text', lookup_sealed: 'blob', lookup_epoch
 export type LookupRow = RowOf<typeof LOOKUP>;
 
 export const ENDING = {
+  staged_at: 'integer',
+  committed_at: 'integer?',
   manifest: 'text',
   manifest_id: 'text',
   backup_version: 'integer',

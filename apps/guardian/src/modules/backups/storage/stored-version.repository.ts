@@ -1,9 +1,9 @@
 // Read-only queries over stored versions, for integrity checks and for comparing holdings with peers.
 import { Injectable } from '@nestjs/common';
 import { BACKUP_STATUSES } from '@wardkeep/protocol/internal';
-import { sql } from 'kysely';
+import { type ExpressionBuilder, sql } from 'kysely';
 import { columnsOf, kysely, precompile, selectRows } from '../../../platform/database/index.js';
-import type { Reads, RowOf, Shape } from '../../../platform/database/index.js';
+import type { Reads, RowOf, Shape, Tables } from '../../../platform/database/index.js';
 import { UNINDEXED_STATUS } from './backup-queries.js';
 import { SEALED } from './backup-rows.js';
 
@@ -38,6 +38,20 @@ const selectInEpoch = precompile((manifestId: string, epoch: number) =>
     .where('b.manifest_id', '=', manifestId),
 );
 
+function isIntact(eb: ExpressionBuilder<Tables & { b: Tables['backups'] }, 'b'>, epoch: number) {
+  const parts = eb
+    .selectFrom('backup_parts as p')
+    .select('p.epoch')
+    .whereRef('p.manifest_id', '=', 'b.manifest_id')
+    .where('p.epoch', '=', epoch);
+  const damage = eb
+    .selectFrom('settings as s')
+    .select('s.key')
+    .where('s.key', '=', eb(eb.val('damaged-version/'), '||', eb.ref('b.manifest_id')).$castTo<string>())
+    .where('s.value', 'not in', ['earlier-part', 'plan-key', 'earlier-part plan-key']);
+  return eb.and([eb('b.status', '=', 'committed'), eb.exists(parts), eb.not(eb.exists(damage))]);
+}
+
 /** Pages are in the database's own order of manifest ids, which differs between engines. */
 @Injectable()
 export class StoredVersionRepository {
@@ -57,26 +71,31 @@ export class StoredVersionRepository {
     return rows.map((row) => row.manifest_id);
   }
 
+  /** Those of some versions that are committed, and those that also have an epoch's shares and no damage mark. */
+  async listHeld(reader: Reads, manifestIds: readonly string[], epoch: number) {
+    const query = kysely
+      .selectFrom('backups as b')
+      .select((eb) => [
+        'b.manifest_id',
+        eb.case().when(isIntact(eb, epoch)).then('intact').else('lacking').end().as('holding'),
+      ])
+      .where('b.manifest_id', 'in', manifestIds)
+      .where(UNINDEXED_STATUS, '=', 'committed');
+    const rows = await reader.all(query, HOLDING);
+    const intact = rows.filter(({ holding }) => holding === 'intact');
+    return { committed: rows.map((row) => row.manifest_id), intact: intact.map((row) => row.manifest_id) };
+  }
+
   /** The state of each version in an epoch, according to the stored damage marks. */
   pageHoldings(reader: Reads, epoch: number, after: string, limit: number): Promise<HoldingRow[]> {
     const query = kysely.selectFrom('backups as b').select((eb) => {
-      const parts = eb
-        .selectFrom('backup_parts as p')
-        .select('p.epoch')
-        .whereRef('p.manifest_id', '=', 'b.manifest_id')
-        .where('p.epoch', '=', epoch);
-      const damage = eb
-        .selectFrom('settings as s')
-        .select('s.key')
-        .where('s.key', '=', eb(eb.val('damaged-version/'), '||', eb.ref('b.manifest_id')).$castTo<string>())
-        .where('s.value', 'not in', ['earlier-part', 'plan-key', 'earlier-part plan-key']);
       const holding = eb
         .case()
         .when('b.status', '=', 'staged')
         .then('staged')
         .when(eb('b.status', 'in', ['superseded', 'deleted']).or('b.delete_at', 'is not', null))
         .then('retired')
-        .when(eb.and([eb('b.status', '=', 'committed'), eb.exists(parts), eb.not(eb.exists(damage))]))
+        .when(isIntact(eb, epoch))
         .then('intact')
         .else('lacking')
         .end();

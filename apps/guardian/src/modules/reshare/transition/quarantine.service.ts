@@ -6,6 +6,7 @@ import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { BackupPartRepository } from '../../backups/storage/backup-part.repository.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { EpochPartRepository } from '../../backups/storage/epoch-part.repository.js';
+import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { NotificationQueueService } from '../../notifications/queue/notification-queue.service.js';
 
 /** Handles the backups that a committed reshare did not transfer. */
@@ -17,6 +18,7 @@ export class QuarantineService {
     private readonly backups: BackupRepository,
     private readonly epochParts: EpochPartRepository,
     private readonly parts: BackupPartRepository,
+    private readonly pending: PendingRecordService,
     private readonly notifications: NotificationQueueService,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -37,14 +39,16 @@ export class QuarantineService {
     if (lost.length === 0) return;
     await this.db.write(async (tx) => {
       for (const id of lost) await this.backups.transition(tx, id, 'committed', 'quarantined', this.clock.now());
-      for (const id of lost) await this.#notifyOwner(tx, id, epoch);
+      for (const id of lost) await this.#followUp(tx, id, epoch);
     });
     this.log.warn({ epoch, backups: lost.length }, 'backups were left behind by the reshare');
   }
 
-  async #notifyOwner(tx: Tx, manifestId: string, epoch: number): Promise<void> {
+  async #followUp(tx: Tx, manifestId: string, epoch: number): Promise<void> {
     const row = await this.backups.find(tx, manifestId);
     if (row === null) return;
+    // If its commit came only during the freeze, merging the record brings back the version before it.
+    await this.pending.add(tx, { kind: 'backup', id: row.backup_id }, manifestId);
     const subjectId = `left-behind/${String(epoch)}`;
     await this.notifications.notify(tx, {
       subjectId,

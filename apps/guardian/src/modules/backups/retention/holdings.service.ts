@@ -1,0 +1,75 @@
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  backupCopiesResponse,
+  type GuardianIndex,
+  type Holdings,
+  HOLDINGS_AT_ONCE,
+  holdingsResponse,
+  parseGuardianIndex,
+  type SealedConfig,
+} from '@wardkeep/protocol/internal';
+import { ZodError } from 'zod';
+import { Database } from '../../../platform/database/index.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { PeerClient } from '../../peers/peer.client.js';
+import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
+import { StoredVersionRepository } from '../storage/stored-version.repository.js';
+
+/** Manifest ids. */
+export type Held = Readonly<Record<'committed' | 'intact', string[]>>;
+
+/** Finds out which guardians hold some versions. */
+@Injectable()
+export class HoldingsService {
+  constructor(
+    private readonly db: Database,
+    private readonly federation: FederationService,
+    private readonly peers: PeerClient,
+    private readonly versions: StoredVersionRepository,
+    @Inject(LOG) private readonly log: Log,
+  ) {}
+
+  async listOwn(manifestIds: readonly string[]): Promise<Held> {
+    const { epoch } = (await this.federation.current()).current;
+    return this.versions.listHeld(this.db, manifestIds, epoch);
+  }
+
+  /** Guardians that give no valid response are left out. */
+  async askAll(manifestIds: readonly string[], config: SealedConfig, signal?: AbortSignal): Promise<Holdings> {
+    const own = this.federation.findSelf(config)?.index;
+    const holdings = new Map<GuardianIndex, Held>();
+    const requests = config.guardians.map(async ({ index }) => {
+      const held: Held = { committed: [], intact: [] };
+      try {
+        for (let from = 0; from < manifestIds.length; from += HOLDINGS_AT_ONCE) {
+          const some = manifestIds.slice(from, from + HOLDINGS_AT_ONCE);
+          const { committed, intact } = await (index === own ? this.listOwn(some) : this.#ask(index, some, signal));
+          held.committed.push(...committed);
+          held.intact.push(...intact);
+        }
+        holdings.set(parseGuardianIndex(index), held);
+      } catch (error) {
+        if (!isPeerFailure(error) && !(error instanceof ZodError)) throw error;
+        this.log.debug({ err: error, peer: index }, 'guardian did not report its holdings');
+      }
+    });
+    await Promise.all(requests);
+    return holdings;
+  }
+
+  async #ask(index: number, manifestIds: readonly string[], signal?: AbortSignal): Promise<Held> {
+    try {
+      return holdingsResponse.parse(await this.peers.post(index, '/peer/v1/holdings', { manifestIds }, { signal }));
+    } catch (error) {
+      if (!(error instanceof PeerRejectedError) || error.code !== 'NOT_FOUND') throw error;
+    }
+    // An earlier release lacks that route, but supplies a copy of each version that is committed there.
+    const committed: string[] = [];
+    for (const id of manifestIds) {
+      const response = await this.peers.post(index, '/peer/v1/reshare/backups', { manifestIds: [id] }, { signal });
+      if (backupCopiesResponse.parse(response).copies.length > 0) committed.push(id);
+    }
+    return { committed, intact: committed };
+  }
+}

@@ -1,0 +1,71 @@
+/** The rules by which an interrupted renewal leaves the old version or the new one (docs/protocol/backups.md). */
+import type { HoldingsResponse } from '../api/peer-versions.js';
+import { LIMITS } from '../limits.js';
+import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
+import type { GuardianStatement } from '../membership/guardian-statement.js';
+import type { Membership } from '../membership/membership.js';
+import { parseEnvelopeOf } from '../statements/envelope.js';
+import type { Body } from '../statements/registry.js';
+
+/** The responses of current guardians, the asking one included. */
+export type Holdings = ReadonlyMap<GuardianIndex, Readonly<Record<keyof HoldingsResponse, readonly string[]>>>;
+
+/** Commits end this long before staged shares may be dropped, so that neither skew nor delay lets both happen. */
+const MARGIN_MS = 3_600_000;
+
+/** Whether enough of a verified commit's receipts are so recent that their signers must still have the shares. */
+export function hasFreshReceipts(
+  { receipts }: Pick<Body<'commit'>, 'receipts'>,
+  size: FederationSize,
+  now: number,
+): boolean {
+  const fresh = receipts
+    .map((text) => parseEnvelopeOf(text, 'receipt').body)
+    .filter(({ issuedAt }) => now < issuedAt + LIMITS.receiptedStagingSeconds * 1000 - MARGIN_MS);
+  return new Set(fresh.map(({ signer }) => signer.index)).size >= size.minReceipts;
+}
+
+/** Whether expired staged shares may be dropped. A single silent guardian could have the commit. */
+export function isCommittedNowhere(manifestId: string, holdings: Holdings, size: FederationSize): boolean {
+  return (
+    holdings.size === size.guardians && [...holdings.values()].every((each) => !each.committed.includes(manifestId))
+  );
+}
+
+/** Whether a replaced version may be erased: t guardians hold one and the same later version. */
+export function isSuccessorHeld(successors: readonly string[], holdings: Holdings, size: FederationSize): boolean {
+  return successors.some((id) =>
+    size.hasRecoverQuorum([...holdings].flatMap(([index, { intact }]) => (intact.includes(id) ? [index] : []))),
+  );
+}
+
+/** What a guardian knows of a version whose commit it has, but no shares of the current epoch. */
+export interface UnheldVersion {
+  /** How its own copy was erased; null if it was not, or if it never had one. */
+  readonly erased: 'uncommitted' | 'committed' | null;
+  /** Whether a reshare has carried the version out of the commit's epoch. */
+  readonly wasReshared: boolean;
+  /** Whether the commit arrived after this guardian froze for that reshare, or became active in a later epoch. */
+  readonly isCommitLate: boolean;
+}
+
+/**
+ * Whether a guardian signs `version-dropped`. One that confirmed the commit to the owner never does, so a renewal that was
+ * completed and then damaged does not bring back a version whose memorable information may have leaked.
+ */
+export function wasDroppedUncommitted({ erased, wasReshared, isCommitLate }: UnheldVersion): boolean {
+  return erased === null ? isCommitLate && !wasReshared : erased === 'uncommitted';
+}
+
+/** The manifest ids that q guardians of one config have dropped uncommitted. Their commits are disregarded. */
+export function droppedVersions(
+  drops: readonly GuardianStatement<'version-dropped'>[],
+  { chain }: Membership,
+): string[] {
+  return [...new Set(drops.map(({ body }) => body.manifestId))].filter((manifestId) =>
+    chain.some(({ config }) => {
+      const signed = drops.filter(({ body, by }) => body.manifestId === manifestId && by.configId === config.id);
+      return config.size.hasApprovalQuorum(signed.map(({ by }) => by.index));
+    }),
+  );
+}
