@@ -48,6 +48,7 @@ export const LISTED = Object.freeze({
     ...modules(`
       auth/logins auth/operators.integration backups/enrolment/commit backups/enrolment/delivery
       backups/enrolment/enrolment-http backups/enrolment/epoch-move backups/enrolment/staging
+      backups/retention/succession reshare/late-commit
       repair/health cases/case-tasks claims/bounds claims/epochs claims/evidence/evidence-quota
       claims/former-guardian claims/intake/claim-quota claims/intake/claims claims/intake/practice
       claims/intake/withdrawals claims/owner-bounds claims/retention/erasure claims/retention/plan-erasure
@@ -74,6 +75,7 @@ export const LISTED = Object.freeze({
       recovery reshare rollback-catch-up secret-leaks signed-invalid-input standing-conditions stolen-phone vetoes votes
     `),
     'test/simulation/scripted-lives.',
+    'test/interruptions/sample.',
     // Earlier releases
     'test/compatibility/early-format.e2e.',
     'test/compatibility/early-format.browser.',
@@ -113,6 +115,7 @@ export const LISTED = Object.freeze({
       reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
       theft tls vault-shares warning-address wrong-clock
     `),
+    'test/interruptions/every-cut.',
     'test/models/',
     'test/simulation/random-lives.',
     // Screens and their states
