@@ -93,6 +93,9 @@ describe('a guardian that is restored after a reshare', () => {
     await eventually(async () => (await statusOf(machine)).config?.epoch === 3);
     expect(await statusOf(machine)).toMatchObject({ acting: false, putBack: null, outdatedKeysEpoch: epoch });
     expect(await seenByPeer()).toMatchObject({ problem: 'KEYS_OUTDATED' });
+    const body = { formerDestroyed: true };
+    const refused = await machine.call('console', 'POST', '/admin/v1/node/claim-instance', { body });
+    expect(refused).toMatchObject({ status: 409, body: { code: 'OWN_KEYS_OUTDATED' } });
   });
 
   it('reports outdated keys at an address that peers do not know', async () => {

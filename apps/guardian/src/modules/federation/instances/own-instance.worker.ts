@@ -23,6 +23,8 @@ const reject = defineProblems({
   NOT_CAUGHT_UP: 409,
   /** The node was neither restored nor rolled back, so it has no instance to claim. */
   NOT_PUT_BACK: 409,
+  /** This node's share file or database predates a reshare, so it lacks the current epoch's keys. */
+  OWN_KEYS_OUTDATED: 409,
 });
 const EVERY_MS = 2000;
 
@@ -113,10 +115,13 @@ export class OwnInstanceWorker implements OnApplicationBootstrap, OnApplicationS
    * has replaced this one, or when too few guardians are left.
    *
    * @throws ProblemError NOT_PUT_BACK if there is nothing to claim; NOT_CAUGHT_UP with the missing guardians;
-   *   NOT_SEALED.
+   *   OWN_KEYS_OUTDATED; FEDERATION_MOVED if its guardian has left; NOT_SEALED.
    */
   async claim(operator: OperatorCaller, { formerDestroyed }: ClaimInstanceRequest): Promise<ClaimInstanceResponse> {
     const membership = await this.federation.current();
+    if (this.federation.findOutdatedEpoch(membership) !== null)
+      throw reject('OWN_KEYS_OUTDATED', "this node's keys are from before a reshare");
+    this.federation.self(membership);
     if (!this.rollback.isRolledBack && !this.federation.isSuperseded)
       throw reject('NOT_PUT_BACK', 'this node is already the active instance of its guardian');
     if (!this.readiness.hasCaughtUp(membership)) {
