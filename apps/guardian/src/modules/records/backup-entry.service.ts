@@ -29,8 +29,11 @@ export class BackupEntryService {
     if (ownerKey === null || formers.every((former) => former === ownerKey)) return;
     const known = await this.statements.list(tx, { backup_id: subject.id }, 'owner-key');
     if (!known.every(({ id }) => entries.some(({ statement }) => statement.id === id))) return;
-    for (const former of new Set(formers))
-      if (former !== ownerKey) await this.backups.replaceOwner(tx, subject.id, former, ownerKey);
+    for (const former of new Set(formers)) {
+      if (former === ownerKey) continue;
+      await this.backups.replaceOwner(tx, subject.id, former, ownerKey);
+      await this.owners.inherit(tx, former, ownerKey);
+    }
   }
 
   /** Stores the entries that are authorized, and returns the others for live intake. */

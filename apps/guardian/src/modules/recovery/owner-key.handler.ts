@@ -8,6 +8,7 @@ import {
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
+import { OwnerRepository } from '../backups/storage/owner.repository.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
@@ -41,6 +42,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     private readonly clock: Clock,
     private readonly backups: BackupRepository,
     private readonly owners: OwnerRecordService,
+    private readonly quotas: OwnerRepository,
     private readonly statements: StatementRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly settlement: ClaimSettlementService,
@@ -79,6 +81,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     }
     if (!(await this.backups.replaceOwner(tx, backupId, row.owner_key, newOwnerKey)))
       throw new Error('owner key changed during the transaction');
+    await this.quotas.inherit(tx, row.owner_key, newOwnerKey);
     await this.settlement.settle(tx, claimId);
   }
 

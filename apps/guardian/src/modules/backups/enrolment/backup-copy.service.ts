@@ -61,7 +61,8 @@ export class BackupCopyService {
       policyParcels: parseParcels(policy.attachments),
       planKey: await this.planKeys.sealFor(row.policy_id, recipient),
       commit: commit.text,
-      quotaBytes: (await this.owners.find(this.db, row.owner_key))?.quota_bytes ?? null,
+      // The recipient charges a version to the key that made it, which a recovery may have replaced since.
+      quotaBytes: (await this.owners.find(this.db, commit.signer_key))?.quota_bytes ?? null,
       said: fitting(stored.slice(0, MAX_STATEMENTS).map(toWireStatement)),
     };
   }
@@ -90,7 +91,7 @@ export class BackupCopyService {
     if (epoch !== (await this.federation.current()).current.epoch) return null;
     const part = await this.epochParts.find(this.db, row.manifest_id, epoch);
     if (part === null) return null;
-    const owner = await this.owners.find(this.db, row.owner_key);
+    const owner = await this.owners.find(this.db, commit.signer_key);
     const content = {
       ...(owner === null ? {} : { quotaBytes: owner.quota_bytes }),
       manifest: row.manifest,

@@ -113,7 +113,8 @@ export class CopyImportService {
 
   /** The quota is not enforced, because other guardians have already accepted the backup. */
   async #admit(tx: Tx, ownerKey: string, bytes: number, quota: number | null, now: number): Promise<void> {
-    if (!(await this.owners.isKnown(tx, ownerKey)))
+    if (await this.owners.isKnown(tx, ownerKey)) await this.owners.raiseQuota(tx, ownerKey, quota ?? 0);
+    else
       await this.owners.insert(tx, {
         owner_key: ownerKey,
         quota_bytes: Math.max(quota ?? 0, bytes),

@@ -28,6 +28,20 @@ export class OwnerRepository {
     await tx.run(insertOwner(row));
   }
 
+  /** Never lowers a quota. */
+  async raiseQuota(tx: Tx, ownerKey: string, bytes: number): Promise<void> {
+    const query = kysely.updateTable('owners').set({ quota_bytes: bytes });
+    await tx.run(query.where('owner_key', '=', ownerKey).where('quota_bytes', '<', bytes));
+  }
+
+  /** Gives a key that takes over a backup its predecessor's quota and, if it is new, invite and age. Usage stays. */
+  async inherit(tx: Tx, from: string, to: string): Promise<void> {
+    const former = await this.find(tx, from);
+    if (former === null) return;
+    if (await this.isKnown(tx, to)) await this.raiseQuota(tx, to, former.quota_bytes);
+    else await this.insert(tx, { ...former, owner_key: to, used_bytes: 0 });
+  }
+
   /** @returns Whether the key is known and the bytes fit its quota. Otherwise nothing changes. */
   async addBytes(tx: Tx, ownerKey: string, bytes: number): Promise<boolean> {
     return (await tx.run(addWithinQuota(ownerKey, bytes))) === 1;

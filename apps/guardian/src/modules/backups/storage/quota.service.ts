@@ -37,9 +37,17 @@ export class QuotaService {
   async require(reader: Reads, request: QuotaRequest): Promise<void> {
     const { ownerKey, bytes, policies } = request;
     const owner = await this.owners.find(reader, ownerKey);
-    const capacity = owner === null ? await this.initialQuotaOf(reader, request) : owner.quota_bytes - owner.used_bytes;
+    const quota = owner === null ? await this.initialQuotaOf(reader, request) : owner.quota_bytes;
     // An oversized payload is left to verification, which has its own error code for it.
-    if (Math.min(bytes, policies.payloadBytes) > capacity) throw exceeded();
+    const needed = (owner?.used_bytes ?? 0) + Math.min(bytes, policies.payloadBytes);
+    if (needed <= quota) return;
+    const invite = await this.findPresented(reader, request);
+    if (invite === null || needed > invite.quotaBytes) throw exceeded();
+    const problem = findLapse(invite, request.now);
+    if (problem !== null) throw problem;
+    if (invite.used < invite.uses) return;
+    // A concurrent request from the same key may have just raised the quota with the last use.
+    if (needed > ((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0)) throw usedUp(invite);
   }
 
   private async initialQuotaOf(reader: Reads, request: QuotaRequest): Promise<number> {
@@ -52,14 +60,17 @@ export class QuotaService {
   }
 
   /**
-   * Reserves quota for an owner key, admitting the key first if it is new.
+   * Reserves quota for an owner key, admitting the key first if it is new. A larger invite raises the quota.
    *
    * @throws ProblemError QUOTA_EXCEEDED, INVITE_REQUIRED, INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED,
    *   INVITE_USED_UP.
    */
   async reserve(tx: Tx, request: QuotaRequest): Promise<void> {
     const { ownerKey, bytes } = request;
-    if (await this.owners.isKnown(tx, ownerKey)) {
+    const owner = await this.owners.find(tx, ownerKey);
+    if (owner !== null) {
+      const quota = await this.raised(tx, request, owner.quota_bytes);
+      if (quota > owner.quota_bytes) await this.owners.raiseQuota(tx, ownerKey, quota);
       if (await this.owners.addBytes(tx, ownerKey, bytes)) return;
       throw exceeded();
     }
@@ -70,7 +81,7 @@ export class QuotaService {
 
   /**
    * Reserves quota for an owner's statement. It is never refunded, because the statement stays in the log. A key
-   * installed by a claim has no quota until it stores a payload.
+   * that a claim installed under an earlier release has no quota until it stores a payload.
    *
    * @throws ProblemError QUOTA_EXCEEDED
    */
@@ -80,11 +91,26 @@ export class QuotaService {
       throw backupProblem('QUOTA_EXCEEDED', 'statement exceeds the quota of this owner key');
   }
 
+  /**
+   * Takes a larger invite at once, not when the quota is full, so that all guardians do before it expires. Devices
+   * present their last invite for ever, so an unusable one is no error.
+   */
+  private async raised(tx: Tx, request: QuotaRequest, quota: number): Promise<number> {
+    const invite = await this.findPresented(tx, request);
+    const isLarger = invite !== null && invite.quotaBytes > quota && findLapse(invite, request.now) === null;
+    if (isLarger && (await this.invites.takeUse(tx, invite.inviteId))) return invite.quotaBytes;
+    return Math.max(quota, request.quotaElsewhere ?? 0);
+  }
+
+  private async findPresented(reader: Reads, { tokenKey }: QuotaRequest): Promise<InviteRow | null> {
+    return tokenKey === undefined ? null : this.invites.findByToken(reader, tokenKey);
+  }
+
   private async admit(tx: Tx, request: QuotaRequest): Promise<{ invite_id: string | null; quota_bytes: number }> {
     const { tokenKey, policies, now } = request;
     // A key installed by a released claim needs no invite, and its device may present one that is used up.
     if (tokenKey === undefined || request.isKnownOwner) {
-      const quota = Math.max(this.openQuota(policies, request.isKnownOwner), request.quotaElsewhere ?? 0);
+      const quota = await this.raised(tx, request, this.openQuota(policies, request.isKnownOwner));
       return { invite_id: null, quota_bytes: quota };
     }
     const { inviteId, quotaBytes } = await this.useInvite(tx, tokenKey, now);
@@ -106,10 +132,15 @@ export class QuotaService {
   private async findInvite(reader: Reads, tokenKey: string, now: number): Promise<InviteRow> {
     const found = await this.invites.findByToken(reader, tokenKey);
     if (found === null) throw backupProblem('INVITE_UNKNOWN', 'no invite has this token');
-    if (found.revokedAt !== null) throw backupProblem('INVITE_REVOKED', 'invite was revoked');
-    if (found.expiresAt <= now) throw backupProblem('INVITE_EXPIRED', 'invite has expired');
+    const problem = findLapse(found, now);
+    if (problem !== null) throw problem;
     return found;
   }
+}
+
+function findLapse({ revokedAt, expiresAt }: InviteRow, now: number): Error | null {
+  if (revokedAt !== null) return backupProblem('INVITE_REVOKED', 'invite was revoked');
+  return expiresAt <= now ? backupProblem('INVITE_EXPIRED', 'invite has expired') : null;
 }
 
 const exceeded = () => backupProblem('QUOTA_EXCEEDED', 'payload exceeds the quota of this owner key');
