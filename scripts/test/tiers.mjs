@@ -14,6 +14,7 @@ export const LISTED = Object.freeze({
   ci: [
     // Slow unit and integration tests
     'apps/cli/src/reshare/reshare.command.',
+    'libs/client/src/claimant/claim/unavailable.',
     'libs/client/src/claimant/recover.',
     'libs/client/src/claimant/recovery/take-over.',
     'libs/client/src/epoch-transition.',
@@ -50,6 +51,7 @@ export const LISTED = Object.freeze({
       backups/enrolment/enrolment-http backups/enrolment/epoch-move backups/enrolment/staging
       backups/retention/succession reshare/late-commit
       repair/health cases/case-tasks claims/bounds claims/epochs claims/evidence/evidence-quota
+      backups/storage/quota cases/owner-changes cases/recovered-backup
       claims/former-guardian claims/intake/claim-quota claims/intake/claims claims/intake/practice
       claims/intake/withdrawals claims/owner-bounds claims/retention/erasure claims/retention/plan-erasure
       claims/statement-limits claims/status/missing-backups claims/status/promises claims/voting/votes events/events
@@ -123,7 +125,7 @@ export const LISTED = Object.freeze({
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input
-      protect-states reshare restore rollback screens sealed secret-input settings transfer warnings wrong-clock
+      owner-changes protect-states reshare restore rollback screens sealed secret-input settings transfer warnings wrong-clock
     `),
   ],
 });

@@ -145,7 +145,7 @@ describe('when a quorum has approved', () => {
     await expectText('Anyone can enrol under any name');
     await expectText('Call my sister first');
     await expectText('Dora, her sister: +41 44 000 00 03');
-    await expectText('none (open enrolment)');
+    await expectText('none known (open enrolment');
     await expectText('More guardians must match this backup to the deceased.');
     await page.getByLabel('This backup belonged to the deceased').check();
     const chosen = page.getByLabel('Who is SAMPLE, BRUNO').locator('option:checked');

@@ -1005,7 +1005,6 @@ export {
   openClaimRequest,
   openClaimResponse,
   problemResponse,
-  PUBLIC_ROUTES,
   pushKeyResponse,
   releaseBody,
   releaseResponse,
@@ -1034,3 +1033,4 @@ export {
   type StageRequest,
   type SubmitStatementsRequest,
 } from './api/public.js';
+export { PUBLIC_ROUTES } from './api/public-routes.js';

@@ -14,6 +14,14 @@ export {
   isSuccessorHeld,
   wasDroppedUncommitted,
 } from './backups/succession.js';
+export {
+  mayLearnOfLosses,
+  UNAVAILABLE_REASONS,
+  unavailableBackups,
+  type LostBackup,
+  type UnavailableBackup,
+} from './claims/unavailable-backups.js';
+export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
 export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
 export { formerPoliciesOf } from './owner/federation-history.js';

@@ -28,6 +28,14 @@ describe('when a case is printed', () => {
     expect(text).not.toContain(formatTime(FEDERATIONS));
   });
 
+  it.each([true, false])('shows the first enrolment and a deletion (in effect: %s)', (isSuperseded) => {
+    const history = { enrolledAt: FEDERATIONS, deletedAt: OWNERS, unclaimable: isSuperseded ? 'deleted' : null };
+    const text = shown(caseOf(null, { backups: [{ ...BACKUP, ...history, isSuperseded }] }));
+    expect(text).toContain(`first enrolled ${formatTime(FEDERATIONS)}`);
+    expect(text).toContain(`DELETED with the owner key ${formatTime(OWNERS)}`);
+    expect(text).not.toContain('replaced');
+  });
+
   it('gives no date for a claim that has ended', () => {
     expect(shown(caseOf({ stage: 'withdrawn' }, { status: 'withdrawn' }))).not.toMatch(/waiting|expires/);
   });

@@ -81,18 +81,32 @@ function waitOf({ releasableAt, approvalsNeeded }: CaseBackup): string {
   return releasableAt === null ? ` for ${String(approvalsNeeded)} approvals` : ` until ${formatTime(releasableAt)}`;
 }
 
+const UNCLAIMABLE = Object.freeze({
+  replaced: 'replaced by a newer version',
+  deleted: 'deleted',
+  'after-release': 'made after a release to this claim, so it needs a new claim',
+});
+
+function historyLines({ enrolledAt, deletedAt = null, isSuperseded }: CaseBackup): string[] {
+  const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
+  return [
+    ...(enrolledAt === undefined ? [] : [`    first enrolled ${formatTime(enrolledAt)}`]),
+    ...(deletedAt === null ? [] : [`    DELETED with the owner key ${formatTime(deletedAt)}; ${effect}`]),
+  ];
+}
+
 /** @param isOver - Whether the claim has ended without a release. */
 function backupLines(backup: CaseBackup, isOver: boolean): string[] {
   const { backupId, backupVersion, committedAt, status, guesses, isSuperseded, isVetoed, overriddenAt, contact } =
     backup;
   const since = committedAt === null ? '' : ` of ${formatTime(committedAt)}`;
   const which = `  Backup ${backupId}, version ${String(backupVersion)}${since}`;
-  if (isSuperseded) return [`${which}: replaced by a newer version`];
+  if (isSuperseded) return [`${which}: ${UNCLAIMABLE[backup.unclaimable ?? 'replaced']}`, ...historyLines(backup)];
   // A path that the guardians alone unlock has no meaningful guess limit.
   const isGuessed = guesses.limit <= LIMITS.guessLimitMaximum;
   const left = isGuessed ? `, ${String(guesses.left)} of ${String(guesses.limit)} guesses left` : '';
   const until = status === 'waiting' && backup.heirs === null ? waitOf(backup) : '';
-  const lines = [`${which}: ${isOver ? 'not released' : status + until}${left}`];
+  const lines = [`${which}: ${isOver ? 'not released' : status + until}${left}`, ...historyLines(backup)];
   if (contact !== null)
     lines.push(
       `    owner's contact: ${contact}; a confirmation proves nothing, but a denial is a reason to investigate`,

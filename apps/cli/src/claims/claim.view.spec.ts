@@ -123,3 +123,33 @@ describe('when heirs try to recover too early', () => {
     expect(adviceOn(code, extras)).toContain('Missing: a guardian has requested more time.');
   });
 });
+
+describe('when an approved claim can open nothing', () => {
+  const textOf = (changes: object): string => {
+    const votes = { status: 'approved', approvals: [1, 2], rejections: [], culprits: [], delayEndsAt: null };
+    const report = { ...votes, words: [], sent: null, heirs: null, backups: [], evidence: { documents: [] } };
+    return claimStatusLines({ ...report, ...changes } as unknown as ClaimStatusReport).join('\n');
+  };
+
+  it.each([
+    ['deleted', 'override the owner key'],
+    ['damaged', 'repair'],
+    ['left-behind', 'share files'],
+    ['after-release', 'open a new claim'],
+  ])('gives the advice for “%s”, instead of waiting or checking the name', (reason, advice) => {
+    const text = textOf({ unavailable: [{ backupId: 'b', reason }] });
+    expect(text).toContain(advice);
+    expect(text).not.toContain('Next: wait');
+    const { code, extras } = failureOf(
+      Object.assign(new Error('x'), { code: 'BACKUP_NOT_FOUND', unavailable: reason }),
+    );
+    expect(adviceOn(code, extras)).toEqual([expect.stringContaining(advice)]);
+  });
+
+  it('tells a new beneficiary when to claim again', () => {
+    const item = { backupId: 'b', committedAt: 0, missing: 'EXECUTOR_NOT_NAMED', at: null, joined: null };
+    const text = textOf({ heirs: [{ ...item, claimAgainAt: Date.UTC(2031, 5, 1) }] });
+    expect(text).toMatch(/too recently for this claim; open a new claim from .*2031/);
+    expect(text).not.toContain('Next: wait');
+  });
+});

@@ -1,6 +1,6 @@
 import type { ClaimedBackupStatus, ClaimStatusReport, EvidenceReport } from '@wardkeep/client/internal';
 import type { VoteReason } from '@wardkeep/protocol/internal';
-import { versionLine } from '../command/advice.js';
+import { versionLine, UNAVAILABLE_ADVICE } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';
 
@@ -21,6 +21,13 @@ export function isReleasable({ backups }: ClaimStatusReport): boolean {
   return backups.some(({ status }) => status === 'releasable' || status === 'released');
 }
 
+/** Whether every backup found is unavailable or needs a new claim. */
+export function isWaitingFutile({ backups, heirs, unavailable = [] }: ClaimStatusReport): boolean {
+  const items = heirs ?? [];
+  if (backups.length > 0 || items.length + unavailable.length === 0) return false;
+  return items.every(({ missing, claimAgainAt }) => missing === 'EXECUTOR_NOT_NAMED' && claimAgainAt !== undefined);
+}
+
 /** The status of a claim, and the next step. */
 export function claimStatusLines(report: ClaimStatusReport): string[] {
   const { words, status, approvals, approvalsNeeded, rejections, delayEndsAt, expiresAt, backups, culprits } = report;
@@ -33,6 +40,9 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...(delayEndsAt === null ? [] : [`The waiting time ends ${formatTime(delayEndsAt)}.`]),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null ? backups.map(backupLine) : heirsLines(report.heirs)),
+    ...(report.unavailable ?? []).map(
+      ({ backupId, reason }) => `Backup ${backupId} cannot be opened (${reason}). ${UNAVAILABLE_ADVICE[reason]}`,
+    ),
     ...versionLines(backups),
     ...evidenceLines(report.evidence),
     ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
@@ -88,6 +98,7 @@ function nextStep(report: ClaimStatusReport): string {
     if (report.heirs !== null) return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --out F`;
     return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F --out F`;
   }
+  if (isWaitingFutile(report)) return 'Next: follow the advice above. This claim can open nothing now.';
   if (report.heirs?.some(({ missing }) => missing === 'JOINS_TOO_FEW') === true)
     return `Next: each other executor joins from their own device: wardkeep claim join TARGET ${report.claimId}`;
   if (report.status === 'open') return 'Next: meet the remaining guardians, and read them the six words.';

@@ -1,8 +1,20 @@
 import type { ClaimableVersion, NotApprovedError } from '@wardkeep/client/internal';
 import type { IncompleteVersion } from '@wardkeep/client/emergency';
+import type { UnavailableBackup } from '@wardkeep/protocol/internal';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';
 
+const REPAIR_ADVICE =
+  'Ask the guardians to repair the backup (wardkeep guardian scrub), then try again. If they cannot, their share files may still open it.';
+/** By the reason that a claim cannot open a backup. */
+export const UNAVAILABLE_ADVICE: Readonly<Record<UnavailableBackup['reason'], string>> = Object.freeze({
+  damaged: REPAIR_ADVICE,
+  'after-release': 'It is newer than a release to this claim. To get it, open a new claim now: wardkeep claim open',
+  'left-behind': 'A new claim does not help. Ask the guardians now for their share files from before the reshare.',
+  deleted: 'If the owner did not delete it, call a guardian now: until it is erased, they can override the owner key.',
+});
+const NOTHING_FOUND =
+  'The search can take a minute. If nothing appears, check the name and date of birth, then ask a guardian.';
 const CLOCK_ADVICE = "Set this machine's date and time to automatic, and try again. Nothing is lost.";
 
 /** Advice by error code. */
@@ -58,6 +70,11 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   ATTEMPTS_TOO_MANY: 'Waiting does not help. Talk to the guardians, then open a new claim: wardkeep claim open',
   TOO_FEW_GUARDIANS:
     'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one: wardkeep join INVITE --address URL',
+  PARTS_NOT_HELD: REPAIR_ADVICE,
+  QUOTA_EXCEEDED:
+    'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or rotation.',
+  OWN_KEYS_OUTDATED:
+    'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED: 'Type the names as they appear in Latin letters in the passport.',
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
@@ -155,6 +172,8 @@ export function adviceOn(
   includesAdvice = false,
 ): readonly string[] {
   const { guessesLeft, releasableAt, versions, incomplete, standing } = extras;
+  const lost = Object.entries(UNAVAILABLE_ADVICE).find(([reason]) => reason === extras.unavailable);
+  if (lost !== undefined) return [lost[1]];
   const lines: string[] = [];
   if (typeof guessesLeft === 'number') {
     lines.push('Guesses are limited, and only the guardians can allow more. Think before you try again.');
@@ -162,9 +181,12 @@ export function adviceOn(
   if (typeof releasableAt === 'number') lines.push(`Not before ${formatTime(releasableAt)}.`);
   if (Array.isArray(versions)) lines.push(...(versions as ClaimableVersion[]).map((each) => `  ${versionLine(each)}`));
   if (Array.isArray(incomplete)) lines.push(...(incomplete as IncompleteVersion[]).map(incompleteLine));
-  const { heirs = [] } = (standing ?? {}) as NotApprovedError['standing'];
-  lines.push(...heirs.flatMap(({ missing }) => (missing === null ? [] : [`Missing: ${describeMissing(missing)}.`])));
-  const general = ADVICE[code];
+  const { heirs, approvals, approvalsNeeded } = (standing ?? {}) as NotApprovedError['standing'];
+  if (heirs?.length === 0 && approvals >= approvalsNeeded) return [NOTHING_FOUND];
+  for (const { missing, claimAgainAt } of heirs ?? []) {
+    if (missing !== null) lines.push(`Missing: ${describeMissing(missing, claimAgainAt)}.`);
+  }
+  const general = heirs?.some(({ claimAgainAt }) => claimAgainAt !== undefined) === true ? undefined : ADVICE[code];
   if (general !== undefined) lines.push(general);
   if (lines.length === 0 && !includesAdvice) {
     const first = TEMPORARY.has(code) ? 'Try again later. If the error persists' : 'If you need help';

@@ -42,6 +42,7 @@ const SHOWN = [
   'releasableAt',
   'versions',
   'incomplete',
+  'unavailable',
 ] as const;
 
 /** Error classes that mean a guardian or the protocol rejected the request. */

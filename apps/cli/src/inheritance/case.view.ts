@@ -5,6 +5,8 @@ import { describeMissing } from './claim.view.js';
 
 type Identity = CaseView['identity'];
 
+const CHANGES = Object.freeze({ added: 'named too recently for this claim', removed: 'no longer named' });
+
 /** The deceased, the claimants and the executors, as far as this guardian can decrypt them. */
 export function heirsCaseLines(view: CaseView): string[] {
   const { heirs } = view;
@@ -35,9 +37,12 @@ export function heirsBackupLines(
 ): string[] {
   if (heirs === null) return [];
   const { missing, waitsUntil, isDoubled, together, standIn, papers, facts, instruction, informed, invite } = heirs;
-  const numbers = named
-    .filter(({ digests }) => heirs.named.some(({ digest }) => digests.has(digest)))
-    .map(({ number }) => String(number));
+  const numbers = named.flatMap(({ number, digests }) =>
+    heirs.named
+      .filter(({ digest }) => digests.has(digest))
+      .map(({ change }) => `${String(number)}${change === undefined ? '' : ` (${CHANGES[change]})`}`),
+  );
+  const { change } = heirs;
   const twice = isDoubled ? ', twice as long as usual' : '';
   const isStopped = missing === 'CLAIM_VETOED' || missing === 'CLAIM_EXPIRED';
   const progress = [
@@ -52,6 +57,11 @@ export function heirsBackupLines(
     numbers.length === 0
       ? 'for anyone with the phrase'
       : `for ${numbers.join(', ')}; ${String(together)} must take part; a stand-in ${standIn ? 'may' : 'may not'} replace one`,
+    ...(change === undefined
+      ? []
+      : [
+          `the owner changed ${change.fields.join(', ')} ${formatTime(change.changedAt)}; that counts only for claims opened from ${formatTime(change.effectiveAt)}`,
+        ]),
     ...(papers.length === 0 ? [] : [`documents required besides death and identity: ${papers.join(', ')}`]),
     ...optionalLine('identifying details', facts),
     ...optionalLine("owner's instruction", instruction),

@@ -17,14 +17,21 @@ const MISSING: Readonly<Record<string, string>> = Object.freeze({
 });
 
 /** Falls back to the code itself, which may come from a newer node. */
-export const describeMissing = (code: string): string => MISSING[code] ?? code;
+export function describeMissing(code: string, claimAgainAt?: number): string {
+  const missing = MISSING[code] ?? code;
+  if (claimAgainAt === undefined) return missing;
+  const again = `open a new claim from ${formatTime(claimAgainAt)}`;
+  return code === 'EXECUTOR_NOT_NAMED'
+    ? `the owner named the claimant too recently for this claim; ${again}`
+    : `${missing}; for the owner's recent change of conditions to count, ${again}`;
+}
 
 /** One line per backup, with the unmet condition and its date. */
 export function heirsLines(heirs: readonly HeirsBackupStatus[]): string[] {
-  return heirs.map(({ backupId, committedAt, missing, at, joined, together }) => {
+  return heirs.map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt }) => {
     const which = `Backup ${backupId} of ${formatTime(committedAt)}`;
     if (missing === null) return `${which}: ready to recover.`;
     const people = joined === null || together === null ? '' : ` (${String(joined)} of ${String(together)})`;
-    return `${which}: ${describeMissing(missing)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
+    return `${which}: ${describeMissing(missing, claimAgainAt)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
   });
 }

@@ -158,7 +158,8 @@ function personsIn(view: CaseView, typed: readonly string[]) {
     }),
   );
   return (backupId: string): Person[] => {
-    const asked = view.backups.find((each) => each.backupId === backupId)?.heirs?.named ?? [];
+    const versions = view.backups.filter((each) => each.backupId === backupId);
+    const asked = (versions.find(({ isSuperseded }) => !isSuperseded) ?? versions.at(-1))?.heirs?.named ?? [];
     // If no executor is named, anyone with the phrase may claim, but the match still lists the claimant.
     if (asked.length === 0) return [{ personId: view.claimId, executorDigest: null }];
     const persons = participants.flatMap(({ personId }): Person[] => {

@@ -1,7 +1,7 @@
 import { claimStatus, sendEvidence, type ClaimStatusReport, type ClientContext } from '@wardkeep/client/internal';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
-import { isReleasable } from '../claims/claim.view.js';
+import { isReleasable, isWaitingFutile } from '../claims/claim.view.js';
 
 const MIN_POLL_MS = 500;
 const MAX_POLL_MS = 30_000;
@@ -39,7 +39,7 @@ export async function waitForRelease(context: ClientContext, claimId: string | u
 
 /** Milliseconds until the next poll, or null to stop. */
 export function pauseBefore(report: ClaimStatusReport, now: number): number | null {
-  if (isReleasable(report) || !['open', 'approved'].includes(report.status)) return null;
+  if (isReleasable(report) || isWaitingFutile(report) || !['open', 'approved'].includes(report.status)) return null;
   const forHeirs = (report.heirs ?? []).map(({ at }) => at);
   const ends = [report.delayEndsAt, ...report.backups.map(({ releasableAt }) => releasableAt), ...forHeirs];
   const last = Math.max(...ends.map((end) => end ?? 0));

@@ -24,6 +24,7 @@ import { Reason } from './reason.js';
 import { type Opened, RecoveredPage } from './recovered-page.js';
 import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
+import { UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 
@@ -125,11 +126,13 @@ export default function ClaimPage(): React.JSX.Element {
       ? lastKnownStage(claim.status)
       : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
   const endsAt = report === undefined ? null : waitEndsAt(report);
+  const needsNewClaim = report?.unavailable?.some(({ reason }) => reason === 'after-release') === true;
   const isLive = !ENDED.has(stage) && claim.guesses.every((guess) => guess.status !== 'right');
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
       <ReplacedNotice claims={overview.data.claims} />
       <StaleStatusNotice status={status} onRetry={refresh} />
+      <UnavailableNotice backups={report?.unavailable} />
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report} />
       ) : null}
@@ -158,7 +161,7 @@ export default function ClaimPage(): React.JSX.Element {
         />
       ) : null}
       {stage === 'nothing-found' ? <InheritanceHint /> : null}
-      {ENDED.has(stage) ? (
+      {ENDED.has(stage) || needsNewClaim ? (
         <Button size="lg" component={Link} to="/recover">
           {t('claim.openAnother')}
         </Button>
@@ -179,7 +182,7 @@ export default function ClaimPage(): React.JSX.Element {
           />
         ) : null}
         {stage === 'votes' || stage === 'rejected' ? null : (
-          <details className="ward-details">
+          <details className="ward-details" open={stage === 'unavailable'}>
             <summary>{t('votes.title')}</summary>
             <GuardianContacts federation={federation} />
           </details>

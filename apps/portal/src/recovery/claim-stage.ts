@@ -3,7 +3,7 @@ import type { DeviceOverview } from '@wardkeep/client/browser';
 import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
 /** `unknown`: the claim was approved, and the guardians have not yet said where it stands now. */
-export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'nothing-found' | ClosedStatus;
+export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'nothing-found' | 'unavailable' | ClosedStatus;
 
 const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
@@ -26,6 +26,7 @@ export function claimStage(report: ClaimStatusReport, now: number, quorum = repo
   if (backups.some(isOpen)) return 'memorable';
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
   if (status === 'open') return 'votes';
+  if (backups.length === 0 && report.unavailable !== undefined) return 'unavailable';
   return isKnownEmpty(report, now, quorum) ? 'nothing-found' : 'delay';
 }
 

@@ -258,6 +258,7 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     ['CLAIM_REJECTED', 'CLAIM_CLOSED'],
     ['CLAIM_WITHDRAWN', 'CLAIM_CLOSED'],
     ['PARTS_NOT_HELD', 'PARTS_NOT_HELD'],
+    ['BACKUP_NOT_FOUND', 'BACKUP_DAMAGED'],
   ])("maps the guardians' refusal %s to the client's error code", async (code, own) => {
     for (const place of [1, 2, 3]) nodes.corrupt(at(place), 'ticket', () => problem(403, code, { releasableAt: 1 }));
     await expect(runRecover()).rejects.toMatchObject({ code: own });

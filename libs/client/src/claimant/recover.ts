@@ -27,6 +27,7 @@ import {
 } from '../internal/index.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
@@ -91,7 +92,8 @@ export interface Recovered {
  * @returns the secrets, which the caller wipes
  * @throws WrongMemorableError, PathLockedError
  * @throws NotApprovedError if approvals are missing or the delay has not ended; ClaimClosedError
- * @throws InputError NOT_CLAIMED, BACKUP_NOT_FOUND, BACKUP_DAMAGED, MEMORABLE_MISSING
+ * @throws InputError NOT_CLAIMED, BACKUP_NOT_FOUND, BACKUP_DAMAGED, MEMORABLE_MISSING; if guardians know why a backup
+ *   cannot be opened, the error's `unavailable` has the reason, as in `claimStatus`
  * @throws SeveralVersionsError if only the owner can choose the version; no guess is spent
  * @throws TooFewGuardiansError; RefusedError if guardians agree on a rejection
  */
@@ -151,6 +153,8 @@ async function openInEpoch(
     const correct = await withProgress(context, 'evaluate', () => evaluateGuess(context, counted));
     const opened = await withProgress(context, 'release', () => collectParts(context, correct));
     return { opened, correct, outcomes: [queried.outcomes, counted.ticketOutcomes, correct.outcomes, opened.outcomes] };
+  } catch (error) {
+    throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : error;
   } finally {
     wipeStretched(guess.stretched);
   }
@@ -187,8 +191,12 @@ function chooseBackup(
   // With fewer than q responses, the missing guardians may know of approvals and backups.
   const { size } = claim.federation.config;
   if (!size.hasApprovalQuorum(responses.keys())) throw quorumError('query-claim', size.approvalThreshold, outcomes);
-  const { status, delayEndsAt, approvalsNeeded, approvals: approvers, heirs } = buildStatusReport(claim, queried);
+  const report = buildStatusReport(claim, queried);
+  const { status, delayEndsAt, approvalsNeeded, approvals: approvers, heirs, unavailable = [] } = report;
   if (isClosedStatus(status)) throw new ClaimClosedError(status);
+  const hasOthers = backups.length > 0 || (heirs ?? []).length > 0;
+  const lost = unavailable.find(({ backupId }) => backupId === wanted) ?? (hasOthers ? undefined : unavailable[0]);
+  if (lost !== undefined) throw unavailableError(lost.reason);
   const approvals = approvers.length;
   const isOver = backups.length > 0 || (delayEndsAt !== null && delayEndsAt + SETTLING_MS <= askedAt);
   const standing = { approvals, approvalsNeeded, delayEndsAt, ...(heirs === null ? {} : { heirs }) };

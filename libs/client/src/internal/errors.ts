@@ -76,6 +76,8 @@ export class NotApprovedError extends ClientError<'NOT_APPROVED'> {
         readonly backupId: string;
         readonly missing: string | null;
         readonly at: number | null;
+        /** When a new claim would meet the condition, if this one came too early. */
+        readonly claimAgainAt?: number | undefined;
       }[];
     },
   ) {
@@ -83,9 +85,11 @@ export class NotApprovedError extends ClientError<'NOT_APPROVED'> {
       'NOT_APPROVED',
       standing.heirs?.some(({ missing }) => missing !== null) === true
         ? `release conditions are not met: ${standing.heirs.map(({ missing }) => missing).join(', ')}`
-        : standing.delayEndsAt === null
-          ? `claim has ${String(standing.approvals)} of ${String(standing.approvalsNeeded)} approvals`
-          : 'the delay of the claim has not ended',
+        : standing.heirs?.length === 0 && standing.approvals >= standing.approvalsNeeded
+          ? 'claim is approved, but guardians have found no backup so far'
+          : standing.delayEndsAt === null
+            ? `claim has ${String(standing.approvals)} of ${String(standing.approvalsNeeded)} approvals`
+            : 'the delay of the claim has not ended',
     );
   }
 }

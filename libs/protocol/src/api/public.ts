@@ -205,6 +205,8 @@ const heirsBackup = z.object({
   /** If too few heirs have joined: how many have, and (`together`) how many must. */
   joined: z.int().nullable(),
   together: z.int().nullable(),
+  /** If the owner's latest conditions suit the heirs but came too late for this claim: when a new claim gets them. */
+  claimAgainAt: timestampField.optional(),
 });
 export type HeirsBackup = z.infer<typeof heirsBackup>;
 
@@ -232,6 +234,11 @@ export const claimQueryResponse = z.object({
   /** End of the delay by this node's clock; null before the certificate. */
   delayEndsAt: timestampField.nullable(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
+  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged` or `after-release`. */
+  unavailable: z
+    .array(z.object({ backupId: base64urlOf(16), reason: z.string().max(64) }))
+    .max(LIMITS.backupsPerClaim)
+    .optional(),
   /** Present for an inheritance claim. */
   heirs: z
     .object({
@@ -281,20 +288,3 @@ export const problemResponse = z.looseObject({
   requestId: z.string().optional(),
 });
 export type Problem = z.infer<typeof problemResponse>;
-
-/** Public routes by name: method and path. */
-export const PUBLIC_ROUTES = Object.freeze({
-  federation: { method: 'GET', path: '/v1/federation' },
-  currency: { method: 'POST', path: '/v1/federation/currency' },
-  stage: { method: 'POST', path: '/v1/enrolments/stage' },
-  commit: { method: 'POST', path: '/v1/enrolments/commit' },
-  checkUp: { method: 'POST', path: '/v1/owner/check-up' },
-  carry: { method: 'POST', path: '/v1/statements' },
-  openClaim: { method: 'POST', path: '/v1/claims' },
-  nameEvidence: { method: 'POST', path: '/v1/claims/evidence-list' },
-  evidence: { method: 'POST', path: '/v1/claims/evidence' },
-  queryClaim: { method: 'POST', path: '/v1/claims/query' },
-  ticket: { method: 'POST', path: '/v1/attempts/ticket' },
-  evaluate: { method: 'POST', path: '/v1/attempts/evaluate' },
-  release: { method: 'POST', path: '/v1/releases' },
-} as const);

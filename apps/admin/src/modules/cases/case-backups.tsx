@@ -7,6 +7,7 @@ import { useFederation } from '../../api/queries.js';
 import { Fact } from '../../shell/facts.js';
 import { backupsWithTask, hasReleaseDate, isDecidable, isGuessed, isUnderWay, noonOf } from './case-state.js';
 import { OverrideForm } from './override-form.js';
+import { OwnerChanges } from './owner-changes.js';
 import { UnlockForm } from './unlock-form.js';
 
 interface Props {
@@ -73,7 +74,8 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const [opened, setOpened] = useState<'unlock' | 'override' | null>(null);
-  const { guesses } = backup;
+  const { guesses, enrolledAt } = backup;
+  const why = backup.unclaimable ?? 'replaced';
   const self = useFederation().data?.self;
   const isOverridden = one.overrides.some(
     ({ guardian, backupId }) => guardian === self && backupId === backup.backupId,
@@ -92,7 +94,7 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
             {t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
           </Text>
           <Group gap={6}>
-            {backup.isSuperseded ? <Badge color="gray">{t('backup.superseded')}</Badge> : null}
+            {backup.isSuperseded ? <Badge color="gray">{t(`backup.unclaimable.${why}`)}</Badge> : null}
             <Badge color={backup.held ? 'green' : 'yellow'}>{t(backup.held ? 'backup.held' : 'backup.notHeld')}</Badge>
             {backup.status === 'released' ? <Badge color="green">{t('status.released')}</Badge> : null}
             {backup.isVetoed ? <Badge color="red">{t('status.vetoed')}</Badge> : null}
@@ -100,7 +102,10 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
           </Group>
         </Group>
         <HeirsMissing one={one} backup={backup} />
-        {backup.isSuperseded ? <Text size="sm">{t('backup.supersededText')}</Text> : null}
+        {backup.isSuperseded && why !== 'deleted' ? (
+          <Text size="sm">{t(why === 'replaced' ? 'backup.supersededText' : 'backup.afterReleaseText')}</Text>
+        ) : null}
+        {opened === 'override' || (backup.isSuperseded && why === 'replaced') ? null : <OwnerChanges backup={backup} />}
         <dl className="admin-facts">
           {isGuessed(backup) ? (
             <Fact
@@ -109,6 +114,7 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
             />
           ) : null}
           <Fact label={t('backup.approvals')} value={backup.approvalsNeeded} />
+          {enrolledAt === undefined ? null : <Fact label={t('match.made')} value={format.date(enrolledAt)} />}
           <Fact
             label={t('backup.committed')}
             value={backup.committedAt === null ? t('backup.notCommitted') : format.date(backup.committedAt)}
@@ -133,9 +139,9 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
           </Alert>
         )}
         <Decisions one={one} backup={backup} />
-        {mayDecide && !backup.isSuperseded && opened === null ? (
+        {mayDecide && (!backup.isSuperseded || why === 'deleted') && opened === null ? (
           <Group gap="sm">
-            {!mayUnlock ? null : (
+            {!mayUnlock || backup.isSuperseded ? null : (
               <Button size="sm" variant="default" onClick={() => setOpened('unlock')}>
                 {t('unlock.open')}
               </Button>

@@ -9,6 +9,7 @@ import { useAction } from '../../api/use-action.js';
 import { CheckFields, documentsOf, EMPTY_CHECK } from './check-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
 import { isComplete, MissingParts } from './missing-parts.js';
+import { OwnerChanges } from './owner-changes.js';
 
 /** The date of death in a guardian's approval of an inheritance claim, if there is one. */
 const deathDateBy = (guardian: number | null | undefined, { votes }: CaseView): string | undefined =>
@@ -74,6 +75,7 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
   return (
     <Stack gap="sm">
       <Text size="sm">{t('override.text', { time: format.duration(seconds * 1000) })}</Text>
+      <OwnerChanges backup={backup} />
       <IdentityFields value={identity} onChange={setIdentity} />
       <CheckFields value={check} onChange={setCheck} />
       {isOfHeirs ? <SinceField value={since} diedOn={diedOn} onChange={setSince} /> : null}

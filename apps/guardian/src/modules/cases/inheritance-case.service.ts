@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
   claimRules,
-  heirsTermsOn,
   LIMITS,
   parseEnvelopeOf,
   effectiveMatches,
@@ -10,6 +9,9 @@ import {
   type CaseView,
   type ClaimantDetails,
   type Plan,
+  findPendingChange,
+  namedSince,
+  policiesForHeirs,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -90,13 +92,16 @@ export class InheritanceCaseService {
 
   /** Describes the owner's conditions for heirs and instructions to guardians. */
   async describeBackup(backup: BackupSnapshot, snapshot: ClaimSnapshot, people: People): Promise<CaseBackup['heirs']> {
-    const { row, on, path, state, policies } = backup;
-    if (state.heirs === undefined) return null;
+    const { row, on, state, policies, terms } = backup;
+    if (state.heirs === undefined || terms === null) return null;
     const { refusal, waiting } = state.heirs;
-    const { claim, membership } = snapshot;
-    const terms = heirsTermsOn(on, policies, { membership, unlock: path.unlock }, claim.opened_at);
-    if (terms === null) return null;
-    const plan = await this.plans.find(row.policy_id);
+    const { claim } = snapshot;
+    const applying = policiesForHeirs(policies, claim.opened_at).toReversed();
+    const plans = await Promise.all(applying.map(({ id }) => this.plans.find(id)));
+    const [plan] = plans;
+    const executors = plans.flatMap((each) => each?.executors ?? []);
+    const { origin } = parseEnvelopeOf(row.manifest, 'manifest').body.header;
+    const change = on === 'inheritance' ? findPendingChange(policies, claim.opened_at) : null;
     return {
       missing: refusal?.code ?? null,
       waitsUntil: waiting?.until ?? null,
@@ -106,17 +111,21 @@ export class InheritanceCaseService {
       together: terms.together,
       standIn: terms.standIn,
       papers: [...terms.papers],
-      named: terms.named.map(({ digest }) => this.named(digest, plan, people)),
+      named: namedSince(backup, claim.opened_at).map((each) => ({
+        ...each,
+        ...this.named(each.digest, executors, people),
+      })),
+      ...(change === null ? {} : { change }),
       facts: plan?.facts ?? null,
       instruction: plan?.instruction ?? null,
       informed: plan?.informed.map((person) => ({ name: person.name, contact: contactOf(person) })) ?? [],
-      invite: await this.inviteOf(row.owner_key),
+      invite: (await this.inviteOf(origin.ownerKey)) ?? (await this.inviteOf(row.owner_key)),
     };
   }
 
   /** Suggests which heir is the named executor, for the page to preselect. A changed name yields no suggestion. */
-  private named(digest: string, plan: Plan | null, people: People) {
-    const known = plan?.executors.find((executor) => executor.digest === digest);
+  private named(digest: string, executors: Plan['executors'], people: People) {
+    const known = executors.find((executor) => executor.digest === digest);
     if (known === undefined) return { digest, identity: null, sameAs: null };
     const same = [...people].find(([, who]) => this.identities.isSame(who.identity, known.identity));
     return { digest, identity: this.viewOf(known.identity, contactOf(known)), sameAs: same?.[0] ?? null };

@@ -1,5 +1,5 @@
 // The inheritance part of the response to a claim query.
-import { type ClaimQueryResponse, MAX_JOINS_PER_RESPONSE, LIMITS } from '@wardkeep/protocol/internal';
+import { type ClaimQueryResponse, MAX_JOINS_PER_RESPONSE, LIMITS, findLaterClaim } from '@wardkeep/protocol/internal';
 import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { inheritanceFactsOf } from './inheritance-facts.js';
 
@@ -8,15 +8,20 @@ export const hasJoined = (facts: KnownFacts, key: string): boolean =>
   inheritanceFactsOf(facts).joins.some((join) => join.signer_key === key);
 
 /** Each backup's progress. Hides those meant for someone else, but shows one if there is no other, to explain. */
-export function heirsProgressOf({ facts, backups }: ClaimSnapshot): NonNullable<ClaimQueryResponse['heirs']> {
-  const progress = backups.flatMap(({ row, state, isClaimable }) => {
+export function heirsProgressOf(snapshot: ClaimSnapshot): NonNullable<ClaimQueryResponse['heirs']> {
+  const { claim, facts, backups, ballots, membership } = snapshot;
+  const { matches } = inheritanceFactsOf(facts);
+  const decided = { claimId: claim.claim_id, openedAt: claim.opened_at, ballots, matches };
+  const progress = backups.flatMap((backup) => {
+    const { row, state, isClaimable } = backup;
     if (state.heirs === undefined || !isClaimable) return [];
     const { refusal } = state.heirs;
     const { at = null, joined = null, together = null } = refusal?.details ?? {};
     const about = { backupId: row.backup_id, committedAt: row.committed_at ?? 0 };
-    return [{ ...about, missing: refusal?.code ?? null, at, joined, together }];
+    const later = findLaterClaim(backup, decided, membership);
+    return [{ ...about, missing: refusal?.code ?? null, at, joined, together, ...later }];
   });
-  const own = progress.filter(({ missing }) => missing !== 'EXECUTOR_NOT_NAMED');
+  const own = progress.filter((each) => each.missing !== 'EXECUTOR_NOT_NAMED' || 'claimAgainAt' in each);
   // Unmatched backups and relayed joins may be planted, so they only fill the space left in the response.
   const visible = own.length > 0 ? trustedFirst(own, ({ missing }) => missing !== 'NOT_MATCHED') : progress.slice(0, 1);
   const joins = trustedFirst(inheritanceFactsOf(facts).joins, ({ origin }) => !origin.startsWith('relay/')).slice(

@@ -22,6 +22,7 @@ import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { GuessCounterService } from './attempts/guess-counter.service.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
+import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
 const MAX_PREFETCHED = 4;
@@ -39,6 +40,7 @@ export class ClaimQueryService {
     private readonly counters: GuessCounterService,
     private readonly quorumRead: QuorumReadService,
     private readonly policies: CarriedPolicyService,
+    private readonly unavailable: UnavailableBackupsService,
   ) {}
 
   /**
@@ -69,6 +71,12 @@ export class ClaimQueryService {
       if (status !== 'releasable') continue;
       this.quorumRead.prefetch({ claimId: claim.claim_id, backupId: row.backup_id, manifestId: row.manifest_id });
     }
+    const [described, lost] = await Promise.all([
+      Promise.all(visible.map((backup) => this.describe(backup, snapshot))),
+      this.unavailable.list(snapshot, this.clock.now()),
+    ]);
+    const unusable = visible.filter((_, at) => described[at]?.length === 0);
+    const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...lost];
     return {
       status: claim.status === 'released' ? 'released' : state.status,
       openedAt: claim.opened_at,
@@ -80,7 +88,8 @@ export class ClaimQueryService {
       admissions: facts.admissions.slice(-128).map(({ text }) => text),
       evidence: (await this.evidence.list(this.db, claim.claim_id)).map(({ digest, isHere }) => ({ digest, isHere })),
       delayEndsAt: state.delayEndsAt,
-      backups: (await Promise.all(visible.map((backup) => this.describe(backup, snapshot)))).flat(),
+      backups: described.flat(),
+      ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
       ...(claimRules(claim.kind).isForHeirs ? { heirs: heirsProgressOf(snapshot) } : {}),
     };
   }

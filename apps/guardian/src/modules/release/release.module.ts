@@ -23,6 +23,7 @@ import { ReleaseRequestHandler } from './shares/release-request.handler.js';
 import { ReleaseHandler } from './shares/release.handler.js';
 import { ReleaseService } from './shares/release.service.js';
 import { ReleasesController } from './shares/releases.controller.js';
+import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Everything after approval: guesses at the memorable information, and the release of parts. */
 @Module({
@@ -30,6 +31,7 @@ import { ReleasesController } from './shares/releases.controller.js';
   controllers: [AttemptsController, ClaimQueryController, ReleasesController],
   providers: [
     GuessCounterService,
+    UnavailableBackupsService,
     UnlockService,
     AttemptCheckService,
     CarriedPolicyService,

@@ -45,6 +45,9 @@ function ClaimOfHeirs(props: {
     );
   }
   const needs = (condition: Item['condition']): boolean => items.some((item) => item.condition === condition);
+  const needsNewClaim =
+    items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= query.dataUpdatedAt) ||
+    report?.unavailable?.some(({ reason }) => reason === 'after-release') === true;
   const isComplete = (stage === 'waiting' || stage === 'open') && items.every((item) => item.isComplete);
   return (
     <StatusPage
@@ -57,7 +60,7 @@ function ClaimOfHeirs(props: {
           <ReplacedNotice claims={overview.data?.claims ?? []} />
           <StaleStatusNotice status={query} onRetry={refresh} />
           {stage === 'open' ? form : null}
-          {!isLive || stage === 'nothing-found' ? (
+          {!isLive || stage === 'nothing-found' || needsNewClaim ? (
             <Button size="lg" variant="default" component={Link} to="/heirs">
               {t('heirs.newClaim')}
             </Button>

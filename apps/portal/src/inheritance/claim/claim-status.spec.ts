@@ -125,3 +125,15 @@ describe('when guardians are listed', () => {
     expect(marks('waiting')).toEqual([null, null, null, 'offline']);
   });
 });
+
+describe('when a claim can open nothing', () => {
+  it('does not blame the name if guardians know why', () => {
+    const unavailable = [{ backupId: 'b', reason: 'deleted' }];
+    expect(stageAndConditions(approved([], { unavailable }))).toEqual(['unavailable']);
+  });
+
+  it('says that it came too early if a later claim would succeed', () => {
+    const heirs = [{ backupId: 'b', missing: 'EXECUTOR_NOT_NAMED', at: null, claimAgainAt: 200 }];
+    expect(stageAndConditions(approved([], { heirs }))).toEqual(['too-early', 'TOO_EARLY']);
+  });
+});

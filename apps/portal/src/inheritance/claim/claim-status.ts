@@ -12,7 +12,7 @@ export type HeirsReport = Pick<
   ClaimSummary,
   'status' | 'approvals' | 'approvalsNeeded' | 'rejections' | 'decisions' | 'expiresAt' | 'heirs' | 'guardians'
 > &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence'>>;
+  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable'>>;
 
 /** The stage that each condition of an item implies, most pressing first. The claim is in the first that occurs. */
 const STAGE_BY_CONDITION = {
@@ -26,6 +26,7 @@ const STAGE_BY_CONDITION = {
   DELAY_NOT_OVER: 'waiting',
   OWNER_NOT_SILENT: 'waiting',
   HELD: 'waiting',
+  TOO_EARLY: 'too-early',
   NOT_MATCHED: 'confirming',
   EXECUTOR_NOT_NAMED: 'not-named',
   CLAIM_VETOED: 'vetoed',
@@ -39,6 +40,7 @@ export type Stage =
   | 'talk'
   | 'votes'
   | 'nothing-found'
+  | 'unavailable'
   | (typeof STAGE_BY_CONDITION)[Condition]
   | ClosedStatus;
 
@@ -64,8 +66,9 @@ const isCondition = (code: string): code is Condition => Object.hasOwn(STAGE_BY_
 const isReleasable = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
 /** @param hasJoined - a joined device never learns whether enough guardians would release the item */
-function conditionOf({ missing, at }: HeirsBackupStatus, hasJoined: boolean, now: number): Condition {
+function conditionOf({ missing, at, claimAgainAt }: HeirsBackupStatus, hasJoined: boolean, now: number): Condition {
   if (missing === null) return hasJoined ? 'READY' : 'ALMOST_READY';
+  if (missing === 'EXECUTOR_NOT_NAMED' && claimAgainAt !== undefined) return 'TOO_EARLY';
   if (!isCondition(missing)) return 'OTHER';
   if (STAGE_BY_CONDITION[missing] !== 'waiting') return missing;
   if (at === null) return 'DATE_UNKNOWN';
@@ -94,6 +97,7 @@ function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
   if (approvals.length < approvalsNeeded) return evidence?.admittedBy.length === 0 ? 'talk' : 'votes';
   const found = Object.entries(STAGE_BY_CONDITION).find(([code]) => items.some(({ condition }) => condition === code));
   if (found !== undefined) return found[1];
+  if (report.unavailable !== undefined) return 'unavailable';
   // An empty list proves nothing while too few guardians respond.
   return guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded ? 'unknown' : 'nothing-found';
 }

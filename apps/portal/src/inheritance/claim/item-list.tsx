@@ -11,11 +11,12 @@ export function ItemList(props: { readonly title: string; readonly items: readon
   return (
     <SectionCard title={props.title}>
       <ul className="portal-rows" style={{ margin: 0 }}>
-        {props.items.map(({ backupId, number, condition, at, joined, together }) => (
+        {props.items.map(({ backupId, number, condition, at, joined, together, claimAgainAt }) => (
           <li key={backupId}>
             <strong>{t('heirs.item', { number })}</strong>
             <Text w="100%">
               {t(`heirs.missing.${condition}`, { joined, together, when: at === null ? '' : format.time(at) })}
+              {claimAgainAt === undefined ? null : ` ${t('heirs.claimAgain', { when: format.time(claimAgainAt) })}`}
             </Text>
           </li>
         ))}

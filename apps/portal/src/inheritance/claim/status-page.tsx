@@ -4,6 +4,7 @@ import { LIMITS } from '@wardkeep/protocol/internal';
 import { Page, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
@@ -44,6 +45,7 @@ export function StatusPage(props: {
   const listed = canOpen ? items.filter(({ condition }) => condition !== 'READY') : items;
   return (
     <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
+      <UnavailableNotice backups={report?.unavailable} />
       {top}
       <ItemList title={t(canOpen ? 'heirs.otherItems' : 'heirs.items')} items={listed} />
       <GuardianList federation={federation} stage={stage} report={report} />

@@ -21,6 +21,7 @@ import {
 import type { ClaimParticipant } from './claim-session.js';
 import type { HeirsBackupStatus, JoinedHeir } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
+import { unavailableIn } from './unavailable.js';
 
 /** One guardian's vote. A guardian that revoked its approval has two. */
 export interface GuardianDecision {
@@ -45,6 +46,14 @@ export interface ClaimSummary {
   readonly expiresAt: number;
   /** The unmet conditions of each backup, once enough guardians have approved; null for a recovery claim. */
   readonly heirs: readonly HeirsBackupStatus[] | null;
+  /**
+   * Backups that this claim cannot open, most pressing first; absent if there are none. `left-behind`: a reshare did not
+   * transfer it. `after-release`: it was committed after a release to this claim, and needs a new claim.
+   */
+  readonly unavailable?: readonly {
+    readonly backupId: string;
+    readonly reason: 'damaged' | 'after-release' | 'left-behind' | 'deleted';
+  }[];
   /** Joined heirs that at least t guardians report, oldest first. */
   readonly joins: readonly JoinedHeir[];
   readonly guardians: readonly GuardianOutcome[];
@@ -59,6 +68,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
   const [largest] = groupByAgreement(reports, ({ status }) => status);
   const tally = tallyVotes(participant, queried);
   const expiries = reports.map(({ value }) => value.expiresAt);
+  const unavailable = unavailableIn(queried, participant.federation.config.size);
   return {
     claimId: participant.claimId,
     status: largest?.value.status ?? 'open',
@@ -67,7 +77,8 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     approvalsNeeded: tally.size.approvalThreshold,
     decisions: decisionsIn(queried.votes),
     expiresAt: thresholdTime(expiries, 1) ?? 0,
-    heirs: queried.heirs,
+    heirs: queried.heirs?.filter(({ backupId }) => unavailable.every((each) => each.backupId !== backupId)) ?? null,
+    ...(unavailable.length === 0 ? {} : { unavailable }),
     joins: queried.joins,
     guardians: summarizeOutcomes(outcomes),
     culprits: culpritsOf(outcomes),

@@ -5,6 +5,7 @@ import {
   type GuardianIndex,
   type HeirsBackup,
   type SealedConfig,
+  parseGuardianIndex,
 } from '@wardkeep/protocol/internal';
 import { groupByAgreement, thresholdTime, median } from '../../internal/index.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
@@ -60,6 +61,20 @@ export function heirsIn(
       const dates = views.flatMap(({ value }) => value.at ?? []);
       const times = views.map(({ value }) => value.committedAt);
       const at = thresholdTime(dates, size.approvalThreshold);
-      return [{ backupId, committedAt: median(times), missing, at, joined, together }];
+      return [{ backupId, committedAt: median(times), missing, at, joined, together, ...claimAgainIn(values, size) }];
     });
+}
+
+const MINUTE_MS = 60_000;
+
+/** The time from which q guardians accept a new claim, if t report one. Rounded up, because apps show no seconds. */
+function claimAgainIn(
+  views: ReadonlyMap<number, HeirsBackup>,
+  size: SealedConfig['size'],
+): Pick<HeirsBackup, 'claimAgainAt'> {
+  const dated = [...views].flatMap(([index, { claimAgainAt: at }]) => (at === undefined ? [] : [{ index, at }]));
+  const times = dated.map(({ at }) => at);
+  const at = thresholdTime(times, size.approvalThreshold);
+  if (at === null || !size.hasRecoverQuorum(dated.map(({ index }) => parseGuardianIndex(index)))) return {};
+  return { claimAgainAt: Math.ceil(at / MINUTE_MS) * MINUTE_MS };
 }

@@ -130,6 +130,12 @@ const caseBackup = z.object({
   backupVersion: z.int(),
   path: pathField,
   committedAt: timestampField.nullable(),
+  /** When the backup's first version was committed. Renewals and recoveries do not change it. */
+  enrolledAt: timestampField.optional(),
+  /** When the owner key deleted this version; null if no deletion stands. */
+  deletedAt: timestampField.nullable().optional(),
+  /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */
+  unclaimable: z.enum(['replaced', 'deleted', 'after-release']).nullable().optional(),
   /** The owner's contact details. Untrusted: written by the backup's creator. */
   contact: z.string().nullable(),
   held: z.boolean(),
@@ -165,13 +171,19 @@ const caseBackup = z.object({
           identity: identityView.nullable(),
           /** Id of the claim or join whose person has this identity, if any. Names may have changed since. */
           sameAs: z.string().nullable(),
+          /** Set if the owner named this person too late for this claim, or no longer does. Neither counts in it. */
+          change: z.enum(['added', 'removed']).optional(),
         }),
       ),
+      /** Looser conditions that apply only to claims opened from `effectiveAt` on. `fields` are those of the policy. */
+      change: z
+        .object({ changedAt: timestampField, effectiveAt: timestampField, fields: z.array(z.string()) })
+        .optional(),
       facts: z.string().nullable(),
       instruction: z.string().nullable(),
       /** People whom guardians can ask. */
       informed: z.array(z.object({ name: z.string(), contact: z.string() })),
-      /** This guardian's label for the owner's invite; null for open enrolment. */
+      /** This guardian's label for the owner's invite; null for open enrolment, or if it missed the enrolment. */
       invite: z.string().nullable(),
     })
     .nullable(),

@@ -69,3 +69,10 @@ describe('when an operator drafts a match of backups and heirs', () => {
     });
   });
 });
+
+describe('when an override has restored a version', () => {
+  it('offers that version for the match, not the thief’s', () => {
+    const backups = [1, 2].map((version) => ({ ...backup('will', version), isSuperseded: version === 2 }));
+    expect(backupsToMatch({ backups } as unknown as CaseView)).toMatchObject([{ backupVersion: 1 }]);
+  });
+});

@@ -38,12 +38,14 @@ export interface BackupToMatch extends CaseBackup {
   readonly heirs: NonNullable<CaseBackup['heirs']>;
 }
 
-/** The latest version of each backup that heirs can claim. */
+const outranks = (a: CaseBackup, b: CaseBackup): boolean =>
+  a.isSuperseded === b.isSuperseded ? a.backupVersion > b.backupVersion : b.isSuperseded;
+
+/** The version of each backup that heirs can claim, which after an override need not be the latest. */
 export const backupsToMatch = ({ backups }: Pick<CaseView, 'backups'>): readonly BackupToMatch[] =>
   backups.filter(
     (one): one is BackupToMatch =>
-      one.heirs !== null &&
-      !backups.some(({ backupId, backupVersion }) => backupId === one.backupId && backupVersion > one.backupVersion),
+      one.heirs !== null && !backups.some((other) => other.backupId === one.backupId && outranks(other, one)),
   );
 
 /** Starts from this guardian's previous match, or else preselects people whose name equals an executor's. */

@@ -15,6 +15,7 @@ import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
 import { nothing } from '../../../api/request.js';
 import { useAction } from '../../../api/use-action.js';
+import { OwnerChanges } from '../owner-changes.js';
 import {
   type BackupDraft,
   backupsToMatch,
@@ -33,22 +34,28 @@ function OwnerWords({ backup }: { readonly backup: BackupToMatch }): React.JSX.E
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow();
-  const { committedAt, heirs } = backup;
+  const { heirs } = backup;
+  const enrolledAt = backup.enrolledAt ?? backup.committedAt;
+  const named = heirs.named.filter(({ change }) => change === undefined);
   const papers = ['death', 'identity', ...heirs.papers].map((kind) => t(`evidence.kinds.${kind}`));
   const facts: readonly (readonly [label: string, value: ReactNode])[] = [
     [
       t('match.made'),
-      committedAt === null
+      enrolledAt === null
         ? t('backup.notCommitted')
-        : `${format.date(committedAt)} (${format.relative(Math.min(committedAt, now), now)})`,
+        : `${format.date(enrolledAt)} (${format.relative(Math.min(enrolledAt, now), now)})`,
+    ],
+    [
+      t('backup.committed'),
+      backup.backupVersion === 1 || backup.committedAt === null ? null : format.date(backup.committedAt),
     ],
     [t('match.invite'), heirs.invite ?? t('match.inviteNone')],
     [t('match.facts'), heirs.facts],
     [t('match.instruction'), heirs.instruction],
     [t('match.papers'), format.list(papers)],
-    ...(heirs.named.length === 0
+    ...(named.length < heirs.together
       ? []
-      : ([[t('match.together'), t('case.of', { count: heirs.together, needed: heirs.named.length })]] as const)),
+      : ([[t('match.together'), t('case.of', { count: heirs.together, needed: named.length })]] as const)),
   ];
   return (
     <>
@@ -111,6 +118,7 @@ function MatchBackup({ one, backup, number, draft, onChange }: MatchBackupProps)
             onChange={(event) => onChange({ ...draft, isTicked: event.currentTarget.checked })}
           />
         )}
+        <OwnerChanges backup={backup} />
         <OwnerWords backup={backup} />
         {draft?.isTicked === true && people.length > 0
           ? personsOf(one).map(({ id, identity }) => (

@@ -85,6 +85,26 @@ export const queries = {
       .limit(limit);
   }),
 
+  ended: precompile((lookupTag: Uint8Array, limit: number) =>
+    selectRows('backups', BACKUP)
+      .where('lookup_tag', '=', lookupTag)
+      .where('status', 'in', ['quarantined', 'deleted'])
+      .where((eb) =>
+        eb.not(
+          eb.exists(
+            eb
+              .selectFrom('backups as newer')
+              .select('newer.manifest_id')
+              .whereRef('newer.backup_id', '=', 'backups.backup_id')
+              .whereRef('newer.backup_version', '>', 'backups.backup_version')
+              .where('newer.committed_at', 'is not', null),
+          ),
+        ),
+      )
+      .orderBy('status', 'desc')
+      .limit(limit),
+  ),
+
   byIdentity: precompile((lookupTag: Uint8Array, limit: number) => {
     const ranked = kysely
       .selectFrom('backups as b')

@@ -82,6 +82,11 @@ export class BackupRepository {
     );
   }
 
+  /** The last versions of an identity's backups that a reshare left behind, and then of those that were deleted. */
+  listEnded(reader: Reads, lookupTag: Uint8Array): Promise<BackupRow[]> {
+    return reader.all(queries.ended(lookupTag, LIMITS.backupsPerClaim), BACKUP);
+  }
+
   /** Whether a backup has a live version under an identity. */
   async hasIdentity(reader: Reads, backupId: string, lookupTag: Uint8Array): Promise<boolean> {
     return reader.exists(liveVersions(backupId).select('manifest_id').where('lookup_tag', '=', lookupTag));

@@ -34,13 +34,13 @@ export const claimantEn = {
   'missing-death-check':
     'So far, the guardians have seen only copies of the proof of death. Show one of them the original, or ask them to check with the office that issued it.',
   'missing-name':
-    'Too few guardians have identified you as a beneficiary named in the plan. Contact them. If your name has changed or you were officially appointed, bring documents that show it.',
+    'Too few guardians have identified you as a beneficiary who can claim now. If you were named only recently, your claim page shows when to open a new claim. Otherwise contact the guardians. If your name has changed or you were officially appointed, bring documents that show it.',
   'missing-heirs':
     'The plan requires several beneficiaries to act together, and too few have done so. Your claim page shows how to invite the others. Each of them also needs to meet the guardians.',
   'missing-approvals':
     'Your backup requires more approvals than your claim has so far. Contact the guardians who have not approved it yet.',
   'missing-backup':
-    'The waiting period is over, but no backup was found under the name and date of birth in your claim. Check that they match the ones you used for the backup, then contact a guardian.',
+    'The waiting period is over, but no backup was found that your claim can open. Your claim page shows whether one was deleted or damaged. If not, check the name and date of birth in your claim, then contact a guardian.',
   undecided:
     'Your claim is not complete yet, and it expires on {date}. Contact the guardians now. After that date, you would need to open a new claim.',
   waiting:

@@ -36,13 +36,13 @@ export const claimantEs: ClaimantMessages = {
   'missing-death-check':
     'Hasta ahora, los guardianes solo han visto copias del certificado de defunción. Muestre el original a uno de ellos o pídale que lo confirme con la oficina que lo expidió.',
   'missing-name':
-    'Aún no hay suficientes guardianes que hayan confirmado que usted figura como beneficiario en el plan. Contacte con ellos. Si ha cambiado de nombre o tiene un nombramiento oficial, lleve los documentos que lo acrediten.',
+    'Aún no hay suficientes guardianes que hayan confirmado que usted ya puede solicitar como beneficiario. Si le designaron hace poco, la página de su solicitud indica cuándo abrir una nueva. Si no, contacte con los guardianes. Si ha cambiado de nombre o tiene un nombramiento oficial, lleve los documentos que lo acrediten.',
   'missing-heirs':
     'El plan exige que varios beneficiarios actúen juntos, y aún falta alguno. En la página de su solicitud verá cómo invitarlos. Cada uno debe reunirse también con los guardianes.',
   'missing-approvals':
     'Su copia de seguridad exige más aprobaciones de las que tiene su solicitud. Contacte con los guardianes que aún no la han aprobado.',
   'missing-backup':
-    'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia con el nombre y la fecha de nacimiento de su solicitud. Compruebe que son los que usó al crear la copia y contacte con un guardián.',
+    'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia que su solicitud pueda abrir. La página de su solicitud indica si alguna se eliminó o está dañada. Si no es así, compruebe el nombre y la fecha de nacimiento y contacte con un guardián.',
   undecided:
     'Su solicitud sigue incompleta y caduca el {date}. Contacte cuanto antes con los guardianes. Pasada esa fecha, tendría que presentar otra.',
   waiting:

@@ -1,0 +1,51 @@
+import { Alert, List, Text } from '@mantine/core';
+import type { CaseBackup } from '@wardkeep/protocol/internal';
+import { Icon, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+
+/** Who is named, a deletion and a pending change: what a guardian must know before matching or overriding. */
+export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { deletedAt = null, isSuperseded, heirs } = backup;
+  const { change, named = [] } = heirs ?? {};
+  return (
+    <>
+      {deletedAt === null ? null : (
+        <Alert
+          color="red"
+          icon={<Icon name="warning" />}
+          title={t('changes.deleted', { time: format.time(deletedAt) })}
+        >
+          {t(isSuperseded ? 'changes.deletedInForce' : 'changes.deletedPending')}
+        </Alert>
+      )}
+      {change === undefined ? null : (
+        <Alert
+          color="yellow"
+          icon={<Icon name="clock" />}
+          title={t('changes.changed', { time: format.time(change.changedAt) })}
+        >
+          {t('changes.changedText', {
+            fields: format.list(change.fields.map((field) => t(`changes.fields.${field}`))),
+            time: format.time(change.effectiveAt),
+          })}
+          {named.some((each) => each.change === 'added') ? ` ${t('changes.matchAnyway')}` : null}
+        </Alert>
+      )}
+      {named.length === 0 ? null : (
+        <div>
+          <Text fw={600}>{t('changes.named')}</Text>
+          <List size="sm">
+            {named.map((each, at) => (
+              <List.Item key={each.digest}>
+                {each.identity?.display ?? t('match.namedUnknown', { number: at + 1 })}
+                {each.change === undefined ? null : <strong> ({t(`changes.people.${each.change}`)})</strong>}
+              </List.Item>
+            ))}
+          </List>
+        </div>
+      )}
+    </>
+  );
+}

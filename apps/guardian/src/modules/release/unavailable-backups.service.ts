@@ -1,0 +1,37 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type LostBackup,
+  mayLearnOfLosses,
+  type UnavailableBackup,
+  unavailableBackups,
+} from '@wardkeep/protocol/internal';
+import { Database, together } from '../../platform/database/index.js';
+import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
+import { ClaimKindRegistry } from '../claims/claim-kind.registry.js';
+import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { findHeader } from '../claims/status/stored-backup.js';
+
+/** Finds the backups that a claim cannot open, including erased and quarantined ones, which its snapshot omits. */
+@Injectable()
+export class UnavailableBackupsService {
+  constructor(
+    private readonly db: Database,
+    private readonly backups: BackupRepository,
+    private readonly kinds: ClaimKindRegistry,
+  ) {}
+
+  async list(snapshot: ClaimSnapshot, now: number): Promise<UnavailableBackup[]> {
+    const { claim, state, backups, damaged } = snapshot;
+    if (claim.lookup_tag === null || !mayLearnOfLosses(claim.kind, state, now)) return [];
+    const tags = (await this.kinds.get(claim.kind).listTags?.(this.db, snapshot)) ?? [claim.lookup_tag];
+    const unreadable = await together(damaged.map((manifestId) => this.backups.find(this.db, manifestId)));
+    const ended = await together(tags.map((tag) => this.backups.listEnded(this.db, tag)));
+    const rows = [...unreadable, ...ended.flat()].filter((row) => row !== null);
+    return unavailableBackups(claim.kind, backups, rows.map(lostBackupOf));
+  }
+}
+
+function lostBackupOf(row: BackupRow): LostBackup {
+  const reason = row.status === 'deleted' ? 'deleted' : row.status === 'quarantined' ? 'left-behind' : 'damaged';
+  return { backupId: row.backup_id, reason, paths: findHeader(row)?.paths ?? null };
+}

@@ -1,0 +1,49 @@
+/** What a claimant learns about backups that the claim cannot open (docs/protocol/claims.md). */
+import { LIMITS } from '../limits.js';
+import type { ClaimedVersion } from '../owner/derive-claim.js';
+import type { ManifestHeader } from '../statements/backups.js';
+import { claimRules, type ClaimKind } from './claim-rules.js';
+import { type ClaimState, isClosedStatus } from './claim-state.js';
+
+/** Most pressing first. `after-release`: the owner committed the current version after a release to this claim. */
+export const UNAVAILABLE_REASONS = ['damaged', 'after-release', 'left-behind', 'deleted'] as const;
+
+/** A backup under the claimed identity that the claim cannot open. */
+export interface UnavailableBackup {
+  readonly backupId: string;
+  readonly reason: (typeof UNAVAILABLE_REASONS)[number];
+}
+
+/** A backup whose newest version is missing from the derived claim. */
+export interface LostBackup extends UnavailableBackup {
+  /** Null if the manifest is damaged. */
+  readonly paths: ManifestHeader['paths'] | null;
+}
+
+/** Heirs learn of backups with the q-th approval. A recovery's claimant does after the federation's delay, or a release. */
+export function mayLearnOfLosses(kind: ClaimKind, state: ClaimState, now: number): boolean {
+  if (state.approvedAt === null || isClosedStatus(state.status)) return false;
+  return claimRules(kind).isForHeirs || state.status === 'released' || (state.delayEndsAt ?? Infinity) <= now;
+}
+
+/** Lists the backups without a claimable version, for a claimant who {@link mayLearnOfLosses}. */
+export function unavailableBackups(
+  kind: ClaimKind,
+  versions: readonly ClaimedVersion[],
+  lost: readonly LostBackup[],
+): UnavailableBackup[] {
+  const { isForHeirs } = claimRules(kind);
+  const own = versions.filter(({ state }) => state.heirs?.refusal?.code !== 'EXECUTOR_NOT_NAMED');
+  const refused = own.flatMap(({ backupId, unclaimable: reason }) =>
+    reason === null || reason === 'replaced' ? [] : [{ backupId, reason }],
+  );
+  // The owner may have closed the recovery path to heirs.
+  const path = isForHeirs ? 'inheritance' : 'recovery';
+  // Heirs who get something need not know what the owner took back.
+  const hidesDeleted = isForHeirs && own.some(({ isClaimable }) => isClaimable);
+  const reasons = [...refused, ...lost.filter(({ paths }) => paths === null || paths[path] !== undefined)]
+    .filter(({ backupId }) => !versions.some((each) => each.backupId === backupId && each.isClaimable))
+    .filter(({ reason }) => !hidesDeleted || reason !== 'deleted')
+    .map(({ backupId, reason }) => [backupId, { backupId, reason }] as const);
+  return [...new Map(reasons).values()].slice(0, LIMITS.backupsPerClaim);
+}

@@ -1,0 +1,88 @@
+/** Explains conditions for heirs that came too late for a claim (docs/protocol/inheritance.md). It decides no release. */
+import type { KnownPolicy } from '../backups/applicable-policies.js';
+import { LIMITS } from '../limits.js';
+import type { Membership } from '../membership/membership.js';
+import type { ClaimedVersion } from '../owner/derive-claim.js';
+import type { ClaimRecord } from '../owner/records.js';
+import { effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
+import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from './heirs-terms.js';
+
+/** Times are milliseconds since 1970. */
+interface PendingChange {
+  readonly changedAt: number;
+  /** Claims opened from then on get the new conditions. */
+  readonly effectiveAt: number;
+  readonly fields: readonly string[];
+}
+
+const BY_CONDITIONS: ReadonlySet<string> = new Set([
+  'NOT_MATCHED',
+  'EVIDENCE_MISSING',
+  'EXECUTOR_NOT_NAMED',
+  'JOINS_TOO_FEW',
+]);
+
+/** The later times at which a looser policy's delay ends, earliest first. */
+const delayEnds = (policies: readonly KnownPolicy[], after: number): number[] =>
+  policies
+    .map(({ receivedAt }) => receivedAt + LIMITS.looserInheritanceSeconds * 1000)
+    .filter((at) => at > after && Number.isFinite(at))
+    .sort((a, b) => a - b);
+
+/** The fields in which the newest policy is looser than another that applies to a claim. */
+function looserFields(policies: readonly KnownPolicy[], openedAt: number): string[] {
+  const asked = policiesForHeirs(policies, openedAt).flatMap(({ body }) => body.paths.inheritance ?? []);
+  const newest = asked.at(-1);
+  return newest === undefined ? [] : [...new Set(asked.flatMap((earlier) => looserForHeirs(newest, earlier)))];
+}
+
+/** Finds the owner's loosening that does not count for a claim, but will for a later one. */
+export function findPendingChange(policies: readonly KnownPolicy[], openedAt: number): PendingChange | null {
+  const fields = looserFields(policies, openedAt);
+  if (fields.length === 0) return null;
+  const effectiveAt = delayEnds(policies, openedAt).find((at) => looserFields(policies, at).length === 0);
+  if (effectiveAt === undefined) return null;
+  return { changedAt: effectiveAt - LIMITS.looserInheritanceSeconds * 1000, effectiveAt, fields };
+}
+
+/** Everyone whom a policy that applies to a claim names, newest first. Those with a `change` do not count in it. */
+export function namedSince(
+  { on, policies, terms }: Pick<ClaimedVersion, 'on' | 'policies' | 'terms'>,
+  openedAt: number,
+): { readonly digest: string; readonly change?: 'added' | 'removed' }[] {
+  if (on !== 'inheritance' || terms === null) return [];
+  const lists = policiesForHeirs(policies, openedAt)
+    .map(({ body }) => (body.paths.inheritance?.executors ?? []).map(({ digest }) => digest))
+    .toReversed();
+  const [newest = []] = lists;
+  return [...new Set(lists.flat())].map((digest) =>
+    terms.named.some((each) => each.digest === digest)
+      ? { digest }
+      : { digest, change: newest.includes(digest) ? 'added' : 'removed' },
+  );
+}
+
+/**
+ * Finds when a new claim would overcome a refusal by the owner's former conditions, given the same votes and matches. Only
+ * people whom enough guardians have identified as beneficiaries therefore learn of the change.
+ */
+export function findLaterClaim(
+  { backupId, on, path, policies, state, deletedAt }: ClaimedVersion,
+  claim: Pick<ClaimRecord, 'claimId' | 'openedAt' | 'ballots'> & { readonly matches: readonly Match[] },
+  membership: Membership,
+): { readonly claimAgainAt: number; readonly missing: string } | null {
+  const code = state.heirs?.refusal?.code ?? '';
+  if (deletedAt !== null || on !== 'inheritance' || !BY_CONDITIONS.has(code)) return null;
+  const facts = { claimId: claim.claimId, backupId, matches: effectiveMatches(claim.matches) };
+  const isOvercome = (terms: HeirsTerms): boolean =>
+    claim.ballots
+      .map((ballot) => heirsCertificate({ ...facts, ballot, terms }))
+      .some((verdict) => verdict.allowed || (code !== 'JOINS_TOO_FEW' && verdict.code === 'JOINS_TOO_FEW'));
+  const termsAt = (at: number): HeirsTerms => heirsTerms(policies, { membership, unlock: path.unlock }, at);
+  const claimAgainAt = delayEnds(policies, claim.openedAt).find((at) => isOvercome(termsAt(at)));
+  if (claimAgainAt === undefined) return null;
+  // Do not send someone who is not named yet to fetch a document or an approval.
+  const { named, asksNamed } = termsAt(claim.openedAt);
+  const isNamed = code === 'JOINS_TOO_FEW' || isOvercome({ ...termsAt(claimAgainAt), named, asksNamed });
+  return { claimAgainAt, missing: isNamed ? code : 'EXECUTOR_NOT_NAMED' };
+}
