@@ -98,7 +98,7 @@ export class EvidenceTransferService {
     { claimId, file, peers, signal }: Download,
     take: (copy: EvidenceFile) => Promise<T> | T,
   ): Promise<T | null> {
-    for (const peer of peers) {
+    for (const peer of this.sources.slowestLast(peers, 'records/evidence')) {
       try {
         const copy = await this.#downloadFrom(peer, claimId, file, signal);
         if (copy === null) continue;

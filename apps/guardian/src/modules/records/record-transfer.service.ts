@@ -64,9 +64,10 @@ export class RecordTransferService {
     await this.#scanAll(present, { responded, reporting }, pass);
     if (!config.size.hasApprovalQuorum(responded)) await this.#scanAll(unreachable, { responded, reporting }, pass);
     await this.pending.addEarlierCopies();
+    const counted = [...responded].filter((index) => !reporting.has(index));
     // Claims go first, because their overrides decide which owner keys have rights over backups.
     for (const kind of ['claim', 'backup'] as const)
-      for (const silent of await this.#completeAll(kind, reporting, pass)) responded.delete(silent);
+      for (const silent of await this.#completeAll(kind, reporting, counted, pass)) responded.delete(silent);
     return config.size.hasApprovalQuorum(responded);
   }
 
@@ -99,8 +100,17 @@ export class RecordTransferService {
     signal?.throwIfAborted();
   }
 
-  /** @returns The guardians that failed to report a record. They are removed from `reporting`. */
-  async #completeAll(kind: 'claim' | 'backup', reporting: Set<GuardianIndex>, pass: Pass): Promise<GuardianIndex[]> {
+  /**
+   * @param counted - Witnesses that count without reports: this node, and those on a release that has none.
+   * @returns The guardians that failed to report a record. They are removed from `reporting`, unless they were only slow:
+   *   without those, another could make itself indispensable and then stall.
+   */
+  async #completeAll(
+    kind: 'claim' | 'backup',
+    reporting: Set<GuardianIndex>,
+    counted: readonly GuardianIndex[],
+    pass: Pass,
+  ): Promise<GuardianIndex[]> {
     const silent: GuardianIndex[] = [];
     const isForced = kind === 'claim' && pass.isLastChance === true;
     for (let after: string | undefined = ''; after !== undefined;) {
@@ -108,7 +118,7 @@ export class RecordTransferService {
       const page: PendingRecord[] = await this.pending.page(kind, after, RECORDS_AT_ONCE);
       const due = page.filter((each) => isForced || isDue(each, [...reporting], this.clock.now()));
       const subjects = due.map(({ subject }) => subject);
-      const reports = await this.client.reports([...reporting], subjects, pass);
+      const reports = await this.client.reports([...reporting], subjects, pass, counted);
       const group = new TaskGroup();
       for (const each of due) {
         const own = reports.get(each.subject.id) ?? [];
@@ -120,7 +130,7 @@ export class RecordTransferService {
       const missing = [...reporting].filter((index) =>
         [...reports.values()].some((some) => some.every((report) => report.index !== index)),
       );
-      for (const index of missing) reporting.delete(index);
+      for (const index of missing) if (!this.client.isSlow(index)) reporting.delete(index);
       silent.push(...missing);
       after = page.at(-1)?.subject.id;
     }

@@ -24,6 +24,14 @@ import { SourceClient } from './source.client.js';
 export const RECORDS_AT_ONCE = 32;
 /** Responses beyond one for each record. The longest history that the statement bounds allow one owner key takes six. */
 const MAX_EXTRA_PAGES = 32;
+/** How long a guardian may keep this node waiting after a quorum, in each period. It is not per request, because a guardian can invent records. */
+const GRACE_MS = 10_000;
+const GRACE_PERIOD_MS = 60_000;
+
+interface Grace {
+  readonly since: number;
+  leftMs: number;
+}
 
 /** The guardians whose reports count in a transfer. */
 export interface Witnesses {
@@ -35,6 +43,8 @@ export interface Witnesses {
 /** Requests signed reports from other guardians and verifies the signatures. */
 @Injectable()
 export class ReportClient {
+  readonly #graces = new Map<number, Grace>();
+
   constructor(
     private readonly federation: FederationService,
     private readonly sources: SourceClient,
@@ -46,23 +56,77 @@ export class ReportClient {
     return this.#ask(index, 'records/changes', { after }, recordChanges, witnesses);
   }
 
-  /** Asks guardians for at most {@link RECORDS_AT_ONCE} records. Returns the complete reports, by subject id. */
+  /**
+   * Asks guardians for at most {@link RECORDS_AT_ONCE} records. Once q have reported them all, each other guardian gets
+   * as long again plus its remaining grace, and is then recorded as a problem.
+   *
+   * @param counted - Witnesses that count towards q without a report; by default this node, if it is one.
+   * @returns The complete reports, by subject id.
+   */
   async reports(
     indexes: readonly number[],
     subjects: readonly RecordSubject[],
-    witnesses: Witnesses,
+    { config, signal }: Witnesses,
+    counted: readonly number[] = [this.federation.findSelf(config)?.index ?? []].flat(),
   ): Promise<ReadonlyMap<string, readonly HistoryReport[]>> {
     const distinct = [...new Map(subjects.map((subject) => [subject.id, subject])).values()];
     const reports = new Map<string, HistoryReport[]>(distinct.map(({ id }) => [id, []]));
-    await Promise.all(
-      indexes.map(async (index) => {
-        for await (const [{ id }, report] of this.#reportsOf(index, [...distinct], witnesses))
+    const done = new Set(counted.map(parseGuardianIndex));
+    const running = new Map(indexes.map((index) => [index, new AbortController()]));
+    const timers: NodeJS.Timeout[] = [];
+    const started = performance.now();
+    let dueAt = Infinity;
+    const limitOthers = (): void => {
+      if (dueAt !== Infinity || !config.size.hasApprovalQuorum(done)) return;
+      const tookMs = performance.now() - started;
+      dueAt = started + 2 * tookMs;
+      for (const [index, late] of running)
+        timers.push(setTimeout(() => late.abort(), tookMs + this.#graceOf(index).leftMs));
+    };
+    const fetch = async ([index, late]: [number, AbortController]): Promise<void> => {
+      const left = [...distinct];
+      try {
+        for await (const [{ id }, report] of this.#reportsOf(index, left, { config, signal: late.signal }))
           reports.get(id)?.push({ ...report, index: parseGuardianIndex(index), isWitness: true });
-      }),
-    );
+      } catch (error) {
+        signal?.throwIfAborted();
+        if (error !== late.signal.reason) throw error;
+        this.sources.fail(index, 'records/reports', 'unreachable', 'PEER_TIMEOUT');
+      }
+      running.delete(index);
+      const grace = this.#graceOf(index);
+      grace.leftMs = Math.max(0, grace.leftMs - Math.max(0, performance.now() - dueAt));
+      if (left.length === 0) done.add(parseGuardianIndex(index));
+      limitOthers();
+    };
+    const stop = (): void => {
+      for (const late of running.values()) late.abort();
+    };
+    signal?.throwIfAborted();
+    signal?.addEventListener('abort', stop);
+    try {
+      limitOthers();
+      await Promise.all([...running].map(fetch));
+    } finally {
+      signal?.removeEventListener('abort', stop);
+      for (const timer of timers) clearTimeout(timer);
+    }
     return reports;
   }
 
+  /** Whether the last request for a guardian's reports failed only for lack of time. */
+  isSlow(index: number): boolean {
+    return this.sources.findProblem(index, 'records/reports')?.code === 'PEER_TIMEOUT';
+  }
+
+  #graceOf(index: number): Grace {
+    const [known, now] = [this.#graces.get(index), performance.now()];
+    const grace = known !== undefined && now - known.since < GRACE_PERIOD_MS ? known : { since: now, leftMs: GRACE_MS };
+    this.#graces.set(index, grace);
+    return grace;
+  }
+
+  /** Removes each subject from `subjects` when its report is complete. */
   async *#reportsOf(
     index: number,
     subjects: RecordSubject[],

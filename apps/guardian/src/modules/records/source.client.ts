@@ -10,6 +10,9 @@ import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
 type Route = `reshare/${'backups' | 'payload' | 'people'}` | `records/${'changes' | 'reports' | 'evidence'}`;
 
 const TIMEOUT_MS = 60_000;
+/** A response time that is not held against a guardian, and the sum of delays beyond it that moves one back. */
+const PROMPT_MS = 500;
+const DELAY_STEP_MS = 10_000;
 
 /** Requests data from other guardians. A failure is logged with its cause and kept for the operator, and the caller tries another. */
 @Injectable()
@@ -17,6 +20,8 @@ export class SourceClient {
   readonly #silentUntil = new Map<number, number>();
   /** The latest failure for each guardian and route. */
   readonly #problems = new Map<string, SourceProblem>();
+  /** The sum of delays for each guardian and route, in milliseconds. */
+  readonly #delays = new Map<string, number>();
 
   constructor(
     private readonly clock: Clock,
@@ -33,6 +38,12 @@ export class SourceClient {
   /** Returns the failure of the last request to a guardian on a route, or null if it succeeded. */
   findProblem(index: number, route: Route): SourceProblem | null {
     return this.#problems.get(keyOf(index, route)) ?? null;
+  }
+
+  /** Orders the guardians to try, so that one that responds just in time cannot set the pace of a whole transfer. */
+  slowestLast(indexes: Iterable<number>, route: Route): number[] {
+    const stepsOf = (index: number): number => Math.floor((this.#delays.get(keyOf(index, route)) ?? 0) / DELAY_STEP_MS);
+    return [...indexes].sort((a, b) => stepsOf(a) - stepsOf(b));
   }
 
   /** Records a problem. It is logged when it is new, because requests are repeated every few seconds. */
@@ -79,6 +90,9 @@ export class SourceClient {
       this.fail(index, route, cause, error.code, { err: error });
       const waited = performance.now() - asked;
       if (waited > TIMEOUT_MS / 10) this.#silentUntil.set(index, this.clock.now() + Math.min(waited, TIMEOUT_MS));
+    } finally {
+      const key = keyOf(index, route);
+      this.#delays.set(key, (this.#delays.get(key) ?? 0) + Math.max(0, performance.now() - asked - PROMPT_MS));
     }
     return null;
   }

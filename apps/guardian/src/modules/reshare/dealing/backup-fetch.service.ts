@@ -70,15 +70,16 @@ export class BackupFetchService {
       const copy = await this.#findCopy(record, id);
       if (copy !== null) found.set(id, copy);
     }
-    for (const index of await this.handover.oldGuardians(record)) {
-      for (;;) {
-        const missing = manifestIds.filter((id) => !found.has(id)).slice(0, COPIES_PER_REQUEST);
-        const copies = missing.length === 0 ? [] : await this.#request(record, index, missing);
-        if (copies.length === 0) break;
-        for (const copy of copies) {
-          found.set(copy.manifest.id, copy);
-          this.#missing.delete(copy.manifest.id);
-        }
+    const suppliers = new Set(await this.handover.oldGuardians(record));
+    for (;;) {
+      const missing = manifestIds.filter((id) => !found.has(id)).slice(0, COPIES_PER_REQUEST);
+      const [index] = this.sources.slowestLast(suppliers, 'reshare/backups');
+      if (index === undefined || missing.length === 0) break;
+      const copies = await this.#request(record, index, missing);
+      if (copies.length === 0) suppliers.delete(index);
+      for (const copy of copies) {
+        found.set(copy.manifest.id, copy);
+        this.#missing.delete(copy.manifest.id);
       }
     }
     for (const id of manifestIds) if (!found.has(id)) this.#miss(record, id, 'copy');

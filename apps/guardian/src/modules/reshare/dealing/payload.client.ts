@@ -34,7 +34,7 @@ export class PayloadClient {
   ): Promise<Uint8Array | 'lost' | 'later'> {
     const self = this.federation.findSelf(config);
     const lacking = new Set(self === null ? [] : [parseGuardianIndex(self.index)]);
-    for (const index of from) {
+    for (const index of this.sources.slowestLast(from, 'reshare/payload')) {
       if (index === self?.index) continue;
       try {
         const payload = await this.#pieces(index, manifest);
