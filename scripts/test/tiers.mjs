@@ -69,6 +69,7 @@ export const LISTED = Object.freeze({
       recovery/stolen-owner-key release/attempts/attempts release/attempts/evaluations release/attempts/versions
       release/quorum-read release/shares/releases replication/epochs records/records
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
+      records/slow-witness reshare/different-epoch-parts
       reshare/faulty-proposer reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),
     // Main flows, rules and samples of crashes

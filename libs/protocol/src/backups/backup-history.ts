@@ -44,3 +44,11 @@ export function deletionCovers(
 ): boolean {
   return deletion.receivedAt >= committedAt && deletion.issuedAt >= Math.min(deletableFrom, committedAt);
 }
+
+/**
+ * The id of the epoch part that all receipts of a verified commit name. An owner can sign several parts for one
+ * manifest, and shares of any other do not combine with the committed ones.
+ */
+export function committedPartId({ receipts: [first = ''] }: Pick<Body<'commit'>, 'receipts'>): StatementId {
+  return parseEnvelopeOf(first, 'receipt').body.epochPartId;
+}

@@ -8,7 +8,7 @@ import { DeletionService } from '../backups/retention/deletion.service.js';
 import { RetirementService } from '../backups/retention/retirement.service.js';
 import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
-import { findCommitFacts } from '../backups/storage/commit-facts.js';
+import { findCommitFacts, isStagedAsCommitted } from '../backups/storage/commit-facts.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupEntryService } from './backup-entry.service.js';
@@ -132,6 +132,7 @@ export class BackupRecordService {
       const acceptedAt = stored.find((row) => row.manifest_id === manifestId)?.received_at;
       if (commit === null || acceptedAt === undefined) continue;
       if (status === 'staged') {
+        if (!stored.some((row) => row.manifest_id === manifestId && isStagedAsCommitted(receipt, row.text))) continue;
         const isOvertaken = lacksPolicy !== undefined;
         if (isOvertaken || !(await this.backups.transition(tx, manifestId, 'staged', 'committed', acceptedAt)))
           continue;

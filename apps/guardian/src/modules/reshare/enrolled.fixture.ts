@@ -46,7 +46,7 @@ export interface Enrolled extends SealedBackup {
   commitOn(node: FederationNode): Promise<void>;
 }
 
-/** Enrols a secret with all guardians, in the order of their indexes. */
+/** Enrols a secret with these guardians. */
 export async function enrolOn(
   nodes: readonly FederationNode[],
   { after, isCommitted = true, mail }: VersionChoices = {},
@@ -80,13 +80,13 @@ export async function enrolOn(
   const { backupId, backupVersion } = sealed.manifest.body.header;
   const version = { backupId, backupVersion, manifestId: sealed.manifest.id, epochPartId: sealed.epochPart.id };
   const receipts: string[] = [];
-  for (const [at, node] of nodes.entries()) {
+  for (const node of nodes) {
     const head = {
       manifest: sealed.manifest.text,
       epochPart: sealed.epochPart.text,
       policy: sealed.policy.text,
       policyParcels: [...sealed.policyParcels],
-      parcel: sealed.parcels.get(config.guardians[at]?.index ?? 0) ?? '',
+      parcel: sealed.parcels.get(node.get(FederationService).self(membership).index) ?? '',
     };
     receipts.push(await node.get(StagingService).stage(head, heldPayload(sealed.payload)));
   }

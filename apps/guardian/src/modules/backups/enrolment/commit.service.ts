@@ -9,7 +9,8 @@ import {
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
-import { expectedOf } from '../storage/commit-facts.js';
+import { backupProblem } from '../storage/backup-problems.js';
+import { expectedOf, isStagedAsCommitted } from '../storage/commit-facts.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';
@@ -82,6 +83,8 @@ export class CommitService {
         holders: commit.holders,
         quotaBytes,
       });
+      if (!isStagedAsCommitted(receipt, text))
+        throw backupProblem('VERSION_TAKEN', 'this version was staged with another epoch part than its commit names');
       await this.store.record(tx, [{ statement: commit, shared: true, origin, notBefore: 0 }]);
       // A transfer may have stored the commit before its version arrived.
       await this.commits.apply(tx, commit, { receivedAt: this.clock.now(), origin });

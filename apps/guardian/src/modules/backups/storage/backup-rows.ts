@@ -59,7 +59,7 @@ export const ENDING = {
 export type EndingRow = RowOf<typeof ENDING>;
 export const POLICY = { policy: 'text', policy_id: 'text', policy_number: 'integer' } as const satisfies Shape;
 /** Columns derived from a version's statements. */
-export type Derived = keyof typeof POLICY | 'manifest' | 'committed_at' | 'delete_at';
+export type Derived = 'receipt' | keyof typeof POLICY | 'manifest' | 'committed_at' | 'delete_at';
 
 /** Statuses in which a version's content is still stored. */
 export const LIVE_STATUSES = ['staged', 'committed', 'quarantined'] as const satisfies readonly BackupStatus[];

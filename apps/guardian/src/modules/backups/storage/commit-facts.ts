@@ -1,6 +1,7 @@
 import { memoize } from '@wardkeep/crypto/internal';
 import {
   type CommitFacts,
+  committedPartId,
   parseEnvelopeOf,
   readCommit,
   type StatementId,
@@ -57,6 +58,18 @@ export function findCommitFacts(stored: readonly StatementRow[], manifestId: str
  */
 export function stagedPolicyOf(receipt: string): StatementId {
   return parseEnvelopeOf(receipt, 'receipt').body.policyId;
+}
+
+/**
+ * Whether this node staged the epoch part that a commit names.
+ *
+ * @param receipt - This node's receipt. A copied version has none, and was verified against its commit.
+ */
+export function isStagedAsCommitted(receipt: string | null, commit: string): boolean {
+  if (receipt === null) return true;
+  return (
+    parseEnvelopeOf(receipt, 'receipt').body.epochPartId === committedPartId(parseEnvelopeOf(commit, 'commit').body)
+  );
 }
 
 /** The expected values for a receipt or commit. `part` is the version's part in that statement's epoch. */

@@ -12,12 +12,13 @@ import {
   requirePayload,
   verifyEpochPart,
   isProtocolError,
+  ProtocolError,
 } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';
 import { BackupRepository } from './backup.repository.js';
-import { expectedOf } from './commit-facts.js';
+import { expectedOf, isStagedAsCommitted } from './commit-facts.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
 import { OwnerRepository } from './owner.repository.js';
 import { encryptLookup } from './parts-at-rest.js';
@@ -57,6 +58,8 @@ export class CopyImportService {
     const committed = parts.find(({ epoch }) => epoch === commit.body.epoch);
     if (committed === undefined) return null;
     verifyCommit(commit, membership, expectedOf({ manifest, epochPart: committed }));
+    if (parts.some((part) => part !== committed && part.statement !== null))
+      throw new ProtocolError('WRONG_SUBJECT', 'copy has an epoch part that is neither committed nor certified');
     verifyStoredPolicy(parseEnvelopeOf(copy.policy, 'policy'), [], membership, header);
     return { manifest, parts, copy: { ...copy, epochParts: parts.map(({ text }) => text) } };
   }
@@ -81,7 +84,16 @@ export class CopyImportService {
     const { header } = manifest.body;
     const { length } = manifest.body.payload;
     if (payload !== null) requirePayload(payload, manifest.body.payload);
-    if ((await this.backups.find(tx, manifest.id)) !== null) return;
+    const held = await this.backups.find(tx, manifest.id);
+    if (held?.status === 'staged' && !isStagedAsCommitted(held.receipt, copy.commit)) {
+      // The receipt is for shares that fit no other guardian's. The version becomes a copy, which the merge commits.
+      for (const part of parts) await this.epochParts.replace(tx, manifest.id, part);
+      await this.backups.amend(tx, manifest.id, { receipt: null });
+      await this.store.record(tx, [
+        { statement: parseEnvelopeOf(copy.commit, 'commit'), shared: true, origin: 'self' },
+      ]);
+    }
+    if (held !== null) return;
     const policy = parseEnvelopeOf(copy.policy, 'policy');
     const commit = parseEnvelopeOf(copy.commit, 'commit');
     await this.backups.insert(tx, {

@@ -39,6 +39,11 @@ export class EpochPartRepository {
     await tx.run(insertPart({ manifest_id: manifestId, epoch, epoch_part_id: id, config_id: configId, text }));
   }
 
+  /** Like {@link insert}, in place of any other part of that epoch. */
+  replace(tx: Tx, manifestId: string, { id, text, configId, epoch }: VerifiedEpochPart): Promise<void> {
+    return this.prepare(tx, { manifest_id: manifestId, epoch, epoch_part_id: id, config_id: configId, text });
+  }
+
   /** A version's parts of all epochs, oldest first. */
   listAll(reader: Reads, manifestId: string): Promise<EpochPartRow[]> {
     return reader.all(selectParts(manifestId));

@@ -4,13 +4,16 @@ import { CryptoError } from '@wardkeep/crypto/internal';
 import {
   type Batch,
   type BatchRecord,
+  committedPartId,
   type Dealer,
   type HeldParts,
   isProtocolError,
   type KnownBackup,
   mapYielding,
   type Parcel,
+  parseEnvelopeOf,
   type Path,
+  ProtocolError,
   requireParcel,
   type ReshareRecord,
   type SealedConfig,
@@ -27,6 +30,7 @@ import type { LookupRow } from '../../backups/storage/backup-rows.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { EpochPartRepository } from '../../backups/storage/epoch-part.repository.js';
 import { decryptParts, findLookup, wipeParts } from '../../backups/storage/parts-at-rest.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 
 /** Enough for the batches being dealt and those selected but not yet prepared. */
 const MAX_CACHED = 4;
@@ -48,6 +52,7 @@ export class BatchReaderService {
     private readonly backups: BackupRepository,
     private readonly epochParts: EpochPartRepository,
     private readonly parts: BackupPartRepository,
+    private readonly statements: StatementRepository,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -69,12 +74,19 @@ export class BatchReaderService {
     const parts = await this.epochParts.list(this.db, manifestIds, epoch);
     const texts = new Map(parts.map((part) => [part.manifest_id, part.text]));
     const rows = await this.backups.listSealed(this.db, manifestIds);
+    const stored = await this.statements.list(this.db, { manifest_id: manifestIds }, 'commit');
+    const commits = new Map(stored.map((commit) => [commit.manifest_id, commit.text]));
     const found = await mapYielding(rows, setImmediate, (row) => {
       const text = texts.get(row.manifest_id);
       if (text === undefined) return [];
       try {
         const manifest = verifyManifest(row.manifest, { federationId });
-        return [[manifest.id, { manifest, epochPart: verifyEpochPart(text, manifest, membership) }] as const];
+        const epochPart = verifyEpochPart(text, manifest, membership);
+        // Earlier releases could commit a version with another part of its owner's, against which honest dealings fail.
+        const commit = epochPart.statement === null ? undefined : commits.get(manifest.id);
+        if (commit !== undefined && committedPartId(parseEnvelopeOf(commit, 'commit').body) !== epochPart.id)
+          throw new ProtocolError('WRONG_SUBJECT', 'epoch part is not the one that the commit names');
+        return [[manifest.id, { manifest, epochPart }] as const];
       } catch (error) {
         this.#logDamage(row.manifest_id, error);
         return [];

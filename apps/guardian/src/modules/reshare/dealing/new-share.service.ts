@@ -91,7 +91,7 @@ export class NewShareService {
       const sealed = { lookup_sealed: encryptLookup(this.keystore, epoch, id, lookup), lookup_epoch: epoch };
       await this.db.write(async (tx) => {
         await this.backups.repair(tx, { manifest_id: id, manifest: manifest.text, lookup_tag: tag, ...sealed });
-        await this.epochParts.setText(tx, id, oldEpoch, epochPart.text);
+        if (parts.has(id)) await this.epochParts.replace(tx, id, epochPart);
       });
       this.log.info({ manifestId: id }, 'damaged backup was repaired from other guardians');
     }
