@@ -55,6 +55,7 @@ export const LISTED = Object.freeze({
       claims/former-guardian claims/intake/claim-quota claims/intake/claims claims/intake/practice
       claims/intake/withdrawals claims/owner-bounds claims/retention/erasure claims/retention/plan-erasure
       claims/statement-limits claims/status/missing-backups claims/status/promises claims/voting/votes events/events
+      claims/retention/wrong-clock
       federation/ceremony/ceremony federation/federation-http federation/instances/duplicate-restore
       federation/invites/invites federation/terms federation/winding-down/winding-down inheritance/claim-progress
       inheritance/continued-claims inheritance/death-notices/death-notices inheritance/heirs

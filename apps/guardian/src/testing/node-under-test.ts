@@ -11,6 +11,7 @@ import { guardianAt, type TestFederation } from '@wardkeep/testing';
 import express from 'express';
 import { pino } from 'pino';
 import { MembershipModule } from '../modules/membership/membership.module.js';
+import { PeerStatusService } from '../modules/peers/peer-status.service.js';
 import { ReadinessGuardService } from '../modules/peers/readiness-guard.service.js';
 import { PeerClient } from '../modules/peers/peer.client.js';
 import { PeersModule } from '../modules/peers/peers.module.js';
@@ -131,6 +132,8 @@ export async function startNodeUnderTest(db: Database, clock: FakeClock, { impor
     .overrideProvider(PeerClient)
     .useValue({ post: (index: number, path: string, content: unknown) => peers.answer(index, path, content) })
     .compile();
+  // The fake peers share the fake clock.
+  module.get(PeerStatusService).agreesWith = () => true;
   const server = express();
   // Lets tests set the client address.
   server.set('trust proxy', 1);

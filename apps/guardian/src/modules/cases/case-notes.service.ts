@@ -35,10 +35,7 @@ export class CaseNotesService implements EpochContents, OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.expiry.onSweep(() => {
-      const closedBefore = this.clock.now() - RETENTION_MS;
-      return this.db.write((tx) => this.notes.dropOfClosed(tx, closedBefore));
-    });
+    this.expiry.onSweep((now) => this.db.write((tx) => this.notes.dropOfClosed(tx, now - RETENTION_MS)));
   }
 
   /** Oldest first. */

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { slowdownOf } from './pace.js';
 import { PeerRepository } from './peer.repository.js';
@@ -44,6 +45,8 @@ export class PeerStatusService {
   readonly #outdatedAt = new Map<number, number>();
   /** The error code of the last probe, or null if it succeeded. */
   readonly #probeProblems = new Map<number, string | null>();
+  /** This node's wall clock minus its monotonic clock, when it signed the last request that a peer accepted. */
+  readonly #acceptedOffsets = new Map<number, number>();
   readonly #listeners: ((index: number) => void)[] = [];
 
   constructor(
@@ -110,6 +113,17 @@ export class PeerStatusService {
   /** @returns The error code of the last probe; null if it succeeded; undefined before the first since this node started. */
   findProbeProblem(index: number): string | null | undefined {
     return this.hasOutdatedKeys(index) ? 'KEYS_OUTDATED' : this.#probeProblems.get(index);
+  }
+
+  /** Records that a peer accepted a request with this timestamp, signed at the monotonic time `signedAt`. */
+  noteTimestamp(index: number, timestamp: number, signedAt: number): void {
+    this.#acceptedOffsets.set(index, timestamp - signedAt);
+  }
+
+  /** Whether `now` is the last timestamp that a peer accepted plus the time that has passed, within the tolerated skew. */
+  agreesWith(index: number, now: number): boolean {
+    const offset = this.#acceptedOffsets.get(index);
+    return offset !== undefined && Math.abs(now - performance.now() - offset) <= LIMITS.clockSkewSeconds * 1000;
   }
 
   noteFailure(index: number): void {

@@ -64,6 +64,7 @@ export class PeerClient {
     const key = this.keystore.signingKey(epoch);
     const body = encodeBodyWhole(content);
     const urls = await this.urlsOf(membership, index);
+    let [timestamp, signedAt] = [0, 0];
     try {
       const response = await this.nodes.call(urls, path, {
         method: 'POST',
@@ -73,10 +74,12 @@ export class PeerClient {
         // Signed again for each URL, because the peer may have consumed the previous nonce.
         headers: () => {
           const request = { method: 'POST', path, recipientKey, body: body.bytes };
-          const header = signPeerHeader(request, own, key, this.clock.now(), this.rng.bytes(16));
+          [timestamp, signedAt] = [this.clock.now(), performance.now()];
+          const header = signPeerHeader(request, own, key, timestamp, this.rng.bytes(16));
           return { [PEER_HEADER]: header };
         },
       });
+      this.status.noteTimestamp(index, timestamp, signedAt);
       await this.status.noteSuccess(index, { latencyMs: response.elapsedMs });
       return response.body;
     } catch (error) {

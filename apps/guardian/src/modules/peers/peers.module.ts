@@ -6,6 +6,7 @@ import { HelloClient } from './hello.client.js';
 import { HttpPeerTransport } from './http-peer.transport.js';
 import { NodeClient } from './node.client.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
+import { AgreedClockService } from './agreed-clock.service.js';
 import { PeerRepository } from './peer.repository.js';
 import { PeerAuthService } from './peer-auth.service.js';
 import { PeerClient } from './peer.client.js';
@@ -13,6 +14,7 @@ import { PeerStatusService } from './peer-status.service.js';
 import { PeerTransport } from './transport.js';
 
 const EXPORTED = [
+  AgreedClockService,
   ReadinessGuardService,
   DepartureService,
   HelloClient,

@@ -4,6 +4,7 @@ import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { RetirementWorker } from '../backups/retention/retirement.worker.js';
 import { FederationService } from '../membership/federation.service.js';
+import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import { slowdownOf } from '../peers/pace.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
@@ -32,6 +33,7 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly transfer: RecordTransferService,
     private readonly sweeper: RetirementWorker,
     @Inject(LOG) private readonly log: Log,
+    private readonly agreedClock: AgreedClockService,
   ) {}
 
   onApplicationBootstrap(): void {
@@ -62,7 +64,11 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
       this.#task.poke(this.#pauseMs);
       return;
     }
+    // The clock may have been wrong when the pass began, and corrected before its first request.
+    const now = await this.agreedClock.find();
+    if (now === null) return;
     // A reshare needs every version that it has dealt until the new guardians have their shares.
-    if ((await this.federation.current()).agreed === null && !this.federation.lacksParts) this.sweeper.allow(startedAt);
+    if ((await this.federation.current()).agreed === null && !this.federation.lacksParts)
+      this.sweeper.allow(Math.min(startedAt, now));
   }
 }

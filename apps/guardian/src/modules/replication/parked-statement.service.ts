@@ -4,6 +4,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import type { PeerOrigin, StatementOrigin } from '../statements/statement-handler.js';
 import { refsOf } from '../statements/statement-refs.js';
 import { StatementRegistryService } from '../statements/statement-registry.service.js';
@@ -60,6 +61,7 @@ export class ParkedStatementService implements OnApplicationBootstrap, BeforeApp
     private readonly parked: ParkedStatementRepository,
     private readonly lease: ReplicationLeaseService,
     @Inject(LOG) private readonly log: Log,
+    private readonly agreedClock: AgreedClockService,
   ) {
     const onFailure = (error: unknown): void => this.log.error({ err: error }, 'cannot retry parked statements');
     this.#arrivals = new RepeatingTask({ work: () => this.#takeArrived(), everyMs: null, onFailure });
@@ -145,10 +147,12 @@ export class ParkedStatementService implements OnApplicationBootstrap, BeforeApp
 
   async #round(signal: AbortSignal): Promise<void> {
     if (!(await this.lease.isHeld())) return;
-    await this.db.write((tx) => this.parked.dropOlder(tx, this.clock.now() - RETENTION_MS));
+    const now = await this.agreedClock.find();
+    if (now !== null) await this.db.write((tx) => this.parked.dropOlder(tx, now - RETENTION_MS));
     for (let after = 0; !signal.aborted;) {
       const rows = await this.parked.page(this.db, after, RETRIED_AT_ONCE);
-      for (const row of rows) await this.#retry(row);
+      // Under a wrong clock, a claim would be stored as expired.
+      for (const row of rows) if (now !== null || parseEnvelope(row.text).body.type !== 'claim') await this.#retry(row);
       const last = rows.at(-1);
       if (last === undefined) return;
       after = last.seq;

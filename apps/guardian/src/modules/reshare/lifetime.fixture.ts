@@ -1,5 +1,6 @@
 // A 2-of-3 federation of in-process nodes whose guardians are replaced by real reshares while days pass.
 import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { Clock } from '../../platform/clock/clock.js';
 import {
   eventually,
   type FederationNode,
@@ -34,8 +35,9 @@ export class Lifetime {
   newcomers: readonly FederationNode[] = [];
   readonly #started: NodeFederation[] = [];
 
-  async found(): Promise<void> {
-    const federation = await startTestFederation(3, () => ({ clock: this.clock }), { openEnrolment: true });
+  /** @param clockOf - The clock of a founder by position, if it is not the shared one. */
+  async found(clockOf: (position: number) => Clock = () => this.clock): Promise<void> {
+    const federation = await startTestFederation(3, (at) => ({ clock: clockOf(at) }), { openEnrolment: true });
     this.#started.push(federation);
     this.guardians = federation.nodes;
   }

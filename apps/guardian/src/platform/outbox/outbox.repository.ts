@@ -29,13 +29,14 @@ export const STOPPED = 8.64e15;
 
 export type LeasedMessage = RowOf<typeof MESSAGE>;
 
-const leasable = (kinds: readonly string[], now: number) =>
+/** An expired message is never sent, although it is kept while the clock is in doubt. */
+const unexpired = (kinds: readonly string[], now: number) =>
   kysely
     .selectFrom('outbox')
-    .select('id')
-    .where('due_at', '<=', now)
-    .where('leased_until', '<=', now)
-    .where('kind', 'in', kinds);
+    .where('kind', 'in', kinds)
+    .where((eb) => eb.or([eb('expires_at', 'is', null), eb('expires_at', '>', now)]));
+const leasable = (kinds: readonly string[], now: number) =>
+  unexpired(kinds, now).select('id').where('due_at', '<=', now).where('leased_until', '<=', now);
 const selectLeasable = precompile(leasable);
 
 /** Queued outgoing messages. Times are Unix milliseconds. */
@@ -165,19 +166,16 @@ export class OutboxRepository {
   }
 
   /** @returns When the next message is due, or null if none is queued. */
-  async findNextDue(kinds: readonly string[]): Promise<number | null> {
+  async findNextDue(kinds: readonly string[], now: number): Promise<number | null> {
     if (kinds.length === 0) return null;
-    const query = kysely
-      .selectFrom('outbox')
-      .where('kind', 'in', kinds)
-      .select((eb) => {
-        const due = eb
-          .case()
-          .when('leased_until', '>', eb.ref('due_at'))
-          .then(eb.ref('leased_until'))
-          .else(eb.ref('due_at'));
-        return eb.fn.min(due.end()).as('due');
-      });
+    const query = unexpired(kinds, now).select((eb) => {
+      const due = eb
+        .case()
+        .when('leased_until', '>', eb.ref('due_at'))
+        .then(eb.ref('leased_until'))
+        .else(eb.ref('due_at'));
+      return eb.fn.min(due.end()).as('due');
+    });
     return (await this.database.first(query, DUE))?.due ?? null;
   }
 

@@ -60,6 +60,7 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     retryMs: POLL_MS,
     onFailure: (error) => this.log.error({ err: error }, 'outbox cannot be read'),
   });
+  #findTime = (): Promise<number | null> => Promise.resolve(this.clock.now());
 
   constructor(
     private readonly messages: OutboxRepository,
@@ -72,6 +73,11 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
   register(kind: string, send: Sender): void {
     if (this.#senders.has(kind)) throw new Error(`outbox kind ${kind} already has a sender`);
     this.#senders.set(kind, send);
+  }
+
+  /** Registers the time as of which expired messages are removed. While it is null, all are kept. */
+  expireAsOf(findTime: () => Promise<number | null>): void {
+    this.#findTime = findTime;
   }
 
   /** Enqueues a message, to be sent once the transaction commits. */
@@ -141,13 +147,14 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     const kinds = [...this.#senders.keys()];
     const now = this.clock.now();
     if (this.#watch.wasSetBack(now)) await this.messages.hurryAll(now);
-    await this.messages.removeExpired(now);
+    const agreed = await this.#findTime();
+    if (agreed !== null) await this.messages.removeExpired(agreed);
     const capacity = MAX_CONCURRENT - this.#sending.size;
     const leased = await this.messages.lease(this.#owner, kinds, now, now + LEASE_MS, capacity);
     for (const message of leased) this.#start(message, signal);
     // At capacity. Each delivery wakes the worker when it ends.
     if (leased.length === capacity) return;
-    const due = await this.messages.findNextDue(kinds);
+    const due = await this.messages.findNextDue(kinds, now);
     const dueInMs = (due ?? Infinity) - this.clock.now();
     // Polling finds later messages, whose delay could overflow a timer.
     if (dueInMs < 2 * POLL_MS) this.#task.poke(Math.max(MIN_PAUSE_MS, dueInMs));

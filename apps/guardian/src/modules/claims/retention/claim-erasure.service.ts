@@ -42,7 +42,7 @@ export class ClaimErasureService {
       (limit) => this.claims.listErasable(this.db, ended, limit),
       (tx, claimId) => this.eraseClaim(tx, claimId, now),
     );
-    await this.plans.sweep(before);
+    await this.plans.sweep(now);
     return claims;
   }
 
@@ -58,7 +58,7 @@ export class ClaimErasureService {
     const tags = (await this.names.list(tx, claimId)).map((name) => name.lookup_tag);
     await this.names.drop(tx, claimId);
     // Replaced plans were retained for as long as this claim was waiting.
-    for (const tag of tags) await this.plans.eraseUnder(tx, tag, now - LIMITS.keptSeconds * 1000);
+    for (const tag of tags) await this.plans.eraseUnder(tx, tag, now);
   }
 }
 

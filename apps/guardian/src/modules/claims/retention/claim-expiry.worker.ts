@@ -1,8 +1,8 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimSettlementService } from '../status/claim-settlement.service.js';
 import { ClaimErasureService } from './claim-erasure.service.js';
@@ -14,15 +14,15 @@ const EVERY_MS = 30_000;
 export class ClaimExpiryWorker implements OnApplicationBootstrap, OnApplicationShutdown {
   readonly #task: RepeatingTask;
 
-  readonly #sweepTasks: (() => Promise<void>)[] = [];
+  readonly #sweepTasks: ((now: number) => Promise<void>)[] = [];
 
   constructor(
     private readonly db: Database,
-    private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
     private readonly claims: ClaimRepository,
     private readonly settlement: ClaimSettlementService,
     private readonly erasure: ClaimErasureService,
+    private readonly agreedClock: AgreedClockService,
   ) {
     this.#task = new RepeatingTask({
       work: () => this.sweep(),
@@ -41,19 +41,21 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap, OnApplicationS
 
   /** Settles expired and waiting claims, runs the registered tasks, and erases data past its retention period. */
   async sweep(): Promise<void> {
-    for (const claimId of await this.claims.listDue(this.db, this.clock.now())) {
+    const now = await this.agreedClock.confirm();
+    if (now === null) return;
+    for (const claimId of await this.claims.listDue(this.db, now)) {
       await this.db.write((tx) => this.settlement.settle(tx, claimId));
     }
-    for (const claimId of await this.claims.listAwaiting(this.db, this.clock.now())) {
+    for (const claimId of await this.claims.listAwaiting(this.db, now)) {
       await this.db.write((tx) => this.settlement.settle(tx, claimId));
     }
-    for (const task of this.#sweepTasks) await task();
-    const claims = await this.erasure.sweep(this.clock.now());
+    for (const task of this.#sweepTasks) await task(now);
+    const claims = await this.erasure.sweep(now);
     if (claims > 0) this.log.info({ claims }, 'erased personal data of closed claims');
   }
 
-  /** Adds a task to every sweep. Tasks run after claims are settled and before any are erased. */
-  onSweep(task: () => Promise<void>): void {
+  /** Adds a task to every sweep. Tasks get the agreed time, and run after claims are settled and before any are erased. */
+  onSweep(task: (now: number) => Promise<void>): void {
     this.#sweepTasks.push(task);
   }
 }

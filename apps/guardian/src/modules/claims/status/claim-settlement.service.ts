@@ -1,9 +1,10 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { isFinalClaimStatus, requireClaimTransition, type ClaimState } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import type { Tx } from '../../../platform/database/index.js';
+import { Database, type Tx } from '../../../platform/database/index.js';
 import { DamageMarkService } from '../../backups/storage/damage-mark.service.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
+import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import { ClaimNotifier } from '../claim-notifier.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
@@ -11,10 +12,13 @@ import type { ClaimSnapshot } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
 
+const DEFERRED = 'settle-claim';
+
 /** Updates a claim's stored status. Every transaction that adds a statement about a claim calls {@link settle}. */
 @Injectable()
-export class ClaimSettlementService {
+export class ClaimSettlementService implements OnModuleInit {
   constructor(
+    private readonly db: Database,
     private readonly clock: Clock,
     private readonly claims: ClaimRepository,
     private readonly claimStatus: ClaimStatusService,
@@ -23,10 +27,16 @@ export class ClaimSettlementService {
     private readonly overrideQuorums: OverrideQuorumService,
     private readonly kinds: ClaimKindRegistry,
     private readonly notifier: ClaimNotifier,
+    private readonly agreedClock: AgreedClockService,
   ) {}
+
+  onModuleInit(): void {
+    this.agreedClock.register(DEFERRED, ({ destination }) => this.db.write((tx) => this.settle(tx, destination)));
+  }
 
   /** Evaluates the claim and stores the result. Re-evaluates only after an override or a statement signed here. */
   async settle(tx: Tx, claimId: string): Promise<void> {
+    const wasAgreed = (await this.agreedClock.find()) !== null;
     let snapshot = await this.claimStatus.get(tx, claimId);
     if (await this.overrideQuorums.settle(tx, snapshot)) snapshot = await this.claimStatus.get(tx, claimId);
     const kind = this.kinds.get(snapshot.claim.kind);
@@ -35,9 +45,11 @@ export class ClaimSettlementService {
     const { claim, facts, state } = snapshot;
     if (claim.admitted_at === null && facts.admittedAt !== null)
       await this.claims.admit(tx, claim.claim_id, facts.admittedAt);
-    if (!isExpiryUnknown(snapshot)) await this.move(tx, claim, state);
+    // An expiry is final and each notification is sent once, so both need an agreed time around the evaluation.
+    const isAgreed = wasAgreed && (await this.agreedClock.find()) !== null;
+    if ((isAgreed || state.status !== 'expired') && !isExpiryUnknown(snapshot)) await this.move(tx, claim, state);
     await kind.afterStatusUpdate?.(tx, snapshot);
-    await this.notifier.notifyDue(tx, snapshot);
+    await (isAgreed ? this.notifier.notifyDue(tx, snapshot) : this.agreedClock.defer(tx, DEFERRED, claimId));
   }
 
   /** Marks the claim as released, which is permanent. The snapshot must come from the same transaction. */

@@ -1,6 +1,5 @@
 import { Injectable, type OnModuleInit, Inject } from '@nestjs/common';
 import { LIMITS } from '@wardkeep/protocol/internal';
-import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { ClaimNotifier } from '../../claims/claim-notifier.js';
@@ -19,7 +18,6 @@ import { DeathQuestionService } from './death-question.service.js';
 export class DeathNoticeRetentionService implements EpochContents, OnModuleInit {
   constructor(
     private readonly db: Database,
-    private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
     private readonly statements: StatementRepository,
     private readonly kept: KeptDetailsRepository,
@@ -31,7 +29,7 @@ export class DeathNoticeRetentionService implements EpochContents, OnModuleInit 
   ) {}
 
   onModuleInit(): void {
-    this.expiry.onSweep(() => this.sweep());
+    this.expiry.onSweep((now) => this.sweep(now));
   }
 
   reencrypt(): Promise<number> {
@@ -47,9 +45,9 @@ export class DeathNoticeRetentionService implements EpochContents, OnModuleInit 
     await this.notices.dropLookupTags(tx);
   }
 
-  private async sweep(): Promise<void> {
+  private async sweep(now: number): Promise<void> {
     await this.answers.settle();
-    const before = this.clock.now() - LIMITS.keptSeconds * 1000;
+    const before = now - LIMITS.keptSeconds * 1000;
     const notices = await eraseInBatches(
       this.db,
       (limit) => this.notices.listOlder(this.db, before, limit),

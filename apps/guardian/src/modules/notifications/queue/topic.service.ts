@@ -8,6 +8,7 @@ import { OwnerRecordService } from '../../claims/status/owner-record.service.js'
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { dueNotificationsOf } from './notification-queue.service.js';
 import type { Notification } from './notification.repository.js';
 
@@ -35,6 +36,7 @@ export class TopicService {
     private readonly backups: BackupRepository,
     private readonly owners: OwnerRecordService,
     private readonly windingDown: WindingDownService,
+    private readonly agreedClock: AgreedClockService,
   ) {}
 
   /** @returns Null if the notification is obsolete. */
@@ -55,7 +57,11 @@ export class TopicService {
         reminder?.number === notification.reminder?.number &&
         (backupId === null || notification.backupIds.includes(backupId)),
     );
-    if (!isCurrent) return null;
+    if (!isCurrent) {
+      // A wrong clock must not make a warning obsolete.
+      await this.agreedClock.require();
+      return null;
+    }
     const dates = itemsAtStake(standing.backups)
       .filter(({ row }) => notification.backupIds.includes(row.backup_id))
       .map(({ state, overriddenAt }) =>

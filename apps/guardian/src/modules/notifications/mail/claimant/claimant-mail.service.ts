@@ -4,7 +4,8 @@ import { Clock } from '../../../../platform/clock/clock.js';
 import { Database } from '../../../../platform/database/index.js';
 import { Keystore } from '../../../../platform/keystore/keystore.js';
 import { NonceRepository } from '../../../../platform/nonces/nonce.repository.js';
-import { type Delivery, OutboxService } from '../../../../platform/outbox/outbox.service.js';
+import type { Delivery } from '../../../../platform/outbox/outbox.service.js';
+import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
 import { ClaimantQueueService } from '../../queue/claimant-queue.service.js';
 import { GuardianChangeService } from '../../queue/guardian-change.service.js';
 import { NotificationRepository } from '../../queue/notification.repository.js';
@@ -35,15 +36,15 @@ export class ClaimantMailService {
     private readonly clock: Clock,
     private readonly keystore: Keystore,
     private readonly nonces: NonceRepository,
-    outbox: OutboxService,
+    agreedClock: AgreedClockService,
     private readonly queue: ClaimantQueueService,
     private readonly turns: ClaimantTurnService,
     private readonly notifications: NotificationRepository,
     private readonly changes: GuardianChangeService,
     private readonly queues: MailQueueService,
   ) {
-    outbox.register('claim-check', (delivery) => this.#deliver(delivery));
-    outbox.register('claim-mail', (delivery) => this.#deliver(delivery));
+    agreedClock.register('claim-check', (delivery) => this.#deliver(delivery));
+    agreedClock.register('claim-mail', (delivery) => this.#deliver(delivery));
   }
 
   /** Decides anew on every attempt, since the claim may have moved on or a peer may have taken over. */
