@@ -14,11 +14,8 @@ import type { OperatorCaller } from '../../platform/http/index.js';
 import { defineProblems, requireAllowed } from '../../platform/problem/index.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
-import { StatementStoreService } from '../statements/statement-store.service.js';
+import { StatementService } from '../statements/statement.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
-import { TermsHandler } from './terms.handler.js';
-
-const OWN = { shared: true, urgent: true, origin: 'console' } as const;
 
 const reject = defineProblems({
   /** The proposal's number is not above that of the terms in force. */
@@ -35,8 +32,7 @@ export class TermsService {
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly statements: StatementRepository,
-    private readonly store: StatementStoreService,
-    private readonly handler: TermsHandler,
+    private readonly intake: StatementService,
     private readonly audit: AuditRepository,
   ) {}
 
@@ -66,8 +62,7 @@ export class TermsService {
       if (requireAllowed(termsDecision(terms, own, membership), reject).isSigned) return;
       const configId = membership.current.id;
       const statement = await this.federation.sign('federation-terms', { configId, ...terms });
-      await this.store.record(tx, [{ statement, ...OWN }]);
-      await this.handler.apply(tx, statement);
+      await this.intake.take(tx, { statement, origin: 'console' });
       await this.audit.record(tx, operator, 'federation.terms', `${terms.number} ${name}`);
     });
     await this.federation.refreshIfChanged();

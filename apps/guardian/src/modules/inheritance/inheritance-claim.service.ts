@@ -24,7 +24,7 @@ import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claims/claim.repository.js';
 import type { ClaimContext, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { FederationService } from '../membership/federation.service.js';
-import { StatementStoreService } from '../statements/statement-store.service.js';
+import { StatementService } from '../statements/statement.service.js';
 import { HeirsRecordService } from './heirs-record.service.js';
 import { INHERITANCE_STATEMENT_TYPES, inheritanceFactsOf } from './inheritance-facts.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
@@ -52,7 +52,7 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     kinds: ClaimKindRegistry,
     private readonly records: HeirsRecordService,
     private readonly federation: FederationService,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly people: InheritanceIdentityService,
     private readonly claims: ClaimRepository,
     private readonly clock: Clock,
@@ -108,7 +108,7 @@ export class InheritanceClaimService implements ClaimKindDefinition {
       const claimId = statementIdField.parse(claim.claim_id);
       const fields = { claimId, backupId: backupIdField.parse(backupId), votes, at };
       const statement = await this.federation.sign('certified', fields);
-      await this.store.record(tx, [{ statement, shared: true, origin: 'self' }]);
+      await this.intake.take(tx, { statement, origin: 'self', skipEffects: true });
     }
     return wanted.size > 0;
   }

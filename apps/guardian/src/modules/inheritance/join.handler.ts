@@ -45,7 +45,7 @@ export class JoinHandler implements StatementHandler<'join'> {
     return verifyJoin(statement, wire.parcels ?? [], membership);
   }
 
-  async apply(tx: Tx, join: VerifiedStatement<'join'>, { origin }: AcceptContext): Promise<void> {
+  async apply(tx: Tx, join: VerifiedStatement<'join'>, { origin }: Pick<AcceptContext, 'origin'>): Promise<void> {
     await this.requireCapacity(tx, join.body.claimId, origin, 1);
     await this.pending.addIfUnreadable(tx, { kind: 'claim', id: join.body.claimId }, join);
   }

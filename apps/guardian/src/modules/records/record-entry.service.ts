@@ -34,7 +34,7 @@ import { notBeforeOf } from '../statements/accepted-statements.js';
 import { StatementBoundsService } from '../statements/statement-bounds.service.js';
 import { refsOf } from '../statements/statement-refs.js';
 import { StatementRegistryService } from '../statements/statement-registry.service.js';
-import { StatementStoreService } from '../statements/statement-store.service.js';
+import { StatementService } from '../statements/statement.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { StatementIntakeService } from '../replication/statement-intake.service.js';
 
@@ -82,7 +82,7 @@ export class RecordEntryService {
     private readonly registry: StatementRegistryService,
     private readonly bounds: StatementBoundsService,
     private readonly statements: StatementRepository,
-    private readonly store: StatementStoreService,
+    private readonly store: StatementService,
     private readonly intake: StatementIntakeService,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -125,7 +125,7 @@ export class RecordEntryService {
     const origin = `peer/${from}` as const;
     if (basis === 'late' && !(await this.#fits(tx, statement, origin))) return false;
     const stored = { statement, shared, origin, notBefore: 0, ...(attachments === null ? {} : { attachments }) };
-    const isNew = basis !== 'known' && (await this.store.record(tx, [stored])).newIds.size > 0;
+    const isNew = basis !== 'known' && (await this.store.take(tx, { ...stored, skipEffects: true })).size > 0;
     const [row] = await this.statements.list(tx, { id: statement.id });
     if (row === undefined) throw new Error('statement of a record is not stored');
     const receivedAt = Math.min(row.received_at, entry.receivedAt, latest);

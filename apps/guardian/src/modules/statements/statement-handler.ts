@@ -24,13 +24,15 @@ export interface AcceptContext {
   readonly receivedAt: number;
 }
 
-export interface ApplyContext extends AcceptContext {
+export interface ApplyContext extends Omit<AcceptContext, 'wire'> {
   /** Ids of conflicting statements by the same signer. All of them stay stored. */
   readonly conflicts: readonly string[];
 }
 
 /** A verified statement. A guardian's statement also identifies its signer. */
-type Accepted<T extends StatementType> = T extends GuardianStatementType ? GuardianStatement<T> : VerifiedStatement<T>;
+export type Accepted<T extends StatementType> = T extends GuardianStatementType
+  ? GuardianStatement<T>
+  : VerifiedStatement<T>;
 
 /** A limit on the statements of one type that a node accepts from one signer key about one subject. */
 export interface StatementBound {

@@ -56,7 +56,7 @@ export class StatementStoreService {
 
   /**
    * Records statements inside a transaction. Duplicates are skipped; conflicting ones are stored and noted as
-   * equivocation.
+   * equivocation. Only `StatementService` calls it.
    *
    * @param entries - Verified statements, in log order.
    */

@@ -1,20 +1,33 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelope, type PeerStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
+import {
+  parseEnvelope,
+  type PeerStatement,
+  type ParsedStatement,
+  type StatementType,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
-import type { Acceptance, StatementOrigin } from './statement-handler.js';
+import type { Acceptance, Accepted, StatementOrigin } from './statement-handler.js';
 import { StatementBoundsService } from './statement-bounds.service.js';
 import { statementProblem } from './statement-problems.js';
 import { StatementRegistryService } from './statement-registry.service.js';
 import { StatementRepository } from './statement.repository.js';
-import { StatementStoreService } from './statement-store.service.js';
+import { type StatementEntry, StatementStoreService } from './statement-store.service.js';
 
 interface AcceptOptions {
   readonly alongside?: ((tx: Tx) => Promise<void>) | undefined;
   readonly notBefore?: number | undefined;
 }
 
-/** The entry point for incoming statements: parse, verify, record and apply, in that order. */
+/** A statement that its caller has signed or verified. */
+export interface VerifiedEntry extends Omit<StatementEntry, 'shared' | 'urgent'> {
+  /** Whether peers get it; by default as its type declares. */
+  readonly shared?: boolean;
+  /** Stores it without calling its handler. test/repository/intake.spec.ts lists each use with its reason. */
+  readonly skipEffects?: true;
+}
+
+/** The only intake of statements, this node's own included. Every route ends in `storeAndApply`. */
 @Injectable()
 export class StatementService {
   constructor(
@@ -51,6 +64,39 @@ export class StatementService {
     return this.acceptParsed(statement, wire, 'self', { alongside });
   }
 
+  /**
+   * Stores statements in the caller's transaction, in log order, and applies each new one through its type's handler. A
+   * type without a handler has no effects and stays local.
+   *
+   * @returns The ids of the new ones.
+   */
+  take(tx: Tx, ...entries: readonly VerifiedEntry[]): Promise<ReadonlySet<string>> {
+    return this.storeAndApply(tx, entries, this.clock.now());
+  }
+
+  private async storeAndApply(
+    tx: Tx,
+    entries: readonly VerifiedEntry[],
+    receivedAt: number,
+    beforeApply?: () => Promise<void>,
+  ): Promise<ReadonlySet<string>> {
+    const typed = entries.map((entry) => {
+      const { handler, shared = false, urgent = false } = this.registry.find(entry.statement.body.type) ?? {};
+      return { handler, shared, urgent, ...entry };
+    });
+    const { newIds, conflicts } = await this.store.record(tx, typed);
+    for (const { statement, origin, handler, skipEffects } of typed) {
+      if (!newIds.has(statement.id) || skipEffects === true) continue;
+      await beforeApply?.();
+      await handler?.apply(tx, statement as Accepted<StatementType>, {
+        origin,
+        receivedAt,
+        conflicts: conflicts.get(statement.id) ?? [],
+      });
+    }
+    return newIds;
+  }
+
   private async acceptUnknown(
     parsed: ParsedStatement,
     wire: PeerStatement,
@@ -71,18 +117,15 @@ export class StatementService {
     if (registered === null) {
       throw statementProblem('STATEMENT_NOT_ACCEPTED', `a statement of type ${parsed.body.type} is not accepted here`);
     }
-    const { handler, shared, urgent } = registered;
     const context = { origin, wire, receivedAt: this.clock.now() };
     // Bounds come first, because counting is cheaper than verifying a signature and flooding costs the sender nothing.
     await this.bounds.require(this.db, parsed, registered, origin, 0);
-    const statement = await handler.verify(parsed, context);
+    const statement = await registered.handler.verify(parsed, context);
     const attachments = wire.parcels === undefined ? {} : { attachments: JSON.stringify(wire.parcels) };
     const isNew = await this.db.write(async (tx) => {
-      const entry = { statement, shared, urgent, origin, notBefore, ...attachments };
-      const { newIds, conflicts } = await this.store.record(tx, [entry]);
-      if (!newIds.has(parsed.id)) return false;
-      await this.bounds.require(tx, parsed, registered, origin, 1);
-      await handler.apply(tx, statement, { ...context, conflicts: conflicts.get(parsed.id) ?? [] });
+      const entry = { statement, origin, notBefore, ...attachments };
+      const requireBounds = () => this.bounds.require(tx, parsed, registered, origin, 1);
+      if ((await this.storeAndApply(tx, [entry], context.receivedAt, requireBounds)).size === 0) return false;
       await alongside?.(tx);
       return true;
     });

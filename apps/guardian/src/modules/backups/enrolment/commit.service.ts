@@ -13,7 +13,6 @@ import { backupProblem } from '../storage/backup-problems.js';
 import { expectedOf, isStagedAsCommitted } from '../storage/commit-facts.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { AbsentParcelService } from './absent-parcel.service.js';
 import { CommitHandler } from './commit.handler.js';
@@ -29,7 +28,6 @@ export class CommitService {
     private readonly absent: AbsentParcelService,
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly store: StatementStoreService,
     private readonly staging: StagingService,
     private readonly pending: PendingRecordService,
   ) {}
@@ -85,7 +83,7 @@ export class CommitService {
       });
       if (!isStagedAsCommitted(receipt, text))
         throw backupProblem('VERSION_TAKEN', 'this version was staged with another epoch part than its commit names');
-      await this.store.record(tx, [{ statement: commit, shared: true, origin, notBefore: 0 }]);
+      await this.statements.take(tx, { statement: commit, origin, notBefore: 0, skipEffects: true });
       // A transfer may have stored the commit before its version arrived.
       await this.commits.apply(tx, commit, { receivedAt: this.clock.now(), origin });
       await this.pending.add(tx, { kind: 'backup', id: commit.body.backupId }, commit.id);

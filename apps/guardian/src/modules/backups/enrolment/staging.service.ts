@@ -21,7 +21,7 @@ import { BackupRepository, type VersionRow } from '../storage/backup.repository.
 import { encryptLookup, encryptAndWipe } from '../storage/parts-at-rest.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { FreezeService } from '../../membership/freeze.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { StagingAdmissionService, type StagingRights } from './staging-admission.service.js';
 
 /** Approximate bytes that a version adds to the log and indexes, besides its payload. */
@@ -44,7 +44,7 @@ export class StagingService {
     private readonly keystore: Keystore,
     private readonly federation: FederationService,
     private readonly freeze: FreezeService,
-    private readonly statements: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly backups: BackupRepository,
     private readonly content: BackupContentService,
     private readonly admission: StagingAdmissionService,
@@ -136,15 +136,17 @@ export class StagingService {
     const { manifest, epochPart, policy } = enrolment;
     const origin = rights.kind === 'owner' ? 'client' : rights.origin;
     const own = [manifest, epochPart.statement ?? parseEnvelopeOf(epochPart.text, 'epoch-part'), policy];
-    await this.statements.record(tx, [
+    await this.intake.take(
+      tx,
       ...own.map((statement) => ({
         statement,
         shared: false,
+        skipEffects: true as const,
         origin,
         ...(statement === policy ? { attachments: JSON.stringify(policyParcels) } : {}),
       })),
-      { statement: receipt, shared: rights.kind === 'delivered', origin: 'self' },
-    ]);
+      { statement: receipt, shared: rights.kind === 'delivered', origin: 'self', skipEffects: true },
+    );
   }
 
   private async tokenOf(invite: StageHead['invite'], { enrolment, membership }: PreparedStaging) {

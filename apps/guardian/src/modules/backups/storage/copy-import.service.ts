@@ -16,7 +16,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { BackupRepository } from './backup.repository.js';
 import { expectedOf, isStagedAsCommitted } from './commit-facts.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
@@ -36,7 +36,7 @@ export interface VerifiedBackupCopy {
 export class CopyImportService {
   constructor(
     private readonly keystore: Keystore,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly backups: BackupRepository,
     private readonly epochParts: EpochPartRepository,
     private readonly owners: OwnerRepository,
@@ -89,9 +89,11 @@ export class CopyImportService {
       // The receipt is for shares that fit no other guardian's. The version becomes a copy, which the merge commits.
       for (const part of parts) await this.epochParts.replace(tx, manifest.id, part);
       await this.backups.amend(tx, manifest.id, { receipt: null });
-      await this.store.record(tx, [
-        { statement: parseEnvelopeOf(copy.commit, 'commit'), shared: true, origin: 'self' },
-      ]);
+      await this.intake.take(tx, {
+        statement: parseEnvelopeOf(copy.commit, 'commit'),
+        origin: 'self',
+        skipEffects: true,
+      });
     }
     if (held !== null) return;
     const policy = parseEnvelopeOf(copy.policy, 'policy');
@@ -116,10 +118,7 @@ export class CopyImportService {
     if (payload !== null) await this.payloads.insert(tx, manifest.id, payload);
     await this.#admit(tx, header.ownerKey, length, copy.quotaBytes, now);
     const origin = 'self' as const;
-    await this.store.record(tx, [
-      { statement: manifest, shared: false, origin },
-      { statement: commit, shared: true, origin },
-    ]);
+    await this.intake.take(tx, { statement: manifest, origin }, { statement: commit, origin, skipEffects: true });
     await this.backups.transition(tx, manifest.id, 'staged', 'committed', now);
   }
 

@@ -4,9 +4,8 @@ import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { ClaimFactsService } from '../status/claim-facts.service.js';
-import { ClaimSettlementService } from '../status/claim-settlement.service.js';
 import { requireLive } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 
@@ -18,8 +17,7 @@ export class ClaimAdmissionService {
     private readonly audit: AuditRepository,
     private readonly federation: FederationService,
     private readonly facts: ClaimFactsService,
-    private readonly store: StatementStoreService,
-    private readonly settlement: ClaimSettlementService,
+    private readonly intake: StatementService,
     private readonly claimStatus: ClaimStatusService,
   ) {}
 
@@ -35,8 +33,7 @@ export class ClaimAdmissionService {
     if (self === null || (await this.facts.of(tx, claimId)).admissions.some(({ by }) => by.index === self.index))
       return false;
     const statement = await this.federation.sign('admission', { claimId });
-    await this.store.record(tx, [{ statement, shared: true, urgent: true, origin }]);
-    await this.settlement.settle(tx, claimId);
+    await this.intake.take(tx, { statement, origin });
     return true;
   }
 

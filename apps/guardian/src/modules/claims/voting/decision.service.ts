@@ -3,16 +3,14 @@ import type { GuardianStatement } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import type { Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
-import { ClaimSettlementService } from '../status/claim-settlement.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 
 /** Records a statement that an operator has had this guardian sign about a claim. */
 @Injectable()
 export class DecisionService {
   constructor(
     private readonly audit: AuditRepository,
-    private readonly settlement: ClaimSettlementService,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
   ) {}
 
   /** Stores and shares the statement, updates the claim's status, and writes the audit entry. */
@@ -23,8 +21,7 @@ export class DecisionService {
     action: string,
     subject: string = statement.body.claimId,
   ): Promise<void> {
-    await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'console' }]);
-    await this.settlement.settle(tx, statement.body.claimId);
+    await this.intake.take(tx, { statement, origin: 'console' });
     await this.audit.record(tx, operator, action, subject);
   }
 }

@@ -5,10 +5,9 @@ import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimFactsService } from '../status/claim-facts.service.js';
-import { ClaimSettlementService } from '../status/claim-settlement.service.js';
 
 const EVERY_MS = 30_000;
 /** Claims vouched on per transaction. */
@@ -29,8 +28,7 @@ export class VouchWorker implements OnApplicationBootstrap, OnApplicationShutdow
     private readonly readiness: ReadinessGuardService,
     private readonly claims: ClaimRepository,
     private readonly facts: ClaimFactsService,
-    private readonly store: StatementStoreService,
-    private readonly settlement: ClaimSettlementService,
+    private readonly intake: StatementService,
   ) {
     this.#task = new RepeatingTask({
       work: () => this.vouch(),
@@ -73,8 +71,7 @@ export class VouchWorker implements OnApplicationBootstrap, OnApplicationShutdow
       if (vote === null) throw new Error('own vote on the claim is missing');
       const { id: voteId, body } = vote.statement;
       const statement = await this.federation.sign('vouch', { claimId: body.claimId, voteId });
-      await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'self' }]);
-      await this.settlement.settle(tx, claimId);
+      await this.intake.take(tx, { statement, origin: 'self' });
     }
     return claimIds.length;
   }

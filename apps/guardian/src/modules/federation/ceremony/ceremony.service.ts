@@ -16,7 +16,7 @@ import { AnnouncementRepository } from '../../membership/announcement.repository
 import { OwnCardService } from '../../membership/own-card.service.js';
 import { verifyProposedConfigCached } from '../../membership/memoized-verifiers.js';
 import { ConfigRepository, type StoredConfig } from '../../membership/config.repository.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ceremonyProblem } from './ceremony-problems.js';
 
@@ -37,7 +37,7 @@ export class CeremonyService {
     private readonly own: OwnCardService,
     private readonly configs: ConfigRepository,
     private readonly announcements: AnnouncementRepository,
-    private readonly statements: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly federation: FederationService,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -102,7 +102,7 @@ export class CeremonyService {
     const config = verifyFoundingConfig(proposed.statement.text);
     const isNew = await this.db.write(async (tx) => {
       if (!(await this.configs.markSealed(tx, config, this.clock.now()))) return false;
-      await this.statements.record(tx, [{ statement: config.statement, shared: false, origin: 'self' }]);
+      await this.intake.take(tx, { statement: config.statement, origin: 'self' });
       return true;
     });
     if (!isNew) return false;

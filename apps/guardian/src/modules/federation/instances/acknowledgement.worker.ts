@@ -15,6 +15,7 @@ import { MembershipRepository } from '../../membership/membership.repository.js'
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 
 type InstanceClaim = GuardianStatement<'instance-claim'>;
 
@@ -49,6 +50,7 @@ export class AcknowledgementWorker implements OnApplicationBootstrap, OnApplicat
     private readonly statements: StatementRepository,
     private readonly store: StatementStoreService,
     @Inject(LOG) private readonly log: Log,
+    private readonly intake: StatementService,
   ) {}
 
   onApplicationBootstrap(): void {
@@ -101,14 +103,12 @@ export class AcknowledgementWorker implements OnApplicationBootstrap, OnApplicat
     const { next, nextKey } = body;
     const fields = { claimId, guardianIndex: by.index, next, nextKey };
     const statement = await this.federation.sign('instance-acknowledgement', fields);
-    await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'self' }]);
-    await this.memberships.mark(tx, statement.id);
+    await this.intake.take(tx, { statement, origin: 'self' });
     tx.afterCommit(() => {
       this.log.warn(
         { guardian: by.index, generation: next },
         'guardian was restored: its former machine is superseded',
       );
-      this.federation.refreshInBackground();
     });
   }
 }

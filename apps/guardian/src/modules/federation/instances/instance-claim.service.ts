@@ -8,7 +8,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 
 /** This node's newest instance claim in the current epoch. */
 export interface OwnInstanceClaim {
@@ -35,7 +35,7 @@ export class InstanceClaimService {
     private readonly rollback: RollbackService,
     private readonly federation: FederationService,
     private readonly statements: StatementRepository,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -52,7 +52,7 @@ export class InstanceClaimService {
       ...(formerDestroyed ? { formerDestroyed } : {}),
     };
     const statement = await this.federation.sign('instance-claim', fields);
-    await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'self' }]);
+    await this.intake.take(tx, { statement, origin: 'self' });
     await this.rollback.noteClaim(tx, statement.id, this.clock.now());
     tx.afterCommit(() => this.log.info({ generation: next }, 'claimed a new instance of this guardian'));
     return next;

@@ -16,7 +16,7 @@ import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { acceptedOf } from '../../statements/accepted-statements.js';
-import { StatementStoreService, type StatementEntry } from '../../statements/statement-store.service.js';
+import { StatementService, type VerifiedEntry } from '../../statements/statement.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { attemptProblem } from '../attempt-problems.js';
 import { AttemptCheckService, type AllowedAttempt } from './attempt-check.service.js';
@@ -32,7 +32,7 @@ export class EvaluationService {
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly statements: StatementRepository,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly conditions: AttemptCheckService,
     private readonly counters: GuessCounterService,
     private readonly attempts: GuessCounterRepository,
@@ -98,13 +98,13 @@ export class EvaluationService {
     evaluation: GuardianStatement<'evaluation'>,
     limit: number,
   ): Promise<void> {
-    const tickets = quorum.tickets.map(({ statement }): StatementEntry => ({
+    const tickets = quorum.tickets.map(({ statement }): VerifiedEntry => ({
       statement,
-      shared: true,
       origin: 'client',
+      skipEffects: true,
     }));
     await together([
-      this.store.record(tx, [...tickets, { statement: evaluation, shared: false, origin: 'self' }]),
+      this.intake.take(tx, ...tickets, { statement: evaluation, origin: 'self' }),
       // A no-op if the number is already spent here, either on this attempt or on one that had no quorum.
       this.attempts.spend(tx, quorum.attempt, limit, null),
     ]);

@@ -12,7 +12,7 @@ import { BackupPartRepository } from '../../backups/storage/backup-part.reposito
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { QuorumReadService } from '../../replication/quorum-read.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { attemptProblem } from '../attempt-problems.js';
 import { AttemptCheckService } from './attempt-check.service.js';
@@ -32,7 +32,7 @@ export class TicketService {
     private readonly quorumRead: QuorumReadService,
     private readonly parts: BackupPartRepository,
     private readonly statements: StatementRepository,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly conditions: AttemptCheckService,
     private readonly counters: GuessCounterService,
     private readonly attempts: GuessCounterRepository,
@@ -107,7 +107,7 @@ export class TicketService {
     const ticket = await this.federation.sign('ticket', attempt);
     const [isSpent] = await together([
       spend(ticket.id),
-      this.store.record(tx, [{ statement: ticket, shared: true, origin: 'self' }]),
+      this.intake.take(tx, { statement: ticket, origin: 'self', skipEffects: true }),
     ]);
     if (!isSpent) throw new Error('guess counter changed during the transaction');
     return ticket.text;

@@ -7,7 +7,7 @@ import { claimProblem } from '../../claims/claim-problems.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { attemptProblem } from '../attempt-problems.js';
 import { GuessCounterService } from './guess-counter.service.js';
 
@@ -20,7 +20,7 @@ export class UnlockService {
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly claimStatus: ClaimStatusService,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly counters: GuessCounterService,
   ) {}
 
@@ -43,15 +43,13 @@ export class UnlockService {
       const backup = backups.find(({ row }) => row.manifest_id === manifestId);
       if (backup === undefined)
         throw claimProblem('BACKUP_NOT_FOUND', 'the claimed identity has no such backup on this guardian');
-      const { guessLimit } = backup.path;
       const counter = await this.counters.readOf(tx, backup);
       if (path !== backup.on || limit <= counter.limit) {
         throw attemptProblem('UNLOCK_INVALID', `limit must be above the current limit of ${String(counter.limit)}`);
       }
       const statement = await this.federation.sign('unlock', { manifestId, path, limit });
-      await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'console' }]);
+      await this.intake.take(tx, { statement, origin: 'console' });
       await this.audit.record(tx, operator, 'case.unlock', `${claimId} ${manifestId} ${String(limit)}`);
-      await this.counters.raiseLimit(tx, manifestId, path, guessLimit);
       return { id: statement.id, limit: (await this.counters.readOf(tx, backup)).limit };
     });
   }

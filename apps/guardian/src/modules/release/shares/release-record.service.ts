@@ -1,12 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { type ReleaseRequest, sealedDigest } from '@wardkeep/protocol/internal';
-import { Clock } from '../../../platform/clock/clock.js';
 import { together, type Tx } from '../../../platform/database/index.js';
 import { ClaimSettlementService } from '../../claims/status/claim-settlement.service.js';
-import { ReleaseRepository } from '../../claims/status/release.repository.js';
 import { LogService } from '../../log/log.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { GuessCounterRepository } from '../attempts/guess-counter.repository.js';
 import type { Releasable } from '../release-decision.js';
 import { ReleaseGateService } from '../release-gate.service.js';
@@ -15,20 +13,17 @@ import { ReleaseGateService } from '../release-gate.service.js';
 @Injectable()
 export class ReleaseRecordService {
   constructor(
-    private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly log: LogService,
     private readonly gate: ReleaseGateService,
     private readonly settlement: ClaimSettlementService,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly attempts: GuessCounterRepository,
-    private readonly releases: ReleaseRepository,
   ) {}
 
   /** Decides again inside the transaction, because a veto, a rejection or a new epoch may have arrived meanwhile. */
   async record(tx: Tx, request: ReleaseRequest, sealed: string, configId: string): Promise<string> {
     const { claimId, manifestId, path, attempt } = request.body;
-    const now = this.clock.now();
     const { snapshot, backup } = await this.gate.decide(tx, request.body, configId);
     const certificate = certificateIds(backup);
     const release = await this.federation.sign('release', {
@@ -39,13 +34,12 @@ export class ReleaseRecordService {
       certificate,
       sealedDigest: sealedDigest(sealed),
     });
-    const row = { claim_id: claimId, manifest_id: manifestId, path, release_id: release.id, released_at: now };
     await together([
-      this.store.record(tx, [
-        { statement: request, shared: true, origin: 'client' },
-        { statement: release, shared: true, origin: 'self' },
-      ]),
-      this.releases.insert(tx, row),
+      this.intake.take(
+        tx,
+        { statement: request, origin: 'client', skipEffects: true },
+        { statement: release, origin: 'self' },
+      ),
       this.attempts.addSuccess(tx, manifestId, path, attempt),
     ]);
     await this.settlement.release(tx, snapshot);

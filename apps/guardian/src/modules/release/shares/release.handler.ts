@@ -49,7 +49,7 @@ export class ReleaseHandler implements StatementHandler<'release'> {
 
   async apply(tx: Tx, { id, by, body }: GuardianStatement<'release'>): Promise<void> {
     if (!this.isOwn({ by }, await this.federation.current())) return;
-    // This guardian's own release, from a peer's log: a restored database no longer has the row.
+    // This guardian's own release: just signed, or from a peer's log after a restore.
     const { claimId, manifestId, path, issuedAt } = body;
     const row = { claim_id: claimId, manifest_id: manifestId, path, release_id: id, released_at: issuedAt };
     await this.releases.insert(tx, row);

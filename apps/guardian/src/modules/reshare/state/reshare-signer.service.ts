@@ -8,7 +8,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 
 /** A statement's fields without the common header. */
@@ -24,7 +24,7 @@ export class ReshareSignerService {
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly statements: StatementRepository,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
   ) {}
 
   /**
@@ -60,7 +60,7 @@ export class ReshareSignerService {
     )) as unknown as GuardianStatement<'reshare-held'>;
     const key = conflictKey(statement.body);
     if (key !== null && (await this.statements.listConflicting(tx, [key])).length > 0) return false;
-    await this.store.record(tx, [{ statement, shared: true, urgent: true, origin: 'self' }]);
+    await this.intake.take(tx, { statement, origin: 'self' });
     return true;
   }
 }

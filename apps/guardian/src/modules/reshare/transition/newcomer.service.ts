@@ -21,7 +21,7 @@ import { ConfigRepository } from '../../membership/config.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { MembershipRepository } from '../../membership/membership.repository.js';
 import { ReshareRecordService } from '../state/reshare-record.service.js';
-import { StatementStoreService } from '../../statements/statement-store.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { TransitionService } from './transition.service.js';
 
 /**
@@ -56,7 +56,7 @@ export class NewcomerService {
     private readonly configs: ConfigRepository,
     private readonly memberships: MembershipRepository,
     private readonly announcements: AnnouncementRepository,
-    private readonly store: StatementStoreService,
+    private readonly intake: StatementService,
     private readonly reshares: ReshareRecordService,
     private readonly transition: TransitionService,
     @Inject(LOG) private readonly log: Log,
@@ -101,7 +101,7 @@ export class NewcomerService {
     for (const text of membership.instances.flatMap(({ proof }) => proof)) {
       const { type } = parseEnvelope(text).body as { type: 'instance-claim' | 'instance-acknowledgement' };
       const statement = verifyGuardianStatement(text, type, membership, { superseded: true });
-      await this.store.record(tx, [{ statement, shared: true, origin: 'client' }]);
+      await this.intake.take(tx, { statement, origin: 'client' });
     }
   }
 }
