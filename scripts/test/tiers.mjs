@@ -75,7 +75,7 @@ export const LISTED = Object.freeze({
     `),
     // Main flows, rules and samples of crashes
     ...e2e(`
-      byzantine-releases ceremony cli enrolment inheritance interrupted-enrolment killed-reshare postgresql
+      after-recovery byzantine-releases ceremony cli enrolment inheritance interrupted-enrolment killed-reshare postgresql
       recovery reshare rollback-catch-up secret-leaks signed-invalid-input standing-conditions stolen-phone vetoes votes
     `),
     'test/simulation/scripted-lives.',

@@ -153,6 +153,9 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   });
 
   it('recovers again after a reload with the memorable information, without a second renewal', async () => {
+    await expect(page.getByLabel('Memorable information')).toBeVisible();
+    await goHome(page);
+    await page.getByRole('link', { name: /Continue your recovery/ }).click();
     await page.getByLabel('Memorable information').fill(MEMORABLE);
     expect(await page.getByRole('radio').count()).toBe(0);
     expect(await page.getByRole('checkbox').count()).toBe(0);
@@ -167,6 +170,13 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     await page.getByRole('link', { name: 'Finish' }).click();
     await expect(page.getByRole('heading', { name: 'My backups' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
+  });
+
+  it("has erased the claim's keys, and offers the recovery no more", async () => {
+    await page.goto(`${federation.at(1).url}/#/claims/${claimId}`);
+    await page.waitForURL(/#\/backups$/);
+    await goHome(page);
+    expect(await page.getByRole('link', { name: /Continue your recovery/ }).count()).toBe(0);
   });
 
   it('tells the old phone that its key was replaced, and to call the guardians if unexpected', async () => {

@@ -105,6 +105,7 @@ export { claimStatus, type ClaimedBackupStatus, type ClaimStatusReport } from '.
 export type { ClaimSummary, GuardianDecision } from './claimant/claim/claim-summary.js';
 export type { DocumentInput, DocumentStatus, EvidenceReport } from './claimant/claim/documents.js';
 export type { HeirsBackupStatus, JoinedHeir } from './claimant/claim/heirs-status.js';
+export { finishRecovery, type FinishRecoveryInput } from './claimant/finish-recovery.js';
 export { dropClaim } from './claimant/drop-claim.js';
 export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/open-claim.js';
 export { recover, type Recovered, type RecoverInput } from './claimant/recover.js';

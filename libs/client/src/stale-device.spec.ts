@@ -138,7 +138,7 @@ const CLAIMANT: readonly Row[] = [
   ['recover', 'carry', (device) => client.recover(device, { memorable: MEMORABLE, afterwards: 'install' }), []],
 ];
 
-/** These ask no guardian, or do not start from a stored config. */
+/** These need no guardian, or do not start from a stored config. */
 const EXEMPT: readonly OperationName[] = [
   'confirmMail',
   'dropClaim',
@@ -147,6 +147,7 @@ const EXEMPT: readonly OperationName[] = [
   'exportState',
   'federation',
   'findFederation',
+  'finishRecovery',
   'forgetDevice',
   'importState',
   'lookAtVaultShares',

@@ -31,6 +31,8 @@ export function isWaitingFutile({ backups, heirs, unavailable = [] }: ClaimStatu
 /** The status of a claim, and the next step. */
 export function claimStatusLines(report: ClaimStatusReport): string[] {
   const { words, status, approvals, approvalsNeeded, rejections, delayEndsAt, expiresAt, backups, culprits } = report;
+  if (report.isFinished === true)
+    return [`Six words: ${words.join(' ')}`, 'The recovery is finished. To check the backup: wardkeep check-up'];
   const by = approvals.length === 0 ? '' : ` (guardian ${approvals.join(', ')})`;
   return [
     `Six words: ${words.join(' ')}`,

@@ -1,4 +1,11 @@
-import { readState, recover, type ClientContext, type Ownership, type Recovered } from '@wardkeep/client/internal';
+import {
+  finishRecovery,
+  readState,
+  recover,
+  type ClientContext,
+  type Ownership,
+  type Recovered,
+} from '@wardkeep/client/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
@@ -83,6 +90,8 @@ async function recoverWith(
     }),
   );
   for (const { bytes } of recovered.secrets) bytes.wipe();
+  if (!call.signal.aborted)
+    await withDevice(call, state, (context) => finishRecovery(context, { ...recovered, claimId: claim }));
   return outcome(recovered, written);
 }
 

@@ -120,6 +120,7 @@ export default function ClaimPage(): React.JSX.Element {
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
   if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
+  if (claim.isFinished === true) return <Navigate replace to="/backups" />;
   const report = status.data;
   const stage =
     report === undefined

@@ -86,6 +86,7 @@ describe('when a guess was wrong', () => {
     expect(openedBefore(listed, guessed('a2', 'right'), owned)?.backupId).toBe('a');
     expect(openedBefore(listed, guessed('b1', 'right'), owned)?.backupId).toBe('b');
     expect(openedBefore(listed, guessed('b1', 'right'), [])).toBeUndefined();
+    expect(openedBefore(listed, { ...guessed('a2', 'right'), unsaved: [] }, owned)).toBeUndefined();
     expect(openedBefore(listed, guessed('a2', 'wrong'), owned)).toBeUndefined();
   });
 });

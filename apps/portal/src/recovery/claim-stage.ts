@@ -56,13 +56,15 @@ export function likelyBackup(backups: readonly ClaimedBackupStatus[]): ClaimedBa
   return meant ?? (newest === undefined || hasVersions(newest, backups) ? undefined : newest);
 }
 
-/** Finds the backup this device already opened, or its renewal, in {@link openBackups}, to save choosing again. */
+/** Finds the backup this device opened and has not saved, or its renewal, in {@link openBackups}, to save choosing again. */
 export function openedBefore(
   backups: readonly ClaimedBackupStatus[],
-  claim: Pick<DeviceOverview['claims'][number], 'guesses'>,
+  claim: Pick<DeviceOverview['claims'][number], 'guesses' | 'unsaved'>,
   owned: readonly Pick<DeviceOverview['backups'][number], 'backupId'>[],
 ): ClaimedBackupStatus | undefined {
-  const right = claim.guesses.filter(({ status }) => status === 'right');
+  const right = claim.guesses.filter(
+    ({ status, manifestId }) => status === 'right' && claim.unsaved?.includes(manifestId) !== false,
+  );
   if (right.length === 0) return undefined;
   return (
     backups.find(({ manifestId }) => right.some((guess) => guess.manifestId === manifestId)) ??

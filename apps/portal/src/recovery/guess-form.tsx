@@ -101,7 +101,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
         );
         if (claim.sent !== null && recovered.ownership.status !== 'unchanged')
           keepEnrolledIdentity(recovered.backupId, claim.sent.identity);
-        onOpened({ secrets: recovered.secrets, ownership: isRenewed ? 'owned' : recovered.ownership.status });
+        const source = { claimId: claim.claimId, backupId: recovered.backupId, manifestId: recovered.manifestId };
+        onOpened({ source, secrets: recovered.secrets, ownership: isRenewed ? 'owned' : recovered.ownership.status });
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
         if (errorCode(error) === 'WRONG_MEMORABLE') tries.noteWrong(backup.manifestId, memorable);

@@ -1,15 +1,18 @@
 import { Alert, Button, Stack } from '@mantine/core';
-import type { Ownership } from '@wardkeep/client/internal';
+import { useMutation } from '@tanstack/react-query';
+import type { FinishRecoveryInput, Ownership } from '@wardkeep/client/internal';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
-import { Icon, LeaveQuestion, Page } from '@wardkeep/ui';
-import { useState } from 'react';
+import { ErrorNotice, Icon, LeaveQuestion, Page } from '@wardkeep/ui';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { portalClient } from '../device/client.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
 
 /** Result of a correct guess. It is never stored. */
 export interface Opened {
+  readonly source: FinishRecoveryInput;
   readonly secrets: readonly BackupSecret[];
   /** `owned` if this device managed the backup already, so that the recovery changed nothing. */
   readonly ownership: Ownership['status'] | 'owned';
@@ -21,11 +24,20 @@ export function RecoveredPage(props: {
   readonly federationId: string | null;
 }): React.JSX.Element {
   const { t } = useTranslation();
-  const { secrets, ownership: status } = props.opened;
+  const { source, secrets, ownership: status } = props.opened;
   useWipeOnUnmount(secrets);
   const [taken, setTaken] = useState<ReadonlySet<number>>(new Set());
   const [kept, setKept] = useState<ReadonlySet<number>>(new Set());
   const isKept = kept.size === secrets.length;
+  const isSeen = secrets.every((_, at) => taken.has(at) || kept.has(at));
+  // It outlives this page. If it fails, the start page keeps offering the recovery.
+  const { mutate: finish, error } = useMutation({
+    mutationFn: () => portalClient().finishRecovery(source),
+    networkMode: 'always',
+  });
+  useEffect(() => {
+    if (isKept) finish();
+  }, [isKept, finish]);
   const isSettled = status === 'rotated' || status === 'owned';
   return (
     <Page title={t('recovered.title')} text={t('recovered.text')}>
@@ -45,6 +57,7 @@ export function RecoveredPage(props: {
       >
         {t(`recovered.ownership.${status}.text`)}
       </Alert>
+      <ErrorNotice error={error} />
       <StorageWarning />
       <Stack gap="sm">
         {status === 'unchanged' || props.federationId === null ? null : (
@@ -58,7 +71,10 @@ export function RecoveredPage(props: {
           variant="default"
           component={Link}
           to="/backups"
-          data-sure={secrets.every((_, at) => taken.has(at) || kept.has(at))}
+          data-sure={isSeen}
+          onClick={() => {
+            if (isSeen) finish();
+          }}
         >
           {t('recovered.done')}
         </Button>

@@ -42,7 +42,7 @@ export function nextSteps(
   });
   const own = claims
     .filter((claim) => !isOfHeirs(claim))
-    .filter(({ guesses }) => !guesses.some(({ status }) => status === 'right'))
+    .filter(({ guesses, unsaved = [] }) => unsaved.length > 0 || !guesses.some(({ status }) => status === 'right'))
     .map(({ claimId, words, openedAt, status }): NextStep => {
       const kind = isClosedStatus(status) ? status : 'claim';
       return { kind, to: `/claims/${claimId}`, label: words.join(' '), since: openedAt };

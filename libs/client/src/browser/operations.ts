@@ -22,6 +22,7 @@ import type { SecretPhraseMatch, SecretPhraseTest } from '../owner/test-secret-p
 import type { OwnPolicy } from '../owner/read-policy.js';
 import type { EvidenceReport } from '../claimant/claim/documents.js';
 import type { AddEvidenceInput } from '../claimant/add-evidence.js';
+import type { FinishRecoveryInput } from '../claimant/finish-recovery.js';
 import type { RecalledGuess, RecallGuessInput } from '../claimant/recall-guess.js';
 import type { Recovered, RecoverInput } from '../claimant/recover.js';
 import type { RotateRequest } from '../owner/rotate.js';
@@ -89,6 +90,7 @@ export interface Operations {
   sendEvidence(claimId?: string): Promise<EvidenceReport>;
   /** Calls `onSecrets` on the page once the secrets are decrypted, before it ends. The result has the same objects. */
   recover(input: RecoverInput): Promise<Recovered>;
+  finishRecovery(input: FinishRecoveryInput): Promise<boolean>;
   recallGuess(input: RecallGuessInput): Promise<readonly RecalledGuess[]>;
   withdrawClaim(claimId: string): Promise<ClaimWithdrawn>;
   dropClaim(claimId: string): Promise<void>;
@@ -134,6 +136,7 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   addEvidence: 1,
   sendEvidence: 1,
   recover: 1,
+  finishRecovery: 1,
   recallGuess: 1,
   withdrawClaim: 1,
   dropClaim: 1,

@@ -3,6 +3,7 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import { addEvidence } from '../claimant/add-evidence.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { dropClaim } from '../claimant/drop-claim.js';
+import { finishRecovery } from '../claimant/finish-recovery.js';
 import { openClaim } from '../claimant/open-claim.js';
 import { recallGuess } from '../claimant/recall-guess.js';
 import { recover, type Recovered } from '../claimant/recover.js';
@@ -112,6 +113,7 @@ function bindOperations(call: CallContext): Operations {
       for (const { bytes } of recovered.secrets) bytes.wipe();
       return { ...recovered, secrets: [] };
     },
+    finishRecovery: (input) => finishRecovery(context, input),
     recallGuess: (input) => recallGuess(context, input),
     withdrawClaim: (claimId) => withdrawClaim(context, claimId),
     dropClaim: (claimId) => dropClaim(context, claimId),

@@ -26,6 +26,7 @@ import {
 } from '../internal/index.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { earlierFingerprints, type EpochFingerprint } from '../fingerprints.js';
+import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 
@@ -141,6 +142,10 @@ export interface ClaimOverview {
   readonly guesses: readonly Pick<StoredAttempt, 'manifestId' | 'attempt' | 'status' | 'at'>[];
   /** The claimant details sent to guardians; null for a claim opened by an older release. */
   readonly sent: SentDetails | null;
+  /** Manifest ids of the versions that it opened, and for which `finishRecovery` was not called. */
+  readonly unsaved?: readonly string[];
+  /** Whether `finishRecovery` has erased its keys. */
+  readonly isFinished?: boolean;
 }
 
 export interface JoinOverview {
@@ -225,21 +230,25 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
       receipts: enrolment.receipts.map(({ index }) => index),
       isCommitted: enrolment.commit !== null,
     })),
-    claims: state.claims.map(({ federationId, claimId, openedAt, status = 'open', attempts, sent }) => ({
-      federationId,
-      claimId,
-      openedAt,
-      status,
-      words: verificationWords(claimId),
-      guesses: attempts.map(({ manifestId, attempt, status, at }) => ({ manifestId, attempt, status, at })),
-      sent: sentDetailsOf({ sent, openedAt }),
-    })),
+    claims: state.claims.map(claimOverview),
     joins: (state.joins ?? []).map(({ federationId, claimId, join, joinedAt }) => ({
       federationId,
       claimId,
       words: verificationWords(parseEnvelopeOf(join, 'join').id),
       joinedAt,
     })),
+  };
+}
+
+function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
+  const { federationId, claimId, openedAt, status = 'open', attempts } = claim;
+  return {
+    ...{ federationId, claimId, openedAt, status },
+    words: verificationWords(claimId),
+    guesses: attempts.map(({ manifestId, attempt, status, at }) => ({ manifestId, attempt, status, at })),
+    sent: sentDetailsOf(claim),
+    unsaved: attempts.filter((each) => each.status === 'right' && !isSaved(each)).map(({ manifestId }) => manifestId),
+    isFinished: isFinished(claim),
   };
 }
 

@@ -9,16 +9,19 @@ import {
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
+  openFederation,
   withProgress,
   thresholdTime,
   hasEpochMismatch,
   type ClaimableVersion,
   type ClientContext,
+  type StoredClaim,
   median,
 } from '../internal/index.js';
-import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
+import { isFinished } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { describeVersion, selectBackup } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
@@ -46,6 +49,8 @@ export interface ClaimStatusReport extends ClaimSummary {
   readonly delayEndsAt: number | null;
   readonly backups: readonly ClaimedBackupStatus[];
   readonly evidence: EvidenceReport;
+  /** Set after `finishRecovery`. Guardians can then no longer be asked, so the report has no votes, dates or backups. */
+  readonly isFinished?: true;
 }
 
 /**
@@ -63,7 +68,9 @@ export interface ClaimStatusReport extends ClaimSummary {
  */
 export async function claimStatus(context: ClientContext, claimId?: string): Promise<ClaimStatusReport> {
   await cryptoReady();
-  const claim = await loadClaim(context, claimId);
+  const known = await getStoredClaim(context, claimId);
+  if (isFinished(known)) return finishedReport(context, known);
+  const claim = await loadClaim(context, known.claimId);
   const ask = async (federation: OpenedClaim['federation']) => {
     const current = { ...claim, federation };
     return { current, queried: await withProgress(context, 'query-claim', () => queryClaim(context, current)) };
@@ -97,6 +104,23 @@ export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): Cl
       isMeant: backup === selected && others.length === 0,
     })),
     evidence: evidenceReport(claim, queried),
+  };
+}
+
+async function finishedReport(context: ClientContext, stored: StoredClaim): Promise<ClaimStatusReport> {
+  const { config } = await openFederation(context, stored.federationId);
+  return {
+    ...{ approvals: [], rejections: [], decisions: [], backups: [], joins: [], guardians: [], culprits: [] },
+    claimId: stored.claimId,
+    status: 'released',
+    isFinished: true,
+    words: verificationWords(stored.claimId),
+    sent: sentDetailsOf(stored),
+    approvalsNeeded: config.size.approvalThreshold,
+    expiresAt: 0,
+    delayEndsAt: null,
+    heirs: null,
+    evidence: { documents: [], admittedBy: [], canSend: false },
   };
 }
 

@@ -1,9 +1,10 @@
 /** Removes a claim from the device. */
 import { changeState, InputError, type ClientContext } from '../internal/index.js';
+import { uninstalledKeys } from './claim/erased-secrets.js';
 
 /**
  * Deletes an opened or joined claim and its keys from this device. Guardians are not notified and let the claim expire;
- * `withdrawClaim` closes it.
+ * `withdrawClaim` closes it. A new owner key that guardians may have accepted stays on the device.
  *
  * @example
  * ```ts
@@ -18,6 +19,10 @@ export async function dropClaim(context: Pick<ClientContext, 'store'>, claimId: 
     const joins = state.joins?.filter((join) => join.claimId !== claimId);
     if (claims.length === state.claims.length && joins?.length === state.joins?.length)
       throw new InputError('NOT_CLAIMED', 'this device has no such claim');
-    return { ...state, claims, ...(joins && { joins }) };
+    const kept = state.claims
+      .flatMap((claim) => (claim.claimId === claimId ? uninstalledKeys(state, claim) : []))
+      // Dated first, because new backups use the newest key.
+      .map(({ federationId, newOwnerKey: key, seed }) => ({ federationId, key, seed, createdAt: 0 }));
+    return { ...state, owners: [...state.owners, ...kept], claims, ...(joins && { joins }) };
   });
 }

@@ -10,6 +10,7 @@ import {
   type StoredAttempt,
 } from '../internal/index.js';
 import { loadClaim } from './claim/claim-session.js';
+import { isErased } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';
 
 /** Input to {@link recallGuess}. */
@@ -41,7 +42,7 @@ export interface RecalledGuess {
 export async function recallGuess(context: ClientContext, input: RecallGuessInput): Promise<readonly RecalledGuess[]> {
   await cryptoReady();
   const claim = await loadClaim(context, input.claimId);
-  const { attempts } = claim.stored;
+  const attempts = claim.stored.attempts.filter((each) => !isErased(each));
   if (attempts.length === 0) return [];
   const memorable = normalizeMemorable(input.memorable);
   try {

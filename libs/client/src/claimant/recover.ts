@@ -77,7 +77,7 @@ export interface Recovered {
  * transition.
  *
  * By default the device then becomes the owner and rotates the backup. A failure in that step is reported in
- * `ownership` and does not fail the recovery.
+ * `ownership` and does not fail the recovery. Call `finishRecovery` once the user has saved the secrets.
  *
  * @example
  * ```ts
@@ -102,7 +102,7 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
   const memorable = input.memorable === undefined ? null : normalizeMemorable(input.memorable);
   const loaded = await loadClaim(context, input.claimId);
   try {
-    const { opened, correct, outcomes } = await acrossEpochs(context, loaded.federation, async (federation) => {
+    const { opened, correct, listed, outcomes } = await acrossEpochs(context, loaded.federation, async (federation) => {
       // Reload after an epoch transition, to reuse the guess that the previous round stored.
       const claim = federation === loaded.federation ? loaded : await loadClaim(context, loaded.claimId);
       return openInEpoch(context, { ...claim, federation }, input.backup, memorable);
@@ -116,7 +116,15 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     const { kind } = parseEnvelopeOf(loaded.stored.claim, 'claim').body;
     const afterwards = claimRules(kind).isForHeirs ? 'nothing' : (input.afterwards ?? 'rotate');
     const { memorable: typed = null } = input;
-    const wanted = { afterwards, releases: opened.releases, secrets, memorable: typed, planKey, executorPhrase };
+    const wanted = {
+      afterwards,
+      releases: opened.releases,
+      listed,
+      secrets,
+      memorable: typed,
+      planKey,
+      executorPhrase,
+    };
     const ownership = await settleOwnership(context, correct, wanted);
     planKey.wipe();
     executorPhrase?.wipe();
@@ -131,6 +139,7 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
 interface OpenedInEpoch {
   readonly opened: OpenedBackup;
   readonly correct: CorrectGuess;
+  readonly listed: readonly AgreedBackup[];
   readonly outcomes: readonly (readonly Outcome<unknown>[])[];
 }
 
@@ -152,7 +161,12 @@ async function openInEpoch(
     const counted = await withProgress(context, 'ticket', () => collectTickets(context, guess));
     const correct = await withProgress(context, 'evaluate', () => evaluateGuess(context, counted));
     const opened = await withProgress(context, 'release', () => collectParts(context, correct));
-    return { opened, correct, outcomes: [queried.outcomes, counted.ticketOutcomes, correct.outcomes, opened.outcomes] };
+    return {
+      opened,
+      correct,
+      listed: queried.backups,
+      outcomes: [queried.outcomes, counted.ticketOutcomes, correct.outcomes, opened.outcomes],
+    };
   } catch (error) {
     throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : error;
   } finally {

@@ -4,6 +4,7 @@ import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/prot
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { uninstalledKeys } from './claim/erased-secrets.js';
 import { dropClaim } from './drop-claim.js';
 
 /** Result of {@link withdrawClaim}. */
@@ -39,9 +40,7 @@ export async function withdrawClaim(context: ClientContext, claimId?: string): P
 
 /** Some guardians may already have accepted the new owner key and will replicate it. */
 async function requireNoOwnerKey(context: ClientContext, { stored }: OpenedClaim): Promise<void> {
-  const { owners } = await readState(context);
-  const isHeld = (key: string): boolean => owners.some((owner) => owner.key === key);
-  if (!stored.takeOvers.every(({ statement }) => isHeld(parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey)))
+  if (uninstalledKeys(await readState(context), stored).length > 0)
     throw new InputError(
       'INPUT_INVALID',
       'this claim holds the only copy of a new owner key: recover again to install it',

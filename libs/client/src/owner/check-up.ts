@@ -17,6 +17,7 @@ import {
   type VerifiedEpochPart,
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
+import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   groupByAgreement,
@@ -73,6 +74,7 @@ interface OwnerKeyResponses {
 export async function checkUp(context: ClientContext, federationId?: FederationId): Promise<CheckUpResult> {
   await cryptoReady();
   const known = await openFederation(context, federationId);
+  await eraseLeftoverBlinds(context);
   const perOwnerKey = await acrossEpochs(
     context,
     known,

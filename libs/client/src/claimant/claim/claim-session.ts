@@ -17,6 +17,7 @@ import {
   type ClientContext,
   type JoinedFederation,
 } from '../../internal/index.js';
+import { isFinished } from './erased-secrets.js';
 
 /** A device that opened or joined a claim, with the key that authorises its queries. */
 export interface ClaimParticipant {
@@ -34,13 +35,23 @@ export interface OpenedClaim extends ClaimParticipant {
 
 /**
  * @param claimId - defaults to the newest claim
- * @throws InputError NOT_CLAIMED, NOT_JOINED
+ * @throws InputError NOT_CLAIMED
  */
-export async function loadClaim(context: ClientContext, claimId?: string): Promise<OpenedClaim> {
+export async function getStoredClaim(context: ClientContext, claimId?: string): Promise<StoredClaim> {
   const { claims } = await readState(context);
   const newestFirst = [...claims].sort((a, b) => b.openedAt - a.openedAt);
   const stored = claimId === undefined ? newestFirst[0] : claims.find((claim) => claim.claimId === claimId);
   if (stored === undefined) throw new InputError('NOT_CLAIMED', 'this device has opened no such claim');
+  return stored;
+}
+
+/**
+ * @param claimId - defaults to the newest claim
+ * @throws InputError NOT_CLAIMED, NOT_JOINED
+ */
+export async function loadClaim(context: ClientContext, claimId?: string): Promise<OpenedClaim> {
+  const stored = await getStoredClaim(context, claimId);
+  if (isFinished(stored)) throw new InputError('NOT_CLAIMED', 'this recovery is finished, and its keys are erased');
   const session = {
     signing: signingKeyPairFromSeed(stored.signingSeed.reveal()),
     sealing: sealingKeyPairFromSeed(stored.sealingSeed.reveal()),

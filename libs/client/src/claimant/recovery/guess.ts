@@ -11,14 +11,24 @@ import {
   alphaDigestOf,
   firstAttempt,
   guessesLeft,
+  normalizeMemorable,
+  stretchMemorable,
+  wipeStretched,
   type AttemptFields,
   type Path,
   type PathCommitments,
   type PathHeader,
   type StretchedMemorable,
 } from '@wardkeep/protocol/internal';
-import { WrongMemorableError, type StoredAttempt, type ClientContext, median } from '../../internal/index.js';
+import {
+  readState,
+  WrongMemorableError,
+  type StoredAttempt,
+  type ClientContext,
+  median,
+} from '../../internal/index.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';
+import { isErased } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 
 /** A blinded guess at the memorable information of one path. */
@@ -77,6 +87,39 @@ export async function storeGuess(
     ...claim,
     attempts: [...claim.attempts.filter((old) => old.alpha !== alpha), entry],
   }));
+}
+
+/**
+ * Finds the stored guesses that are certainly of another text than a correct one. It costs one Argon2id call for each
+ * other backup that was guessed at.
+ *
+ * @param listed - the backups that guardians list; the salts of all others are unknown
+ * @returns their α
+ */
+export async function findOtherGuesses(
+  context: ClientContext,
+  correct: Guess,
+  typed: string,
+  listed: readonly AgreedBackup[],
+): Promise<ReadonlySet<string>> {
+  const stored = (await readState(context)).claims.flatMap(({ attempts }) => attempts);
+  const others: StoredAttempt[] = [];
+  for (const { manifest } of listed) {
+    const made = stored.filter((each) => each.manifestId === manifest.id && !isErased(each));
+    const header = manifest.body.header.paths[correct.path];
+    if (manifest.id === correct.backup.manifest.id) others.push(...made.filter(({ status }) => status === 'wrong'));
+    else if (made.length > 0 && header !== undefined) {
+      const memorable = normalizeMemorable(typed);
+      const stretched = await stretchMemorable(memorable, decodeBase64url(header.salt), header.kdf).finally(() =>
+        memorable.wipe(),
+      );
+      others.push(
+        ...made.filter((each) => encodeBase64url(blind(stretched.input.reveal(), each.blind).alpha) !== each.alpha),
+      );
+      wipeStretched(stretched);
+    }
+  }
+  return new Set(others.map(({ alpha }) => alpha));
 }
 
 /** The fields of the attempt request for a guess. */

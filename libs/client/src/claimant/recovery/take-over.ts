@@ -21,6 +21,7 @@ import {
   withEntry,
   type StoredBackup,
   type ClientContext,
+  type DeviceState,
   type GuardianOutcome,
 } from '../../internal/index.js';
 import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
@@ -29,7 +30,10 @@ import { openOwnBackup } from '../../owner/owner-statement.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
+import { eraseBlinds } from '../claim/erased-secrets.js';
+import type { AgreedBackup } from '../claim/query-claim.js';
 import type { CorrectGuess } from './evaluate-guess.js';
+import { findOtherGuesses } from './guess.js';
 import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
 
 /**
@@ -58,6 +62,8 @@ interface TakeOverInput {
   readonly afterwards: 'rotate' | 'install' | 'nothing';
   /** Release statements, as proof for guardians that did not release. */
   readonly releases: readonly string[];
+  /** All backups that guardians list for the claim. */
+  readonly listed: readonly AgreedBackup[];
   readonly secrets: readonly BackupSecret[];
   /** The memorable information as typed; the new version keeps it. */
   readonly memorable: string | null;
@@ -73,11 +79,15 @@ export async function settleOwnership(
   correct: CorrectGuess,
   wanted: TakeOverInput,
 ): Promise<Ownership> {
-  if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
   let installed: InstalledOwnerKey | undefined;
   try {
+    const { claim, backup } = correct.guess;
+    // Opening a backup again after its take-over has stored a new blind.
+    if (claim.stored.takeOvers.some(({ backupId }) => backupId === backup.manifest.body.header.backupId))
+      await changeState(context, await blindEraser(context, correct, wanted));
+    if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
     installed = await installOwnerKey(context, correct, wanted);
-    const { stored } = await openOwnBackup(context, installed.backupId, correct.guess.claim.federation.federationId);
+    const { stored } = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     // Rotating again would replace what the owner has stored since with the secrets of the released version.
     if (isRenewed(stored)) return { status: 'rotated', installed };
     if (wanted.afterwards === 'rotate')
@@ -87,6 +97,16 @@ export async function settleOwnership(
   } catch (error) {
     return installed === undefined ? { status: 'unchanged', error } : { status: 'installed', installed, error };
   }
+}
+
+/** Returns a state change that erases every blind that may be of the correct text, also where it was a wrong guess. */
+async function blindEraser(
+  context: ClientContext,
+  { guess }: CorrectGuess,
+  { memorable, listed }: TakeOverInput,
+): Promise<(state: DeviceState) => DeviceState> {
+  const others = memorable === null ? new Set() : await findOtherGuesses(context, guess, memorable, listed);
+  return (state) => eraseBlinds(state, ({ alpha }) => (others.has(alpha) ? null : 'erased'));
 }
 
 /** Whether the backup's current version was made by its current owner key. */
@@ -134,8 +154,9 @@ async function renew(
 async function installOwnerKey(
   context: ClientContext,
   correct: CorrectGuess,
-  { releases, planKey }: TakeOverInput,
+  wanted: TakeOverInput,
 ): Promise<InstalledOwnerKey> {
+  const { releases, planKey } = wanted;
   const { claim, backup } = correct.guess;
   const { federation } = claim;
   const { backupId } = backup.manifest.body.header;
@@ -163,12 +184,13 @@ async function installOwnerKey(
   const kept = { membership: federation.membership, policy: policy.body, bundlePlanKey: planKey, seed };
   const record = await buildKeyRecord({ ...kept, issuedAt: owner.createdAt }, context.rng);
   const taken = { ...backupOf(correct, policy, key), words: [record] };
+  const erase = await blindEraser(context, correct, wanted);
   await changeState(context, (state) =>
     // A repeated recovery must not put the released version back in place of a later one.
     state.owners.some((old) => old.key === key)
       ? state
       : {
-          ...state,
+          ...erase(state),
           owners: [...state.owners, owner],
           backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
           // A renewal by the replaced key can no longer be committed.

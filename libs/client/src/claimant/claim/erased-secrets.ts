@@ -1,0 +1,58 @@
+/**
+ * Erases the blinds and session keys of recovery claims. A blind and its α test the memorable information offline.
+ *
+ * Earlier releases reject a device state with missing or new members, so a secret is overwritten with a public marker.
+ */
+import { equalBytes, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import {
+  changeState,
+  readState,
+  type ClientContext,
+  type DeviceState,
+  type StoredAttempt,
+  type StoredClaim,
+} from '../../internal/index.js';
+
+/** `saved`: the user has also saved the secrets that the guess or claim opened. */
+type Marker = 'erased' | 'saved';
+
+/** The padding makes it a valid scalar, so that an erased guess simply matches no text. */
+const bytesOf = (name: Marker): Uint8Array => utf8(`wardkeep: ${name}`.padEnd(32, '\0'));
+export const marker = (name: Marker): SecretBytes => SecretBytes.from(bytesOf(name));
+const isMarker = (secret: SecretBytes, name: Marker): boolean => equalBytes(secret.reveal(), bytesOf(name));
+
+export const isSaved = ({ blind }: StoredAttempt): boolean => isMarker(blind, 'saved');
+export const isErased = (guess: StoredAttempt): boolean => isMarker(guess.blind, 'erased') || isSaved(guess);
+/** Whether the claim's session keys are erased. */
+export const isFinished = ({ signingSeed }: StoredClaim): boolean => isMarker(signingSeed, 'saved');
+
+export const isRecovery = ({ claim }: StoredClaim): boolean => parseEnvelopeOf(claim, 'claim').body.kind === 'recovery';
+
+export const takeOversOf = ({ takeOvers }: StoredClaim) =>
+  takeOvers.map(({ seed, statement }) => ({ ...parseEnvelopeOf(statement, 'owner-key').body, seed }));
+
+/** The new owner keys of which a claim holds the only copy. Guardians may have accepted them. */
+export const uninstalledKeys = ({ owners }: DeviceState, claim: StoredClaim) =>
+  takeOversOf(claim).filter(({ newOwnerKey }) => owners.every(({ key }) => key !== newOwnerKey));
+
+/** @param markerFor - returns null to keep a guess's blind */
+export function eraseBlinds(state: DeviceState, markerFor: (guess: StoredAttempt) => Marker | null): DeviceState {
+  const erase = (guess: StoredAttempt): StoredAttempt => {
+    const name = isSaved(guess) ? null : markerFor(guess);
+    return name === null ? guess : { ...guess, blind: marker(name) };
+  };
+  const claims = state.claims.map((claim) =>
+    isRecovery(claim) ? { ...claim, attempts: claim.attempts.map(erase) } : claim,
+  );
+  return { ...state, claims };
+}
+
+/** Erases the blinds that an earlier release kept after a take-over. */
+export async function eraseLeftoverBlinds(context: Pick<ClientContext, 'store'>): Promise<void> {
+  const state = await readState(context);
+  const hasLeftovers = (claim: StoredClaim): boolean =>
+    claim.takeOvers.length > uninstalledKeys(state, claim).length && !claim.attempts.some(isErased);
+  if (state.claims.some(hasLeftovers))
+    await changeState(context, (old) => eraseBlinds(old, ({ status }) => (status === 'right' ? 'saved' : 'erased')));
+}

@@ -1,0 +1,81 @@
+/** Erases what a recovery has left on the device. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { changeState, type ClientContext, type DeviceState, type StoredClaim } from '../internal/index.js';
+import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { eraseBlinds, isFinished, isRecovery, isSaved, marker, takeOversOf } from './claim/erased-secrets.js';
+import { queryClaim } from './claim/query-claim.js';
+import { isRenewed } from './recovery/take-over.js';
+
+/** Input to {@link finishRecovery}. The backup's ids are those that `recover` returned. */
+export interface FinishRecoveryInput {
+  /** Defaults to the newest claim of this device. */
+  readonly claimId?: string | undefined;
+  readonly backupId: string;
+  readonly manifestId: string;
+}
+
+/**
+ * Call this once the user has saved the recovered secrets. It erases the blinds of all guesses, with which a thief of the
+ * device could test memorable information offline.
+ *
+ * It also erases the claim's session keys, if q guardians confirm that the claim has no other backup to open, and all that
+ * it opened are saved and rotated. An inheritance claim is left as it is.
+ *
+ * @example
+ * ```ts
+ * const { backupId, manifestId } = await recover(context, { memorable, onSecrets: saveToWallet });
+ * await finishRecovery(context, { backupId, manifestId });
+ * ```
+ * @returns whether the session keys are erased; `dropClaim` erases them in any case
+ * @throws InputError NOT_CLAIMED
+ */
+export async function finishRecovery(context: ClientContext, input: FinishRecoveryInput): Promise<boolean> {
+  await cryptoReady();
+  const stored = await getStoredClaim(context, input.claimId);
+  if (isFinished(stored) || !isRecovery(stored)) return isFinished(stored);
+  const claim = await loadClaim(context, stored.claimId);
+  // Guardians of earlier releases serve a repeated recovery the rotated version.
+  const taken = takeOversOf(stored).find(({ backupId }) => backupId === input.backupId);
+  const saved = [input.manifestId, taken?.manifestId];
+  await changeState(context, (state) =>
+    eraseBlinds(state, ({ manifestId, status }) =>
+      status === 'right' && saved.includes(manifestId) ? 'saved' : 'erased',
+    ),
+  );
+  if (taken === undefined || (await mayOpenMore(context, claim))) return false;
+  const { claims } = await changeState(context, (state) => ({
+    ...state,
+    claims: state.claims.map((each) =>
+      each.claimId === stored.claimId && isSettled(state, each) ? withoutKeys(each) : each,
+    ),
+  }));
+  return claims.some((each) => each.claimId === stored.claimId && isFinished(each));
+}
+
+/** Guardians list all backups only once the federation's delay is over, and a damaged one once it is repaired. */
+async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
+  const { size } = claim.federation.config;
+  const askedAt = context.clock.now();
+  const { responses } = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
+  const taken = new Set(claim.stored.takeOvers.map(({ backupId }) => backupId));
+  const complete = [...responses].filter(
+    ([, { delayEndsAt, backups, unavailable = [] }]) =>
+      (delayEndsAt ?? Infinity) <= askedAt &&
+      unavailable.every(({ reason }) => reason !== 'damaged') &&
+      backups.every(({ manifest }) => taken.has(manifest.body.header.backupId)),
+  );
+  return !size.hasApprovalQuorum(complete.map(([index]) => index));
+}
+
+const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
+  takeOversOf(claim).every(
+    ({ newOwnerKey, manifestId, backupId }) =>
+      backups.some((backup) => backup.backupId === backupId && backup.ownerKey === newOwnerKey && isRenewed(backup)) &&
+      claim.attempts.some((guess) => guess.manifestId === manifestId && isSaved(guess)),
+  );
+
+/** The entry stays, so that a check-up recognises the claim as this device's own. */
+function withoutKeys(claim: StoredClaim): StoredClaim {
+  const keys = { signingSeed: marker('saved'), sealingSeed: marker('saved'), lookupId: marker('saved') };
+  return { ...claim, ...keys, status: 'released', takeOvers: [], documents: [], evidenceLists: [] };
+}
