@@ -6,6 +6,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
+import { GuardianSelect } from '../../inheritance/plan/beneficiary-form.js';
 import { fullName } from '../../inheritance/plan/family-draft.js';
 import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
 import { HeirsStep } from '../../inheritance/plan/heirs-step.js';
@@ -149,6 +150,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
   const longest = Math.min(MESSAGE_LENGTH, Math.floor((room - AROUND_MESSAGE) / CHARACTER));
   const plan = heirs?.plan ?? null;
+  const person = heirs?.person ?? null;
   const shown = enrolment.isSending ? 'run' : step;
   const isRenamed =
     shown === 'review' &&
@@ -223,6 +225,13 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
                 {t('review.otherName', { name: fullName(known.identity) })}
               </Alert>
             ) : null}
+            {person === null ? null : (
+              <GuardianSelect
+                guardians={federation.guardians}
+                value={person.guardianIndex}
+                onChange={(guardianIndex) => setChoice({ to: 'person', person: { ...person, guardianIndex } })}
+              />
+            )}
             <Group>
               <Button variant="light" onClick={() => goTo('family')}>
                 {t(heirs === null ? 'plan.add' : 'review.changeBeneficiary')}

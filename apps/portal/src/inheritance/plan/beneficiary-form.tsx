@@ -19,6 +19,28 @@ interface BeneficiaryFormProps {
   readonly onDone: (person: ExecutorDraft) => void;
 }
 
+/** Asks whether a beneficiary is a guardian, whose vote on the inheritance must not count. */
+export function GuardianSelect(props: {
+  readonly guardians: FederationView['guardians'];
+  readonly value: number | null;
+  readonly onChange: (guardianIndex: number | null) => void;
+}): React.JSX.Element {
+  const { t } = useTranslation('later');
+  return (
+    <NativeSelect
+      size="md"
+      label={t('family.person.guardian')}
+      description={t('family.person.guardianText')}
+      value={props.value === null ? '' : String(props.value)}
+      data={[
+        { value: '', label: t('family.person.noGuardian') },
+        ...props.guardians.map(({ index, name }) => ({ value: String(index), label: name })),
+      ]}
+      onChange={({ currentTarget: { value } }) => props.onChange(value === '' ? null : Number(value))}
+    />
+  );
+}
+
 /** Asks for a beneficiary's name and date of birth. Contact details are optional and folded away. */
 export function BeneficiaryForm({ guardians, initial, next, onBack, onDone }: BeneficiaryFormProps): React.JSX.Element {
   const { t, i18n } = useTranslation('later');
@@ -38,20 +60,10 @@ export function BeneficiaryForm({ guardians, initial, next, onBack, onDone }: Be
     >
       <Folded title={t('family.person.more')} mustShow={!isMailFit(reach)}>
         <ReachFields reach={reach} onChange={setReach} isExecutor />
-        {guardians.length === 0 ? null : (
-          <NativeSelect
-            size="md"
-            label={t('family.person.guardian')}
-            description={t('family.person.guardianText')}
-            value={guardianIndex === null ? '' : String(guardianIndex)}
-            data={[
-              { value: '', label: t('family.person.noGuardian') },
-              ...guardians.map(({ index, name }) => ({ value: String(index), label: name })),
-            ]}
-            onChange={({ currentTarget: { value } }) => setGuardianIndex(value === '' ? null : Number(value))}
-          />
-        )}
       </Folded>
+      {guardians.length === 0 ? null : (
+        <GuardianSelect guardians={guardians} value={guardianIndex} onChange={setGuardianIndex} />
+      )}
     </IdentityForm>
   );
 }

@@ -1,5 +1,10 @@
-import type { FederationView } from '@wardkeep/client/browser';
-import { isMailAddress, normalizeIdentity } from '@wardkeep/protocol/internal';
+import {
+  DEFAULT_INHERITANCE,
+  fitToGuardians,
+  type InheritancePolicy,
+  isMailAddress,
+  normalizeIdentity,
+} from '@wardkeep/protocol/internal';
 import type { FamilyDraft, ReachDraft } from './family-draft.js';
 
 /** Whether the address is valid or empty. */
@@ -13,23 +18,32 @@ interface Bounds {
   /** Number of executors named on another device. */
   readonly unreadableCount: number;
   readonly hasPhrase: boolean;
-  readonly size: Pick<FederationView['size'], 'guardians' | 'approvalThreshold'>;
-  /** Approvals that the owner requires; 0 for the federation's default. */
-  readonly approvals: number;
+  readonly federation: Parameters<typeof fitToGuardians>[2];
+  /** The standing conditions of the items that the draft changes. */
+  readonly signed: readonly InheritancePolicy[];
   /** Milliseconds since 1970. */
   readonly now: number;
 }
 
 const hasTwins = (all: readonly unknown[]): boolean => new Set(all).size !== all.length;
 
+/** What the owner signed for former guardians is no fault, because the client fits it to the current ones. */
+function leavesEnough(voters: readonly number[], { federation, signed }: Bounds): boolean {
+  const executors = voters.map((guardianIndex) => ({ digest: '', guardianIndex }));
+  const approvals = Math.max(0, ...signed.map((policy) => policy.approvals ?? 0));
+  const fitted = fitToGuardians({ ...DEFAULT_INHERITANCE, executors, approvals }, signed, federation);
+  const left = federation.guardians.length - fitted.executors.filter((each) => each.guardianIndex !== undefined).length;
+  return left >= Math.max(fitted.approvals ?? 0, federation.size.approvalThreshold);
+}
+
 export function faultOf(draft: FamilyDraft, bounds: Bounds): DraftFault | null {
-  const { unreadableCount, hasPhrase, size, approvals, now } = bounds;
+  const { unreadableCount, hasPhrase, now } = bounds;
   const { executors, informed, owner } = draft;
   if (!hasPhrase && executors.length + unreadableCount === 0) return 'nobody';
   const voters = executors.flatMap(({ guardianIndex }) => guardianIndex ?? []);
   const people = executors.map(({ identity }) => normalizeIdentity(identity, now).canonical);
   if (hasTwins(voters) || hasTwins(people)) return 'twice';
-  if (size.guardians - voters.length < Math.max(approvals, size.approvalThreshold)) return 'guardians';
+  if (!leavesEnough(voters, bounds)) return 'guardians';
   if (informed.some(({ name }) => name.trim() === '')) return 'unnamed';
   return [...executors, ...informed, owner].every(isMailFit) ? null : 'mail';
 }

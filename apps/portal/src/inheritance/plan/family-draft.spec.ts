@@ -57,8 +57,8 @@ describe('when a plan cannot be signed yet', () => {
   const bounds = {
     unreadableCount: 0,
     hasPhrase: false,
-    size: { guardians: 3, approvalThreshold: 2 },
-    approvals: 0,
+    federation: { guardians: [{ index: 1 }, { index: 2 }, { index: 3 }], size: { approvalThreshold: 2 } },
+    signed: [],
     now: Date.UTC(2026, 11, 1),
   };
   const [sister] = draft.executors;
@@ -67,7 +67,13 @@ describe('when a plan cannot be signed yet', () => {
     expect(faultOf(draft, bounds)).toBeNull();
     expect(faultOf({ ...draft, executors: [] }, bounds)).toBe('nobody');
     expect(faultOf({ ...draft, executors: [] }, { ...bounds, hasPhrase: true })).toBeNull();
-    expect(faultOf(draft, { ...bounds, approvals: 3 })).toBe('guardians');
+    expect(faultOf(draft, { ...bounds, signed: [{ ...DEFAULT_INHERITANCE, approvals: 3 }] })).toBe('guardians');
+    const forMoreGuardians = {
+      ...DEFAULT_INHERITANCE,
+      approvals: 4,
+      executors: [{ digest: 'sister', guardianIndex: 3 }],
+    };
+    expect(faultOf(draft, { ...bounds, signed: [forMoreGuardians] })).toBeNull();
     expect(faultOf({ ...draft, owner: { ...draft.owner, mail: 'ada@' } }, bounds)).toBe('mail');
     const nameless = { name: ' ', contact: '', mail: '', language: 'en' };
     expect(faultOf({ ...draft, informed: [nameless] }, bounds)).toBe('unnamed');

@@ -124,8 +124,8 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
   const fault = faultOf(draft, {
     unreadableCount,
     hasPhrase,
-    size: federation.size,
-    approvals: Math.max(0, ...chosen.map((item) => item.policy.paths.inheritance?.approvals ?? 0)),
+    federation,
+    signed: chosen.flatMap((item) => item.policy.paths.inheritance ?? []),
     now,
   });
   const save = (): void => {
