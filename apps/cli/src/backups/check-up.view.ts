@@ -3,7 +3,7 @@ import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
 
-/** Whether it is too late to veto. */
+/** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
 
 /** The findings of a check-up, with advice. */
@@ -31,7 +31,10 @@ export function checkUpLines({
       `CLAIM ${claimId}: ${status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
       `  on backup ${backupId}`,
       ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
-      ...(releasableAt === null || isClosedStatus(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
+      ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
+      ...(status === 'released'
+        ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']
+        : []),
       ...(isOver(status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
     ]),
   ];

@@ -8,7 +8,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
-import { chooseClaim, MIN_ID_PREFIX, vetoEach } from './veto-claim.js';
+import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 
 /** `check-up`, `check-in`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -52,23 +52,27 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       `claim id, its first ${String(MIN_ID_PREFIX)} or more characters, or six words; optional if there is only one claim`,
     ],
     summary: 'stop a claim on your backups that you did not open',
-    options: { ...STATE_OPTION, '--backup <id>': 'stop it for this backup only (default: all that it is on)' },
+    options: {
+      ...STATE_OPTION,
+      '--backup <id>':
+        'send the veto for this backup only; it counts for your others too, except with guardians that run 0.2.0',
+    },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
       const { state, backup } = call.options;
-      const { claimId, backupIds, guardians } = await withDevice(call, state, async (context) => {
+      const { claimId, backupIds, guardians, text } = await withDevice(call, state, async (context) => {
         const found = await checkUp(context);
         const unknownClaims = findUnknownClaimsError(found);
         if (found.claims.length === 0 && unknownClaims !== null) throw unknownClaims;
-        const chosen = chooseClaim(checkUpView(found).claims, call.args[0], backup);
+        const { claims } = checkUpView(found);
+        const chosen = chooseClaim(claims, call.args[0], backup);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
         const [first = []] = await vetoEach(chosen.backupIds, submit, call.terminal);
-        return { ...chosen, guardians: first };
+        return { ...chosen, guardians: first, text: vetoLines(claims, chosen) };
       });
-      const words = verificationWords(claimId).join(' ');
       return {
         json: { claimId, backupId: backupIds[0], backupIds, words: verificationWords(claimId), guardians },
-        text: backupIds.map((backupId) => `Vetoed: the claim “${words}” cannot open backup ${backupId}.`),
+        text,
       };
     },
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { chooseClaim, vetoEach } from './veto-claim.js';
+import { chooseClaim, vetoEach, vetoLines } from './veto-claim.js';
 
 const THIEF = { claimId: 'FSfY_LBpZ', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
 const ON_BOTH = ['seed', 'will'].map((backupId) => ({ ...THIEF, backupId }));
@@ -30,5 +30,19 @@ describe('a veto for several backups', () => {
     let printed = '';
     await expect(vetoEach(['seed', 'will'], submit, { err: (text) => (printed += text) })).rejects.toBe(released);
     expect(printed).toBe('Backup seed: veto not confirmed: already released\nBackup will: vetoed\n');
+  });
+});
+
+describe('when a vetoed claim has already opened one backup', () => {
+  it('calls only the other one safe', () => {
+    const reported = ['released', 'waiting'].map((status) => ({
+      claimId: 'c',
+      backupId: status,
+      words: ['w'],
+      status,
+    }));
+    const [opened, waiting] = vetoLines(reported, { claimId: 'c', backupIds: ['released', 'waiting'] });
+    expect(opened).toContain('has already opened backup released');
+    expect(waiting).toContain('cannot open backup waiting');
   });
 });

@@ -31,7 +31,7 @@ export function chooseClaim(
 }
 
 /**
- * Submits a veto for each backup. One that fails, say because its backup was released, does not leave the others open.
+ * Submits a veto for each backup, as guardians of earlier releases need. One that fails does not leave the others open.
  *
  * @throws The first failure, after printing the outcome for each backup.
  */
@@ -57,4 +57,21 @@ export async function vetoEach<T>(
   if (failure === undefined) return results;
   if (backupIds.length > 1) terminal.err(joinLines(lines));
   throw failure;
+}
+
+/** What an accepted veto means for each backup. */
+export function vetoLines(
+  claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status'>[],
+  { claimId, backupIds }: ReturnType<typeof chooseClaim>,
+): string[] {
+  return [
+    ...claims
+      .filter((claim) => claim.claimId === claimId && backupIds.includes(claim.backupId))
+      .map(({ words, backupId, status }) =>
+        status === 'released'
+          ? `Vetoed, but the claim has already opened backup ${backupId}: move your funds and call your guardians.`
+          : `Vetoed: the claim “${words.join(' ')}” cannot open backup ${backupId}.`,
+      ),
+    'If you made backups on another device with its own keys, veto the claim there too.',
+  ];
 }

@@ -21,13 +21,14 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
   const format = useFormat();
   const task = useTask();
   const [isStopped, setStopped] = useState(false);
-  const { claimId, backupId, isOwn, approvals, releasableAt } = claim;
+  const { claimId, backupIds, isOwn, approvals, releasableAt } = claim;
   const isOfHeirs = claim.kind === 'inheritance';
   if (isStopped) {
     return (
       <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
         <Stack gap="sm">
           {t(isOfHeirs ? 'family.alarm.stoppedText' : 'alarm.stoppedText')}
+          <Text size="sm">{t('alarm.scope')}</Text>
           <GuardianContacts federation={federation} />
         </Stack>
       </Alert>
@@ -35,7 +36,12 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
   }
   const veto = (): void => {
     void task.run(async (client, options) => {
-      await client.veto({ claimId, backupId, federationId: federation.federationId }, options);
+      const { federationId } = federation;
+      // One failure must not leave the other backups open.
+      const results = await Promise.allSettled(
+        backupIds.map((backupId) => client.veto({ claimId, backupId, federationId }, options)),
+      );
+      for (const result of results) if (result.status === 'rejected') throw result.reason;
       setStopped(true);
     });
   };
@@ -56,6 +62,7 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
             needed,
           })}
         </Text>
+        {claim.hasOpened ? <Text>{t('alarm.hasOpened')}</Text> : null}
         <PublicWords kind="verification" words={claim.words} label={t('alarm.words')} />
         {releasableAt === null ? null : (
           <div>

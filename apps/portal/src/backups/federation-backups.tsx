@@ -16,7 +16,7 @@ import { BackupHealthList } from './backup-health.js';
 import { CheckInButton } from './check-in-button.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
-import { liveClaims } from './seen-claims.js';
+import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 import { useCheckUp } from './use-check-up.js';
 import { Warnings } from './warnings.js';
 
@@ -159,7 +159,9 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
     staleTime: REFRESH_MS,
     retry: false,
   });
-  const claims = liveClaims(checkUp.data?.claims ?? [], overview.claims, federation.size);
+  const reported = checkUp.data?.claims ?? [];
+  const claims = liveClaims(reported, overview.claims, federation.size);
+  const recovered = recoveredElsewhere(reported, overview, federation.size);
   const backups = overview.backups.filter((backup) => backup.federationId === federationId);
   return (
     <Stack gap="lg">
@@ -169,7 +171,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
       )}
       <AttendedNotice attended={checkUp.data?.attended ?? null} federation={federation} />
       {claims.map((claim) => (
-        <ClaimAlarm key={`${claim.claimId}-${claim.backupId}`} claim={claim} federation={federation} />
+        <ClaimAlarm key={claim.claimId} claim={claim} federation={federation} />
       ))}
       {checkUp.data === undefined ? null : <UnheardNotice found={checkUp.data} />}
       {checkUp.isPending ? (
@@ -200,6 +202,11 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
             )}
             {hasLaterRound ? <NewerVaultShareNotice /> : null}
             {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
+            {takenOver === null && recovered.includes(backupId) ? (
+              <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('takenOver.title')}>
+                {t('takenOver.opened')}
+              </Alert>
+            ) : null}
             {takenOver === null ? null : <TakenOver takenOver={takenOver} federation={federation} />}
             {health === undefined || endsAt !== null || takenOver !== null ? null : (
               <BackupHealthList health={health} federation={federation} />

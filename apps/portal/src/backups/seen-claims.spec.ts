@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { liveClaims } from './seen-claims.js';
+import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 
 const id = (byte: number): string => encodeBase64url(new Uint8Array(32).fill(byte));
 const report = (status: string, approvals: number) => {
@@ -44,10 +44,24 @@ describe('when a check-up reports claims', () => {
     expect(liveClaims([seen(1, ...reports)], [opened(1, 'wrong')], SIZE)).toHaveLength(1);
   });
 
-  it("hides a released inheritance claim, but warns of someone else's released recovery claim", () => {
+  it("offers no veto for a released backup, but reports someone else's recovery", () => {
     const reports = [report('released', 2), report('released', 2), report('releasable', 2)];
     const claim = seen(1, ...reports);
     expect(liveClaims([{ ...claim, kind: 'inheritance' }], [], SIZE)).toEqual([]);
-    expect(liveClaims([{ ...claim, kind: 'recovery' }], [], SIZE)).toHaveLength(1);
+    const recovery = [{ ...claim, kind: 'recovery' as const }];
+    const madeAt = (committedAt: number) => [{ backupId: 'b', committedAt }] as unknown as DeviceOverview['backups'];
+    expect(liveClaims(recovery, [], SIZE)).toEqual([]);
+    expect(recoveredElsewhere(recovery, { claims: [], backups: madeAt(1) }, SIZE)).toEqual(['b']);
+    expect(recoveredElsewhere(recovery, { claims: [], backups: madeAt(9) }, SIZE)).toEqual([]);
+    expect(recoveredElsewhere(recovery, { claims: [opened(1, 'right')], backups: madeAt(1) }, SIZE)).toEqual([]);
+  });
+
+  it('offers one veto for all waiting backups of a claim that has opened another', () => {
+    const waiting = (backupId: string, releasableAt: number) => ({
+      ...seen(1, { ...report('waiting', 2), releasableAt }),
+      backupId,
+    });
+    const claims = [seen(1, report('released', 2), report('released', 2)), waiting('c', 9), waiting('d', 7)];
+    expect(liveClaims(claims, [], SIZE)).toMatchObject([{ backupIds: ['c', 'd'], hasOpened: true, releasableAt: 7 }]);
   });
 });

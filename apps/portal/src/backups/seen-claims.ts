@@ -2,15 +2,18 @@ import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 
-/** A claim on one of the owner's backups that may still be released. */
+/** A claim that may still open some of the owner's backups. */
 export interface LiveClaim {
   readonly claimId: string;
-  readonly backupId: string;
+  /** Guardians of earlier releases need a veto for each. */
+  readonly backupIds: readonly string[];
+  /** Whether it has already opened a backup. */
+  readonly hasOpened: boolean;
   readonly kind: CheckUpResult['claims'][number]['kind'];
   readonly words: readonly string[];
   readonly openedAt: number;
   readonly approvals: number;
-  /** Milliseconds since 1970; null while approvals are missing. */
+  /** The earliest release, in milliseconds since 1970; null while approvals are missing. */
   readonly releasableAt: number | null;
   /** Whether this device opened the claim. */
   readonly isOwn: boolean;
@@ -21,33 +24,68 @@ type Size = Pick<FederationView['size'], 'recoverThreshold'>;
 /** `status` is that of the claim, or of this backup within the claim. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
 
+type Reported = CheckUpResult['claims'][number];
+
+const isReleased = ({ reports }: Reported, { recoverThreshold }: Size): boolean =>
+  [...reports.values()].filter(({ status }) => status === 'released').length >= recoverThreshold;
+
+const liveReports = ({ reports }: Reported) => [...reports.values()].filter(({ status }) => !isOver(status));
+
 /**
- * Claims that need the owner's attention, other devices' first. Omits claims that this device has recovered, although
- * surplus guardians may still report them as open, and inheritances already released, which the backup itself reports.
+ * Claims that a veto can still stop, each once, other devices' first. Omits claims that this device has recovered, and
+ * released backups, although surplus guardians may still report them as open.
  *
  * @param opened - claims opened on this device
  */
 export function liveClaims(
   claims: CheckUpResult['claims'],
   opened: DeviceOverview['claims'],
-  { recoverThreshold }: Size,
+  size: Size,
 ): readonly LiveClaim[] {
   const own = new Set<string>(opened.map(({ claimId }) => claimId));
   const recovered = new Set<string>(opened.filter(isRecovered).map(({ claimId }) => claimId));
-  return claims
-    .flatMap(({ claimId, backupId, kind, reports }): LiveClaim[] => {
-      const all = [...reports.values()];
-      const isHanded = all.filter(({ status }) => status === 'released').length >= recoverThreshold;
-      if (recovered.has(claimId) || (kind === 'inheritance' && isHanded)) return [];
-      const live = all.filter(({ status }) => !isOver(status));
+  return [...new Map(claims.map(({ claimId, kind }) => [claimId, kind]))]
+    .flatMap(([claimId, kind]): LiveClaim[] => {
+      const items = claims.filter((each) => each.claimId === claimId);
+      const waiting = items.filter((each) => !isReleased(each, size) && liveReports(each).length > 0);
       // A guardian that reports fewer approvals may just be behind.
-      const [most] = live.sort((a, b) => b.approvals - a.approvals);
-      if (most === undefined) return [];
-      const { openedAt, approvals, releasableAt } = most;
-      const words = verificationWords(claimId);
-      return [{ claimId, backupId, kind, words, openedAt, approvals, releasableAt, isOwn: own.has(claimId) }];
+      const reports = waiting.flatMap(liveReports).sort((a, b) => b.approvals - a.approvals);
+      const [most] = reports;
+      if (most === undefined || recovered.has(claimId)) return [];
+      const times = reports.flatMap(({ releasableAt }) => releasableAt ?? []);
+      const claim = {
+        claimId,
+        kind,
+        openedAt: most.openedAt,
+        approvals: most.approvals,
+        backupIds: waiting.map(({ backupId }) => backupId),
+        hasOpened: items.some((each) => isReleased(each, size)),
+        words: verificationWords(claimId),
+        releasableAt: times.length === 0 ? null : Math.min(...times),
+        isOwn: own.has(claimId),
+      };
+      return [claim];
     })
     .sort((a, b) => Number(a.isOwn) - Number(b.isOwn) || b.openedAt - a.openedAt);
+}
+
+/**
+ * The backups that another device's recovery has opened. Without a take-over, nothing else tells the owner. A backup
+ * renewed since is omitted: she has reacted, or the recovery was hers.
+ */
+export function recoveredElsewhere(
+  claims: CheckUpResult['claims'],
+  device: Pick<DeviceOverview, 'claims' | 'backups'>,
+  size: Size,
+): readonly string[] {
+  const isRenewed = ({ backupId, reports }: Reported): boolean => {
+    const readyAt = Math.max(...[...reports.values()].map(({ releasableAt, openedAt }) => releasableAt ?? openedAt));
+    return device.backups.some((backup) => backup.backupId === backupId && backup.committedAt > readyAt);
+  };
+  return claims
+    .filter((each) => each.kind === 'recovery' && isReleased(each, size) && !isRenewed(each))
+    .filter((each) => device.claims.every(({ claimId }) => claimId !== each.claimId))
+    .map(({ backupId }) => backupId);
 }
 
 const isRecovered = ({ guesses }: DeviceOverview['claims'][number]): boolean =>

@@ -1,6 +1,6 @@
 import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { liveClaims } from '../backups/seen-claims.js';
+import { liveClaims, recoveredElsewhere } from '../backups/seen-claims.js';
 
 export type BackupAlert = 'recovery' | 'inheritance' | 'death' | 'takenOver' | 'unchecked' | 'atRisk';
 
@@ -18,6 +18,7 @@ export function backupAlerts(
 ): readonly BackupAlert[] {
   if (found === undefined) return hasFailed ? ['unchecked'] : [];
   const others = liveClaims(found.claims, claims, size).filter(({ isOwn }) => !isOwn);
+  const recovered = recoveredElsewhere(found.claims, { claims, backups }, size);
   const wanted = found.backups.filter(({ backupId }) =>
     backups.some((backup) => backup.backupId === backupId && backup.endsAt === null),
   );
@@ -25,7 +26,7 @@ export function backupAlerts(
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
     ['death', found.deaths.some(({ isAnswered }) => !isAnswered)],
-    ['takenOver', wanted.some(({ takenOver }) => takenOver !== null)],
+    ['takenOver', wanted.some(({ backupId, takenOver }) => takenOver !== null || recovered.includes(backupId))],
     ['unchecked', hasFailed || !found.isHeard],
     // Silence from too many guardians says nothing about what they hold.
     ['atRisk', found.isHeard && wanted.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],

@@ -13,8 +13,8 @@ export interface VetoInput {
 }
 
 /**
- * Stops a claim on one of this owner's backups. Succeeds once q guardians accept; the rest are then too few to issue
- * tickets.
+ * Stops a claim on all of this owner's backups, also after it has opened one. Succeeds once q guardians accept; the rest
+ * are then too few to issue tickets. Guardians that run 0.2.0 apply it only to the named backup, so send one for each.
  *
  * @example
  * ```ts
@@ -25,7 +25,7 @@ export interface VetoInput {
  * ```
  * @returns each guardian's outcome; those that were offline get the veto by replication
  * @throws InputError NOT_ENROLLED if this device is not the owner; INPUT_INVALID
- * @throws RefusedError such as CLAIM_RELEASED or OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
+ * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
  */
 export async function veto(context: ClientContext, input: VetoInput): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
