@@ -229,10 +229,16 @@ describe('when the owner has further backups', () => {
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('Without a secret phrase').check();
     await expectText('2 guardians acting together could open this while you are alive.');
+    const guardian = page.getByLabel('Is your beneficiary one of your guardians?');
+    await guardian.selectOption('2');
     await protect(/letters/);
     await openPlans();
     expect([await itemsOf('Ben Sample'), await itemsOf('Eva Example')]).toEqual([['Wallet seed', 'Will'], ['Note']]);
     await expect(planOf('Eva Example').getByText('Needs no secret phrase.')).toBeVisible();
+    await planOf('Eva Example').getByRole('link', { name: 'Release conditions' }).click();
+    await press('Edit Eva Example');
+    expect(await guardian.inputValue()).toBe('2');
+    await openPlans();
   });
 
   it('removes the beneficiary from a backup, and can block every claim after the death', async () => {
