@@ -206,6 +206,8 @@ describe('when the owner has further backups', () => {
   it('warns that a new phrase leaves the other items with the earlier one', async () => {
     await renewNote();
     await typeMemorable(page, MEMORABLE);
+    // The previous step has its own “More options”.
+    await expect(page.getByRole('button', { name: 'Change beneficiary' })).toBeVisible();
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('With a secret phrase I choose').check();
     await typePhrase('seven green lamps');
