@@ -143,9 +143,10 @@ function higherNumbers(error: unknown, numbers: VersionNumbers): VersionNumbers 
       if (Number.isSafeInteger(value)) known[name] = Math.max(known[name], value as number);
     }
   }
-  const backupVersion = Math.max(numbers.backupVersion, known.latestVersion + 1);
-  const policyNumber = Math.max(numbers.policyNumber, known.latestPolicy + 1);
-  if (backupVersion === numbers.backupVersion && policyNumber === numbers.policyNumber) return null;
+  if (known.latestVersion < numbers.backupVersion && known.latestPolicy < numbers.policyNumber) return null;
+  // Both rise, because the other guardians may have staged this attempt.
+  const backupVersion = Math.max(numbers.backupVersion, known.latestVersion) + 1;
+  const policyNumber = Math.max(numbers.policyNumber, known.latestPolicy) + 1;
   // A Byzantine guardian must not be able to exhaust the number range.
   if (backupVersion > numbers.backupVersion + 1000 || policyNumber > numbers.policyNumber + 1000) return null;
   return { ...numbers, backupVersion, policyNumber };
