@@ -66,6 +66,7 @@ export class Sweep {
 
   async #prepareCases(only: RegExp): Promise<Case[]> {
     const trial = await this.#prepare();
+    await settle();
     await pass(this.operation.waitDays ?? DUE_DAYS.owner);
     trial.owner.connection.reset();
     await trial.run();
@@ -107,6 +108,8 @@ function openingsOf(wish: Wish | null): string[] {
 async function inGroups<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
   for (let from = 0; from < items.length; from += AT_ONCE) {
+    // Nodes limit new claims per minute.
+    if (from > 0) skip(61_000);
     results.push(...(await Promise.all(items.slice(from, from + AT_ONCE).map(work))));
     await settle();
   }
