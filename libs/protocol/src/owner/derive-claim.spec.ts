@@ -97,11 +97,13 @@ describe('promise 2: time to object', () => {
     expect(claim.outlook()).toEqual({ a1: EXPIRED, b1: 32, c1: 31, d1: EXPIRED, e1: 33.5 });
   });
 
-  it('does not restart a wait for an ordinary renewal', () => {
+  it('restarts a wait for a renewal only if that brings the item under the claimed name', () => {
     const story = new Story().enrol('a');
     const claim = story.claim().approve();
     story.wait(5).renew('a').erase('a1');
     expect(claim.outlook()).toEqual({ a2: 1 });
+    story.item('a').renamedAfter = 1;
+    expect(claim.outlook()).toEqual({ a2: 6 });
   });
 
   it('lets a continuation inherit a late warning, but no vetoed, rejected or bounced waiting', () => {

@@ -22,7 +22,7 @@ export interface ClaimedVersion
     Pick<Target, 'on' | 'path'>,
     Pick<VersionState, 'manifestId' | 'backupVersion' | 'policies' | 'lacksPolicy' | 'deletedAt'> {
   readonly backupId: string;
-  /** When the item's first version was committed. */
+  /** When the item's first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly state: BackupState;
   /** The conditions for heirs; null for a recovery. */

@@ -5,7 +5,7 @@ import { isVoid, versionsOf, type VersionState } from './versions.js';
 
 export interface ItemState {
   readonly record: ItemRecord;
-  /** When its first version was committed. */
+  /** When its first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly versions: readonly VersionState[];
   /** Selects the statements that count for this item and that no override has voided. */
@@ -35,12 +35,14 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
         chain.countsFor(act, record) &&
         !reaching(act.backupId).some((item) => isVoid(item, act.by, act.notBefore, now)),
     );
+  const isUnderName = ({ backupVersion }: { readonly backupVersion: number }) =>
+    backupVersion > (record.renamedAfter ?? 0);
   let signs: readonly number[] | undefined;
   return {
     record,
     enrolledAt: Math.min(
-      ...record.commits.map(({ receivedAt }) => receivedAt),
-      ...record.versions.map(({ committedAt }) => committedAt),
+      ...record.commits.filter(isUnderName).map(({ receivedAt }) => receivedAt),
+      ...record.versions.filter(isUnderName).map(({ committedAt }) => committedAt),
     ),
     versions: versionsOf(record, now),
     standing,

@@ -58,6 +58,8 @@ export interface ItemRecord {
   /** The owner key in force, which guardians transfer as state (ADR 33). */
   readonly ownerKey: string;
   readonly versions: readonly VersionRecord[];
+  /** The number of its last version under another identity, if it has been renamed to this one. */
+  readonly renamedAfter?: number;
   readonly commits: readonly CommitAct[];
   readonly policies: readonly PolicyAct[];
   readonly deletions: readonly OwnerAct[];

@@ -71,6 +71,15 @@ export const queries = {
       .limit(limit);
   }),
 
+  filed: precompile((backupIds: readonly string[]) =>
+    kysely
+      .selectFrom('backups')
+      .select(['manifest_id', 'backup_id', 'backup_version', 'status', 'lookup_tag'])
+      .where('backup_id', 'in', backupIds)
+      .where('committed_at', 'is not', null)
+      .orderBy('backup_version'),
+  ),
+
   former: precompile((lookupTag: Uint8Array, limit: number) => {
     const since = kysely.fn.min('committed_at');
     return kysely

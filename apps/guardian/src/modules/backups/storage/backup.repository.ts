@@ -97,6 +97,11 @@ export class BackupRepository {
     return reader.all(selectCommitted(backupIds), BACKUP);
   }
 
+  /** The lookup tag of each version of some backups that was ever committed, oldest first. */
+  listFiled(reader: Reads, backupIds: readonly string[]) {
+    return reader.all(queries.filed(backupIds));
+  }
+
   /** Backups with a version under an identity that was erased or left behind. Owner keys take turns, oldest first. */
   listFormer(reader: Reads, lookupTag: Uint8Array): Promise<Pick<BackupRow, 'backup_id' | 'owner_key'>[]> {
     return reader.all(queries.former(lookupTag, LIMITS.backupsPerClaim));

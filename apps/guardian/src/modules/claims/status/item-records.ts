@@ -24,6 +24,7 @@ interface ItemRows {
   readonly backupId: string;
   readonly ownerKey: string;
   readonly versions: readonly BackupRow[];
+  readonly renamedAfter: number;
   readonly statements: readonly StatementRow[];
   readonly overrides: readonly OverrideRow[];
 }
@@ -40,14 +41,13 @@ export function ownerActOf(row: StatementRow): OwnerAct {
 export const isUnreadable = (row: StatementRow): boolean =>
   row.type === 'policy' ? !isIntact(row) : row.type === 'commit' && findBody(row.text)?.type !== 'commit';
 
-export function itemRecordOf({ backupId, ownerKey, versions, statements, overrides }: ItemRows): ItemRecord {
+export function itemRecordOf({ versions, statements, overrides, ...item }: ItemRows): ItemRecord {
   const parsed = statements
     .filter((row) => !isUnreadable(row))
     .map((row) => ({ row, body: findBody(row.text), act: ownerActOf(row) }));
   const actsOf = (...types: string[]) => parsed.filter(({ row }) => types.includes(row.type)).map(({ act }) => act);
   return {
-    backupId,
-    ownerKey,
+    ...item,
     versions: versions.map((row) => versionRecordOf(row, statements)),
     commits: parsed.flatMap(({ row, body, act }) =>
       body?.type === 'commit'

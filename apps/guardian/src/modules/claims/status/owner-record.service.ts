@@ -55,7 +55,8 @@ export class OwnerRecordService {
       this.statements.list(reader, { backup_id: ids }, TYPES[kind]),
       this.overrides.list(reader, ids, kind),
     ]);
-    const versions = groupByBackup([...rows, ...(await this.#listOthers(reader, rows, stored))]);
+    const others = await this.#readOthers(reader, rows, stored);
+    const versions = groupByBackup([...rows, ...others.committed]);
     const [statements, overrides] = [groupByBackup(stored), groupByBackup(overridden)];
     const unreadable = new Set(stored.filter(isUnreadable).map((row) => row.backup_id));
     return {
@@ -64,6 +65,7 @@ export class OwnerRecordService {
           backupId,
           ownerKey,
           versions: versions.get(backupId) ?? [],
+          renamedAfter: others.renamedAfter.get(backupId) ?? 0,
           statements: statements.get(backupId) ?? [],
           overrides: overrides.get(backupId) ?? [],
         }),
@@ -104,12 +106,24 @@ export class OwnerRecordService {
   }
 
   /** A backup's other versions may be filed under another identity. */
-  async #listOthers(reader: Reads, rows: readonly BackupRow[], stored: readonly StatementRow[]): Promise<BackupRow[]> {
+  async #readOthers(reader: Reads, rows: readonly BackupRow[], stored: readonly StatementRow[]) {
     const given = new Set<string | null>(rows.map((row) => row.manifest_id));
-    const ids = stored.flatMap((row) =>
-      row.type === 'commit' && !given.has(row.manifest_id) ? (row.backup_id ?? []) : [],
+    const commits = stored.filter((row) => row.type === 'commit' && !given.has(row.manifest_id));
+    const ids = [...new Set(commits.flatMap((row) => row.backup_id ?? []))];
+    const filed = ids.length === 0 ? [] : await this.backups.listFiled(reader, ids);
+    const others = filed.filter((row) => !given.has(row.manifest_id));
+    const byBackup = groupByBackup(rows);
+    const renamed = others.filter(
+      ({ backup_id: id, backup_version: version, lookup_tag: tag }) =>
+        byBackup.get(id)?.every((row) => row.backup_version > version && Buffer.compare(row.lookup_tag, tag) !== 0) ===
+        true,
     );
-    if (ids.length === 0) return [];
-    return (await this.backups.listCommitted(reader, [...new Set(ids)])).filter((row) => !given.has(row.manifest_id));
+    const held = others.some(({ status }) => status === 'committed')
+      ? await this.backups.listCommitted(reader, ids)
+      : [];
+    return {
+      committed: held.filter((row) => !given.has(row.manifest_id)),
+      renamedAfter: new Map(renamed.map((row) => [row.backup_id, row.backup_version])),
+    };
   }
 }

@@ -84,6 +84,15 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await heirs.ticket(stranger, first)).toBe('EXECUTOR_NOT_NAMED');
   });
 
+  it('treats a backup that was renamed to the claimed identity as new', async () => {
+    await addItem('ada', {}, { lookup: 'former name' });
+    const built = await approvedClaim();
+    const renamed = await addItem('ada', {}, RENEWAL);
+    expect(await release(built, renamed)).toBe('DELAY_NOT_OVER');
+    node.clock.time += DELAY;
+    expect(await release(built, renamed)).toBe('ok');
+  });
+
   it('leaves the owner the rest of a doubled wait after a late warning', async () => {
     const built = await heirs.claim();
     await heirs.certify(built, first);
