@@ -39,7 +39,7 @@ export class Coverage {
     });
     const verdicts = ['must', 'may', 'never'].map((verdict) => `${this.#get(`verdict ${verdict}`)} "${verdict}"`);
     return [
-      `${' '.repeat(46)} followed, for the same backup, by event number`,
+      `${' '.repeat(46)} followed, for the same owner, by event number`,
       `   ${'event'.padEnd(24)} count in reshare  ${events.map((_, at) => cell(at + 1, width)).join('')}`,
       ...rows,
       `${pairs.flat().filter((count) => count > 0).length} of ${events.length ** 2} pairs occurred.`,

@@ -3,10 +3,11 @@ import type { Coverage } from './coverage.js';
 import { audit } from './invariants/audit.js';
 import { checkDeparted } from './invariants/holdings.js';
 import { type Invariant, Violation } from './invariants/violation.js';
-import { standingOverrides } from './oracle/decisions.js';
+
 import { DAY, MARGIN, type Situation } from './oracle/history.js';
-import { isSurelyOpen } from './oracle/retention.js';
-import type { Owner, RealClaim, RealVersion } from './people.js';
+import { overridesOf } from './oracle/keys.js';
+import { type Expectation, expectation, noteEnds } from './oracle/release.js';
+import type { Device, Owner, RealClaim, RealItem, RealVersion } from './people.js';
 import type { Federation } from './world/federation.js';
 import type { Guardian } from './world/guardian.js';
 import type { Reshare, ResharePlan } from './world/reshare.js';
@@ -30,21 +31,49 @@ export class Life {
   readonly owners: Owner[] = [];
   readonly flipped: Flipped = new Set();
   reshare: Reshare | null = null;
+  /** How many of the network's mails have been checked. */
+  mailChecked = 0;
+  #devices = 0;
 
   constructor(
     readonly federation: Federation,
     readonly options: LifeOptions,
   ) {}
 
-  situationOf(owner: Owner): Situation {
-    return { federation: this.federation.history, backup: owner, now: Date.now() };
+  situationOf(owner: Owner, guardian?: Guardian): Situation {
+    return { federation: this.federation.history, owner, now: Date.now(), guardian };
+  }
+
+  expect(claim: RealClaim, version: RealVersion, guardian?: Guardian): Expectation {
+    return expectation(this.situationOf(claim.owner, guardian), claim, version.item, version);
+  }
+
+  newDevice(): Device {
+    return { context: this.federation.site.network.device(), key: ++this.#devices, holder: 'owner' };
+  }
+
+  /** Those of the most recently active owner first. */
+  get items(): RealItem[] {
+    return this.recentOwners.flatMap(({ items }) => items);
+  }
+
+  get versions(): RealVersion[] {
+    return this.items.flatMap(({ versions }) => versions);
+  }
+
+  /** Whether guardians can be expected to agree. */
+  get isQuiet(): boolean {
+    return this.reshare === null && !this.federation.site.network.areReportsLost;
   }
 
   /** Claims that no guardian may have closed yet, those of the most recently active owner first. */
+  get liveClaims(): RealClaim[] {
+    return this.recentOwners.flatMap(({ claims }) => claims).filter(({ mayBeClosed }) => !mayBeClosed);
+  }
+
+  /** Those of them that have opened nothing yet. */
   get openClaims(): RealClaim[] {
-    return this.recentOwners
-      .flatMap(({ claims }) => claims)
-      .filter((claim) => !claim.isReleased && isSurelyOpen(this.situationOf(claim.owner), claim));
+    return this.liveClaims.filter(({ releases }) => releases.length === 0);
   }
 
   get recentOwners(): Owner[] {
@@ -57,7 +86,7 @@ export class Life {
   }
 
   /** Whether one more guardian may fail, in general or for one version, while q honest ones still serve every backup. */
-  tolerates(guardian: Guardian, versions = this.owners.flatMap((owner) => owner.versions)): boolean {
+  tolerates(guardian: Guardian, versions = this.versions): boolean {
     const isSound = (each: Guardian): boolean => each !== guardian && each.lie === null;
     const kept = versions.filter(({ isErased, isLost }) => !isErased && !isLost);
     const holders = [this.federation.up, ...kept.map((version) => this.holdersOf(version))];
@@ -83,7 +112,7 @@ export class Life {
   }
 
   /** Runs a client operation. Tolerance: during a reshare too few guardians may be ready, and the person tries again afterwards. */
-  async onDevice<T>(device: ClientContext, operation: (device: ClientContext) => Promise<T>): Promise<T> {
+  async onDevice<T>({ context: device }: Device, operation: (device: ClientContext) => Promise<T>): Promise<T> {
     try {
       return await operation(await this.federation.connect(device));
     } catch (error) {
@@ -96,7 +125,7 @@ export class Life {
   /** Operators consent to leave behind what is beyond repair, and nothing else. */
   planReshare(leaving: readonly Guardian[], joining: readonly Guardian[]): ResharePlan {
     const onLeftBehind = (count: number): void => {
-      const lost = this.owners.flatMap(({ versions }) => versions).filter(({ isLost }) => isLost).length;
+      const lost = this.versions.filter(({ isLost }) => isLost).length;
       if (count > lost)
         this.fail('isolation', `the reshare would leave ${count} versions behind, but ${lost} are beyond repair`);
     };
@@ -122,11 +151,13 @@ export class Life {
   async passUntil(end: number): Promise<void> {
     await this.finishReshare();
     // Running nodes notice within a minute that an override has taken effect, and a certificate may date from then.
-    const stops = this.owners
-      .flatMap((owner) => standingOverrides(this.situationOf(owner), 'inheritance', 'earliest'))
-      .map(({ effectiveAt }) => effectiveAt + MARGIN / 2)
+    const stops = this.items
+      .flatMap((item) =>
+        (['recovery', 'inheritance'] as const).flatMap((kind) => overridesOf(this.situationOf(item.owner), item, kind)),
+      )
+      .map(({ earliest }) => earliest + 1.5 * MARGIN)
       .filter((at) => at > Date.now() && at < end);
-    for (const stop of [...stops.sort((a, b) => a - b), end]) {
+    for (const stop of new Set([...stops.sort((a, b) => a - b), end])) {
       skip(Math.max(0, Math.round(stop - Date.now())));
       await this.settle();
       this.noteClosedClaims();
@@ -135,7 +166,6 @@ export class Life {
   }
 
   noteClosedClaims(): void {
-    const open = this.openClaims;
-    for (const claim of this.owners.flatMap(({ claims }) => claims)) claim.mayBeClosed = !open.includes(claim);
+    for (const owner of this.owners) noteEnds(this.situationOf(owner));
   }
 }

@@ -12,6 +12,7 @@ import { installVirtualTime, realNow } from './world/virtual-time.js';
 const USAGE = `usage: npm run test:simulation -- [OPTIONS]
   --seed N            the seed of the first life; each further life takes the next number (default 1)
   --lives M           how many random lives to run (default 1, or 0 with --script)
+  --short             random lives of one owner, without reshares or damage
   --script NAME       run a scripted life, or "all"; may be repeated
   --shrink-seconds S  how long to look for a shorter failing life (default 120)
   --no-shrink         the same as --shrink-seconds 0
@@ -35,6 +36,7 @@ function readOptions() {
   const options = {
     seed: text,
     lives: text,
+    short: flag,
     script: list,
     'shrink-seconds': text,
     'no-shrink': flag,
@@ -57,7 +59,7 @@ function wholeNumber(name: 'seed' | 'lives' | 'shrink-seconds', fallback: number
 const firstSeed = wholeNumber('seed', 1);
 const lives = wholeNumber('lives', given.script === undefined ? 1 : 0);
 const shrinkSeconds = given['no-shrink'] === true ? 0 : wholeNumber('shrink-seconds', 120);
-const { ignore: ignored = [], script: wanted = [], verbose = false, logs = false } = given;
+const { ignore: ignored = [], script: wanted = [], short = false, verbose = false, logs = false } = given;
 for (const name of ignored) if (!Object.hasOwn(INVARIANTS, name)) refuse(`there is no invariant "${name}"`);
 if (lives === 0 && wanted.length === 0) refuse('there is nothing to run');
 
@@ -68,7 +70,8 @@ await import('../support/cheaper-runtime.mjs');
 register('./world/memoize-parsing.js', import.meta.url);
 const { Coverage } = await import('./coverage.js');
 const { explore } = await import('./explore.js');
-const { COMMANDS } = await import('./random-life.js');
+const { COMMANDS, RANDOM_LIFE } = await import('./random-life.js');
+const { SHORT_LIFE } = await import('./short-life.js');
 const { runLife } = await import('./run-life.js');
 const { SCRIPTS } = await import('./scripted-lives.js');
 const { migrate } = await import('./world/product.js');
@@ -107,7 +110,9 @@ async function report(selector: string, run: () => Promise<{ outcome: Outcome; s
 for (const name of scripts)
   await report(`--script ${name}`, async () => ({ outcome: await runLife(SCRIPTS[name]!, firstSeed, options) }));
 for (let seed = firstSeed; seed < firstSeed + lives; seed++)
-  await report(`--seed ${seed}`, () => explore(seed, shrinkSeconds, options));
+  await report(`--seed ${seed}${short ? ' --short' : ''}`, () =>
+    explore(short ? SHORT_LIFE : RANDOM_LIFE, seed, shrinkSeconds, options),
+  );
 
 const total = scripts.length + lives;
 console.log(`\n${coverage.format()}\n`);

@@ -1,7 +1,8 @@
 // The people of a life. Their records extend the oracle's with what only the real system needs: devices, ids and secrets.
 import type { ClientContext } from '@wardkeep/client/internal';
-import type { BackupId, Plan, StatementId } from '@wardkeep/protocol/internal';
-import type { Backup, Claim, Kind, Version } from './oracle/history.js';
+import type { SigningKey } from '@wardkeep/crypto/internal';
+import type { BackupId, FederationId, Plan, StatementId } from '@wardkeep/protocol/internal';
+import type { Claim, Item, Kind, OwnerHistory, Version } from './oracle/history.js';
 import type { Guardian } from './world/guardian.js';
 
 export const OWNERS = 'Ada Ben Cleo Dov Edda Femi Gus Hana Ivo Jun Kai Lena Milo Nora Otis Pia'.split(' ');
@@ -16,49 +17,83 @@ export const IMPOSTOR = 'Impostor';
 export const identityOf = (name: string) => ({ surname: 'Keller', givenNames: name, dateOfBirth: '1980-02-29' });
 
 export interface RealVersion extends Version {
-  /** Such as "Ada's version 2". */
+  /** Such as "Ada's item 1 version 2". */
   readonly name: string;
   readonly manifestId: StatementId;
   readonly secret: string;
   readonly phrases: Readonly<Record<Kind, string>>;
-  readonly isByThief: boolean;
+  readonly item: RealItem;
+  readonly wrongGuesses: Record<Kind, number>;
   /** Guardians that do not hold it intact, and since when. */
   readonly damagedOn: Map<Guardian, number>;
   /** Guardians that were seen to hold it after they should have erased it, and when. */
   readonly overdueOn: Map<Guardian, number>;
-  /** Whether it was damaged on more guardians than the federation tolerates. */
-  isLost: boolean;
+  /** Whether all guardians were seen without it. */
+  isErased: boolean;
+}
+
+export interface Device {
+  readonly context: ClientContext;
+  /** The oracle's number for the owner keys on it. */
+  readonly key: number;
+  holder: 'owner' | 'thief' | 'nobody';
 }
 
 export interface RealClaim extends Claim {
   readonly name: string;
   readonly owner: Owner;
   readonly claimId: StatementId;
-  readonly device: ClientContext;
-  isReleased: boolean;
-  /** How many more audits probe it after it may have been closed. */
+  readonly device: Device;
+  /** A copy for probes, which go on after the client has erased the key. */
+  readonly session: { readonly key: SigningKey; readonly federationId: FederationId };
+  /** How many more audits probe it after it has ended. */
   auditsLeft: number;
 }
 
-export interface Owner extends Backup {
+export interface RealItem extends Item {
+  /** Such as "Ada's item 1". */
   readonly name: string;
+  readonly owner: Owner;
   readonly versions: RealVersion[];
-  readonly claims: RealClaim[];
   backupId: BackupId | null;
-  /** The device with the owner key in force, and who has it. */
-  device: ClientContext;
-  holder: 'owner' | 'thief' | 'nobody';
+  /** The device with its owner key. */
+  device: Device;
   /** A stolen device whose key a recovery has replaced. */
-  replacedDevice: ClientContext | null;
+  replacedDevice: Device | null;
+}
+
+export interface Owner extends OwnerHistory {
+  readonly name: string;
+  readonly items: RealItem[];
+  readonly claims: RealClaim[];
+  /** The device that she used last. */
+  device: Device;
   diedAt: number | null;
+  /** The latest report of her death, true or not. */
+  deathNotice: { readonly id: string; readonly at: number } | null;
   /** Everybody who was ever named, so that a person keeps one digest. */
   executors: Plan['executors'];
   /** When a command last chose this owner. */
   activeAt: number;
 }
 
-export const newestOf = (owner: Owner): RealVersion => owner.versions.at(-1)!;
+export const newestOf = (item: RealItem): RealVersion => item.versions.at(-1)!;
 
-/** The version whose phrase a claimant knows or guesses at. */
-export const targetOf = ({ owner, claimant }: RealClaim): RealVersion =>
-  claimant === THIEF || claimant === IMPOSTOR ? newestOf(owner) : owner.versions.findLast((each) => !each.isByThief)!;
+export const hasWill = (item: RealItem): boolean => newestOf(item).policy.will !== null;
+
+/** Whether it is neither deleted nor lost. */
+export const isThere = (item: RealItem): boolean =>
+  !newestOf(item).isLost && !newestOf(item).isErased && item.deletions.every(({ at }) => at < newestOf(item).at);
+
+/** The items that guardians have to show with a claim. */
+export const claimedItems = ({ owner, kind }: RealClaim): RealItem[] =>
+  owner.items.filter((item) => isThere(item) && (kind === 'recovery' || hasWill(item)));
+
+/** How all addresses of an item begin, such as "ada.1.". */
+export const mailPrefixOf = ({ name }: RealItem): string => `${name.toLowerCase().replace("'s item ", '.')}.`;
+
+/** Of each item, the version whose phrase a claimant knows or guesses at. */
+export const targetsOf = ({ owner, claimant }: RealClaim): RealVersion[] =>
+  owner.items.flatMap(
+    ({ versions }) => versions.findLast((each) => claimant === THIEF || claimant === IMPOSTOR || !each.isByThief) ?? [],
+  );

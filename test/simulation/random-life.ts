@@ -1,22 +1,22 @@
-// A random life: ten owners enrol, six periods of five years pass, and at the end every backup is claimed.
+// A random life: four owners enrol, six periods of five years pass, and at the end every backup is claimed.
 import fc from 'fast-check';
 import { open } from './commands/claim.js';
 import { type Command, execute, perform, toArbitrary } from './commands/command.js';
 import * as commands from './commands/index.js';
-import { hasWill } from './commands/owner-key.js';
+import { unfinishedClaims } from './commands/recover.js';
 import { dueDate } from './commands/wait.js';
 import { checkConditions } from './invariants/conditions.js';
 import { checkRedundancy } from './invariants/redundancy.js';
 import type { Life } from './life.js';
 import { DAY } from './oracle/history.js';
-import { OWNERS } from './people.js';
+import { hasWill, OWNERS, STRANGER } from './people.js';
 import type { Script } from './run-life.js';
 import type { Size } from './world/federation.js';
 import { START } from './world/virtual-time.js';
 
 const PERIODS = 6;
 const PERIOD = 5 * 365.25 * DAY;
-const FIRST_OWNERS = 10;
+const FIRST_OWNERS = 4;
 const MAX_COMMANDS_PER_PERIOD = 60;
 
 export const COMMANDS = Object.values(commands) as readonly Command[];
@@ -25,7 +25,7 @@ const weighted = COMMANDS.flatMap((each) => Array.from({ length: each.weight }, 
 const period = () =>
   fc.commands(weighted, { maxCommands: MAX_COMMANDS_PER_PERIOD, size: 'max', disableReplayLog: true });
 
-export const RANDOM_LIFE = fc.tuple(
+const LONG_LIFE = fc.tuple(
   // Larger federations cost more: every statement is relayed between all pairs of nodes.
   fc.constantFrom<Size>('2-of-3', '2-of-3', '2-of-3', '3-of-4', '3-of-4', '3-of-5'),
   // Every attempt at shrinking replays a life, so all attempts go to making it shorter.
@@ -33,9 +33,9 @@ export const RANDOM_LIFE = fc.tuple(
   fc.tuple(...Array.from({ length: PERIODS }, period)),
 );
 
-export function toScript([size, enrolments, periods]: typeof RANDOM_LIFE extends fc.Arbitrary<infer T>
-  ? T
-  : never): Script {
+export const RANDOM_LIFE = LONG_LIFE.map(toScript);
+
+function toScript([size, enrolments, periods]: typeof LONG_LIFE extends fc.Arbitrary<infer T> ? T : never): Script {
   return {
     size,
     async play(life) {
@@ -67,22 +67,26 @@ async function retireFounders(life: Life, roundsLeft: number): Promise<void> {
 /** Each claimant waits for the day that the oracle names, and asks for the secret. */
 export async function concludeClaims(life: Life): Promise<void> {
   const dateOf = (claim: Parameters<typeof dueDate>[1]): number => dueDate(life, claim, 'after') ?? 0;
-  for (const claim of commands.recover.targets(life, { renewal: null }).toSorted((a, b) => dateOf(a) - dateOf(b))) {
-    if (life.openClaims.includes(claim) && dateOf(claim) > 0)
-      await execute(life, commands.awaitDeadline, claim, { side: 'after' });
-    if (life.openClaims.includes(claim)) await execute(life, commands.recover, claim, { renewal: null });
-  }
+  const args = { isDefault: true, isAll: true };
+  const waiting = () => unfinishedClaims(life);
+  for (const claim of waiting().toSorted((a, b) => dateOf(a) - dateOf(b)))
+    for (let round = 0; round < claim.owner.items.length && waiting().includes(claim); round++) {
+      if (dateOf(claim) > 0) await execute(life, commands.awaitDeadline, claim, { side: 'after' });
+      else if (round > 0) break;
+      if (commands.recover.targets(life, args).includes(claim)) await execute(life, commands.recover, claim, args);
+    }
 }
 
 /** With no founder left, each living owner recovers, and an executor of each dead one inherits. */
 async function claimEverything(life: Life): Promise<void> {
   if (life.federation.founders.length > 0) throw new Error('a founder is still in office');
   for (const owner of life.owners) {
-    const will = owner.policies.at(-1)!.will;
+    const items = owner.items.filter(({ versions }) => versions.some(({ isErased }) => !isErased));
+    const will = items.find(hasWill)?.policies.at(-1)!.will ?? null;
     const isDead = owner.diedAt !== null;
-    if ((isDead && !hasWill(owner)) || owner.versions.every(({ isErased }) => isErased)) continue;
+    if ((isDead && will === null) || items.length === 0) continue;
     const who = isDead
-      ? ({ kind: 'inheritance', claimant: will!.executors[0]! } as const)
+      ? ({ kind: 'inheritance', claimant: will!.executors[0] ?? STRANGER } as const)
       : ({ kind: 'recovery', claimant: owner.name } as const);
     life.record('last-claim', `${owner.name} by ${who.claimant}`, owner);
     await open(life, owner, who, { by: 'all', first: 0 });

@@ -12,7 +12,7 @@ describe('when a federation is simulated for 30 years', () => {
       expect(status === 0 ? '' : output).toBe('');
       expect(output).toContain(`passed --seed ${String(seed)}: ${size}`);
       // A life in which nobody gets a secret would pass too.
-      expect(output).toMatch(/ recovered +[1-9]/);
+      expect(output).toMatch(/ (recovered|inherited) +[1-9]/);
     },
     TIMEOUT_MS,
   );

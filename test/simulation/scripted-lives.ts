@@ -1,50 +1,24 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
-import type { ReshareStage } from '@wardkeep/protocol/internal';
-import { open } from './commands/claim.js';
-import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';
-import type { Terms } from './commands/owner-key.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
-import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import type { Size } from './world/federation.js';
-
-type Step = (life: Life) => Promise<void>;
-
-const script = (size: Size, ...steps: Step[]): Script => ({
-  size,
-  async play(life) {
-    for (const step of steps) await step(life);
-  },
-});
-
-const on =
-  <Target extends { name: string }, Args>(name: string, command: Command<Target, Args>, args = {} as Args): Step =>
-  (life) =>
-    perform(life, command, name, args);
-
-const terms = (changes: Partial<Terms> = {}): Terms => ({
-  ...{ delayDays: 1, executors: ['Eva'], waitingDays: 30, silenceDays: 0, lockYears: 0 },
-  ...changes,
-});
-const QUORUM = { by: 'quorum', first: 0 } as const;
-
-const enrol = (name: string) => on(name, the.enrol, { terms: terms(), withWill: false });
-const enrolWill = (name: string, changes?: Partial<Terms>) =>
-  on(name, the.enrol, { terms: terms(changes), withWill: true });
-const inherit = (name: string, claimant = 'Eva') =>
-  on(name, the.claimAsHeir, { claimant, isFraud: false, voters: QUORUM });
-const EVA = { kind: 'inheritance', claimant: 'Eva' } as const;
-const inheritWithMail = (name: string, address: string) =>
-  on(
-    name,
-    { ...the.claimAsHeir, run: (life, owner) => open(life, owner, EVA, QUORUM, address) },
-    { claimant: EVA.claimant, isFraud: false, voters: QUORUM },
-  );
-const wait = (days: number) => on('everybody', the.wait, { days });
-const replace = (count: number, until: ReshareStage = 'done') => on('everybody', the.replace, { count, until });
+import {
+  addWill,
+  defraud,
+  enrol,
+  enrolWill,
+  inherit,
+  inheritWithMail,
+  on,
+  QUORUM,
+  replace,
+  script,
+  terms,
+  veto,
+  wait,
+} from './script-steps.js';
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
 const overriddenWill = [
@@ -81,6 +55,73 @@ const misreported = (lie: 'omits' | 'backdates' | 'postdates') =>
   );
 
 export const SCRIPTS: Readonly<Record<string, Script>> = {
+  'renewal-dropped': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.failRenewal, { terms: terms(), keepsHeirs: false, first: 0, reach: 'quorum', next: 'drop' } as const),
+    wait(35),
+    on('Ada', the.die),
+    inherit('Ada', 'Stranger'),
+    wait(70),
+  ),
+  'renewed-after-drop': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.failRenewal, { terms: terms(), keepsHeirs: true, first: 1, reach: 'one', next: 'drop' } as const),
+    on('Ada', the.renew, terms()),
+  ),
+  'recovered-from-thief': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.stealDevice),
+    on('Ada', the.changePlan, terms()),
+    on('Ada', the.claimAsOwner, QUORUM),
+    veto('Ada'),
+    on('Ada', the.override),
+    concludeClaims,
+    wait(5),
+  ),
+  'late-warning-then-fresh-start': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.fillMailbox),
+    defraud('Ada'),
+    wait(35),
+    on('Ada', the.emptyMailbox),
+    concludeClaims,
+    on('Ada', the.renew, terms()),
+    on('Ada', the.checkUp),
+    veto('Ada'),
+  ),
+  'veto-then-new-item-and-recovery': script(
+    '2-of-3',
+    enrol('Ada'),
+    on('Ada', the.claimAsImpostor, QUORUM),
+    veto('Ada'),
+    addWill('Ada'),
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    wait(2),
+  ),
+  'veto-ends-silence': script(
+    '2-of-3',
+    enrolWill('Ada', { silenceDays: 180 }),
+    wait(200),
+    defraud('Ada'),
+    on('Ada', the.reportDeath),
+    veto('Ada'),
+    defraud('Ada'),
+    wait(35),
+  ),
+  'terms-and-clock-change': script(
+    '2-of-3',
+    enrolWill('Ada', { waitingDays: null }),
+    defraud('Ada'),
+    wait(8),
+    on('everybody', the.changeTerms, { recovery: 1, inheritance: 7 }),
+    on('G1', the.jumpClock, { days: 400 }),
+    concludeClaims,
+  ),
   'override-then-replace': script(
     '2-of-3',
     ...overriddenWill,
@@ -106,7 +147,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.die),
     on('Ada', the.stealDevice),
     inherit('Ada'),
-    on('Ada', the.veto),
+    veto('Ada'),
     replace(2),
     on('Ada', the.override),
     concludeClaims,

@@ -1,16 +1,15 @@
+import type { CaseView } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
-import { checkAttachments, checkMatchTask, checkNotices } from '../invariants/cases.js';
+import { checkAttachments, checkMatchTask, checkNotices, informedGuardians } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
-import { standingApprovals } from '../oracle/decisions.js';
-import { mustBeKept } from '../oracle/retention.js';
-import { identityOf, newestOf, type RealClaim } from '../people.js';
+import { standingApprovals } from '../oracle/release.js';
+import { claimedItems, identityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
-import { command } from './command.js';
+import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
-import { deletedAt } from './owner-key.js';
 
-export const VOTERS = fc.record({ by: fc.constantFrom('quorum', 'quorum', 'quorum', 'all', 'one'), first: fc.nat(4) });
+export const VOTERS = fc.record({ by: fc.constantFrom('quorum', 'quorum', 'all', 'all', 'one'), first: fc.nat(4) });
 export type Voters = typeof VOTERS extends fc.Arbitrary<infer T> ? T : never;
 
 const undecided = (life: Life, claim: RealClaim, first = 0): Guardian[] =>
@@ -44,28 +43,50 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   }
   await life.settle();
   if (isFirst && claim.approvals.length > 0) checkNotices(life, claim);
-  if (kind === 'inheritance' && approvers(claim, guardians).length >= history.q) await match(life, claim);
+  if (kind === 'inheritance' && approvers(claim, guardians).length >= history.q) await collectMatches(life, claim);
   await checkReleases(life, claim);
 }
 
-/** Operators say truthfully who has come. Whether that person is named is for the nodes to judge. */
-async function match(life: Life, claim: RealClaim): Promise<void> {
+const hasMatched = ({ matches }: RealClaim, item: RealItem, guardian: Guardian): boolean =>
+  hasSigned(
+    matches.filter((each) => each.item === item),
+    guardian,
+  );
+
+/** The approvers match the items that have appeared since they last looked. */
+export const match = command({
+  name: 'match',
+  weight: 20,
+  args: NO_ARGS,
+  targets: (life) =>
+    life.liveClaims.filter((claim) => {
+      const guardians = approvers(claim, life.federation.up);
+      const isIncomplete = claimedItems(claim).some((item) => guardians.some((each) => !hasMatched(claim, item, each)));
+      return claim.kind === 'inheritance' && guardians.length >= life.federation.history.q && isIncomplete;
+    }),
+  run: collectMatches,
+});
+
+/** Operators match the items that their case shows, and say truthfully who has come. Whether that person is named is for the nodes to judge. */
+async function collectMatches(life: Life, claim: RealClaim): Promise<void> {
   const { owner, claimId, claimant } = claim;
   await checkAttachments(life, claim);
   const executorDigest = owner.executors.find(({ identity }) => identity.givenNames === claimant)?.digest ?? null;
   const seen = ['death', 'identity'].map((kind) => ({ kind, digest: null }));
-  const body = { seen, backups: [{ backupId: owner.backupId, persons: [{ personId: claimId, executorDigest }] }] };
-  const version = newestOf(owner);
-  const isThere = deletedAt(owner) === null && !version.isLost && mustBeKept(life.situationOf(owner), version);
-  for (const guardian of approvers(claim, life.federation.up).filter((each) => !hasSigned(claim.matches, each))) {
-    const excused = [
-      ...(isThere && !version.damagedOn.has(guardian) ? [] : ['BACKUP_NOT_CLAIMED']),
-      // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
-      ...(life.reshare === null ? [] : ['NOT_APPROVED']),
-    ];
-    await checkMatchTask(life, claim, guardian);
+  for (const guardian of approvers(claim, life.federation.up)) {
+    const { backups }: CaseView = await guardian.operate('GET', `/cases/${claimId}`);
+    const items = owner.items.filter((item) => backups.some(({ backupId }) => backupId === item.backupId));
+    const hidden = claimedItems(claim).find((item) => !items.includes(item));
+    if (hidden !== undefined && claim.releases.length === 0 && informedGuardians(life, claim).includes(guardian))
+      life.fail('status', `${guardian.name} does not show ${hidden.name} with ${claim.name}`);
+    if (items.every((item) => hasMatched(claim, item, guardian))) continue;
+    // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
+    const excused = life.reshare === null ? [] : ['NOT_APPROVED'];
+    if (!hasSigned(claim.matches, guardian)) await checkMatchTask(life, claim, guardian);
+    const persons = [{ personId: claimId, executorDigest }];
+    const body = { seen, backups: items.map(({ backupId }) => ({ backupId, persons })) };
     const matched = await decide(life, { guardian, claim, excused }, 'match', body);
-    if (matched !== null) claim.matches.push(matched);
+    if (matched !== null) claim.matches.push(...items.map((item) => ({ ...matched, item })));
   }
   await life.settle();
 }

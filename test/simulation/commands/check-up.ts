@@ -1,17 +1,18 @@
 import { checkUp as runCheckUp } from '@wardkeep/client/internal';
 import { readHoldings } from '../invariants/holdings.js';
+import { checkOwnersView } from '../invariants/truth.js';
 import { newestOf } from '../people.js';
 import { command, NO_ARGS } from './command.js';
-import { deletedAt, keyHolders } from './owner-key.js';
+import { deletedAt, heldItems } from './owner-key.js';
 
 /** The owner's check-up has to count exactly the guardians that hold the backup intact. */
 export const checkUp = command({
   name: 'check-up',
-  weight: 3,
+  weight: 5,
   args: NO_ARGS,
-  targets: (life) => keyHolders(life).filter((owner) => deletedAt(owner) === null && !newestOf(owner).isErased),
-  async run(life, owner) {
-    const version = newestOf(owner);
+  targets: (life) => heldItems(life).filter((item) => deletedAt(item) === null && !newestOf(item).isErased),
+  async run(life, item) {
+    const version = newestOf(item);
     const countIntact = async (): Promise<number> => {
       let intact = 0;
       for (const guardian of life.federation.up)
@@ -20,10 +21,12 @@ export const checkUp = command({
     };
     const wasResharing = life.reshare !== null;
     const before = await countIntact();
-    const { backups } = await life.onDevice(owner.device, (device) => runCheckUp(device));
+    item.owner.contacts.push(Date.now());
+    const result = await life.onDevice(item.device, (device) => runCheckUp(device));
     // During a reshare, guardians answer for different epochs.
     if (wasResharing) return;
-    const healthy = backups.find(({ backupId }) => backupId === owner.backupId)?.healthy ?? 0;
+    checkOwnersView(life, item, result);
+    const healthy = result.backups.find(({ backupId }) => backupId === item.backupId)?.healthy ?? 0;
     // A node may repair a payload when a check-up makes it notice the damage.
     if (healthy > (await countIntact()) || (healthy < before && !version.isLost))
       life.fail('check-up', `it counts ${healthy} healthy holders of ${version.name}, but there are ${before}`);

@@ -1,13 +1,13 @@
-import { openClaim, sendEvidence } from '@wardkeep/client/internal';
+import { openClaim, readState, sendEvidence } from '@wardkeep/client/internal';
+import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { EVIDENCE } from '../invariants/cases.js';
 import type { Life } from '../life.js';
 import type { Kind } from '../oracle/history.js';
-import { EXECUTORS, identityOf, IMPOSTOR, type Owner, type RealClaim, STRANGER, THIEF } from '../people.js';
+import { EXECUTORS, hasWill, identityOf, IMPOSTOR, type Owner, type RealClaim, STRANGER, THIEF } from '../people.js';
 import { collectApprovals, VOTERS, type Voters } from './approve.js';
 import { command } from './command.js';
 import { decide, onlineGuardiansFrom } from './decision.js';
-import { hasWill } from './owner-key.js';
 
 /** Bounds the cost of an audit, which probes every open claim. */
 const MAX_OPEN_CLAIMS = 4;
@@ -20,7 +20,7 @@ const claimable = (life: Life): Owner[] =>
 /** A living owner claims on a new device. */
 export const claimAsOwner = command({
   name: 'claim-as-owner',
-  weight: 8,
+  weight: 12,
   args: VOTERS,
   targets: (life) => claimable(life).filter(({ diedAt }) => diedAt === null),
   run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: owner.name }, voters),
@@ -37,14 +37,14 @@ export const claimAsImpostor = command({
 /** Somebody who knows the phrase for heirs claims, named or not. Unless `isFraud` is set, the owner has really died. */
 export const claimAsHeir = command({
   name: 'claim-as-heir',
-  weight: 16,
+  weight: 22,
   args: fc.record({
-    claimant: fc.constantFrom<string>(...EXECUTORS, ...EXECUTORS, ...EXECUTORS, STRANGER, THIEF),
-    isFraud: fc.constantFrom(false, false, false, true),
+    claimant: fc.constantFrom<string>('Eva', 'Eva', 'Eva', 'Eva', ...EXECUTORS, ...EXECUTORS, STRANGER, THIEF),
+    isFraud: fc.constantFrom(false, true),
     voters: VOTERS,
   }),
   targets: (life, { isFraud }) =>
-    claimable(life).filter((owner) => hasWill(owner) && isFraud === (owner.diedAt === null)),
+    claimable(life).filter((owner) => owner.items.some(hasWill) && isFraud === (owner.diedAt === null)),
   run: (life, owner, { claimant, voters }) => open(life, owner, { kind: 'inheritance', claimant }, voters),
 });
 
@@ -55,7 +55,7 @@ export async function open(
   voters: Voters,
   contact = '',
 ): Promise<void> {
-  const device = life.federation.site.network.device();
+  const device = life.newDevice();
   const isHeir = who.kind === 'inheritance';
   const evidence = [{ mediaType: 'application/pdf', kind: 'death', bytes: EVIDENCE }] as const;
   const input = {
@@ -64,11 +64,13 @@ export async function open(
     ...(isHeir && { heir: { identity: identityOf(who.claimant) }, evidence }),
   };
   const openedAt = Date.now();
-  const { claimId } = await life.onDevice(device, () => openClaim(device, input));
+  const { claimId } = await life.onDevice(device, (context) => openClaim(context, input));
+  const { signingSeed, federationId } = (await readState(device.context)).claims.at(-1)!;
   const name = `${owner.name}'s claim ${owner.claims.length + 1} by ${who.claimant}`;
   const claim: RealClaim = {
     ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [], overrides: [] },
-    ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, isReleased: false, auditsLeft: 3 },
+    ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
+    ...{ bounces: [], releases: [], session: { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId } },
   };
   owner.claims.push(claim);
   await life.settle();

@@ -1,5 +1,8 @@
 import fc from 'fast-check';
+import { checkReleases } from '../invariants/releases.js';
+import { checkDeathNotice } from '../invariants/truth.js';
 import type { Life } from '../life.js';
+import { actsOf } from '../oracle/keys.js';
 
 interface Named {
   readonly name: string;
@@ -24,7 +27,7 @@ export const NO_ARGS = fc.constant({});
 /** The target of commands that concern everybody. */
 export const EVERYBODY = [{ name: 'everybody' }];
 
-/** Runs a command on the target of that name; "Ada" also names her claims. Throws if its precondition does not hold. */
+/** Runs a command on the target of that name; "Ada" also names her items and claims. Throws if its precondition does not hold. */
 export async function perform<Target extends Named, Args>(
   life: Life,
   each: Command<Target, Args>,
@@ -45,8 +48,14 @@ export async function execute<Target extends Named, Args>(
   const owner = life.owners.find(({ name }) => target.name.split("'")[0] === name) ?? null;
   const shown = JSON.stringify(args).replaceAll('"', '').replace('{}', '');
   life.record(each.name, `${target.name} ${shown}`.trimEnd(), owner);
+  const signed = owner === null ? 0 : actsOf(owner).length;
   await each.run(life, target, args);
   life.noteClosedClaims();
+  // Whatever her key signs can change what each of her claims may open.
+  if (owner !== null && actsOf(owner).length > signed) {
+    for (const claim of owner.claims) if (claim.closedAt === null) await checkReleases(life, claim);
+    await checkDeathNotice(life, owner);
+  }
   if (life.reshare?.isOver === true) await life.finishReshare();
 }
 

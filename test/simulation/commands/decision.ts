@@ -2,7 +2,7 @@
 import { type CaseView, parseEnvelope } from '@wardkeep/protocol/internal';
 import type { Life } from '../life.js';
 import type { Decision } from '../oracle/history.js';
-import { openWithoutBackupUntil } from '../oracle/window.js';
+import { shortestLife } from '../oracle/release.js';
 import { identityOf, IMPOSTOR, newestOf, type RealClaim } from '../people.js';
 import { type Guardian, OperatorError } from '../world/guardian.js';
 
@@ -43,9 +43,8 @@ export async function decide(
 
 /** Tolerance: a claim expires early on a node that lacks the backup with the longer wait (docs/protocol/claims.md). */
 function mayHaveExpiredOn(life: Life, guardian: Guardian, claim: RealClaim): boolean {
-  const { isLost, damagedOn } = newestOf(claim.owner);
-  const mayLackIt = isLost || damagedOn.has(guardian);
-  return mayLackIt && Date.now() >= openWithoutBackupUntil(life.situationOf(claim.owner), claim);
+  const mayLackIt = claim.owner.items.map(newestOf).some(({ isLost, damagedOn }) => isLost || damagedOn.has(guardian));
+  return mayLackIt && Date.now() >= shortestLife(life.situationOf(claim.owner), claim);
 }
 
 /** The guardians that are up, beginning with any of them. */

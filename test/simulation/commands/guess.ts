@@ -1,21 +1,22 @@
 import { ClientError, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import fc from 'fast-check';
 import { checkReleases } from '../invariants/releases.js';
-import { expectation, GUESS_LIMIT } from '../oracle/release.js';
-import { targetOf } from '../people.js';
+import type { Life } from '../life.js';
+import { GUESS_LIMIT } from '../oracle/release.js';
+import { type RealClaim, targetsOf } from '../people.js';
 import { command } from './command.js';
+
+const findGuessable = (life: Life, claim: RealClaim) =>
+  targetsOf(claim).find((version) => life.expect(claim, version).verdict !== 'never');
 
 /** A claimant tries wrong phrases. */
 export const guess = command({
   name: 'guess',
-  weight: 24,
+  weight: 10,
   args: fc.record({ times: fc.constantFrom<number>(1, 1, 2, 4, 11) }),
-  targets: (life) =>
-    life.openClaims.filter(
-      (claim) => expectation(life.situationOf(claim.owner), claim, targetOf(claim)).verdict !== 'never',
-    ),
+  targets: (life) => life.openClaims.filter((claim) => findGuessable(life, claim) !== undefined),
   async run(life, claim, { times }) {
-    const version = targetOf(claim);
+    const version = findGuessable(life, claim)!;
     for (let time = 0; time < times; time++) {
       const input = { memorable: `a wrong guess at ${Date.now()}`, backup: version.manifestId };
       const outcome = await life

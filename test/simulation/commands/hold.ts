@@ -5,7 +5,7 @@ import { decide, hasSigned, onlineGuardiansFrom } from './decision.js';
 /** A guardian asks for two more weeks before heirs get anything. */
 export const hold = command({
   name: 'hold',
-  weight: 8,
+  weight: 4,
   args: fc.record({ first: fc.nat(4) }),
   targets: (life, { first }) =>
     life.openClaims.filter(

@@ -1,35 +1,37 @@
 // What happens to people without any guardian hearing of it.
+import { HOUR } from '../oracle/history.js';
 import { command, NO_ARGS } from './command.js';
 
 export const loseDevice = command({
   name: 'lose-device',
-  weight: 2,
+  weight: 1,
   args: NO_ARGS,
-  targets: (life) => life.recentOwners.filter(({ holder }) => holder === 'owner'),
+  targets: (life) => life.recentOwners.filter(({ device }) => device.holder === 'owner'),
   async run(_, owner) {
-    owner.holder = 'nobody';
+    owner.device.holder = 'nobody';
   },
 });
 
 /** From now on a thief signs with the owner key, also after the owner's death. */
 export const stealDevice = command({
   name: 'steal-device',
-  weight: 7,
+  weight: 5,
   args: NO_ARGS,
-  targets: (life) => life.recentOwners.filter(({ holder }) => holder !== 'thief'),
+  targets: (life) => life.recentOwners.filter(({ device }) => device.holder !== 'thief'),
   async run(_, owner) {
-    owner.holder = 'thief';
+    owner.device.holder = 'thief';
   },
 });
 
+/** An hour passes, so that whatever a thief signs next is certainly later. */
 export const die = command({
   name: 'die',
-  weight: 5,
+  weight: 3,
   args: NO_ARGS,
-  targets: (life) => life.recentOwners.filter(({ diedAt }) => diedAt === null),
+  targets: (life) => life.recentOwners.filter(({ diedAt }) => diedAt === null && life.reshare === null),
   async run(life, owner) {
     owner.diedAt = Date.now();
-    if (owner.holder === 'owner') owner.holder = 'nobody';
-    await life.settle();
+    for (const { device } of owner.items) if (device.holder === 'owner') device.holder = 'nobody';
+    await life.passUntil(Date.now() + HOUR);
   },
 });

@@ -1,48 +1,145 @@
-import { ClientError, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
+import { ClientError, fetchPolicy, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
 import { explain } from '../invariants/releases.js';
+import { checkCases, checkClaimantsView } from '../invariants/truth.js';
 import type { Life } from '../life.js';
-import { expectation, GUESS_LIMIT } from '../oracle/release.js';
-import { IMPOSTOR, type RealClaim, targetOf } from '../people.js';
-import { command } from './command.js';
-import { canRenew, enrolVersion, hasWill, TERMS } from './owner-key.js';
+import type { Policy } from '../oracle/history.js';
+import { isVoid, readingsOf } from '../oracle/keys.js';
+import { GUESS_LIMIT } from '../oracle/release.js';
+import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, THIEF } from '../people.js';
+import { command, NO_ARGS } from './command.js';
+import { actOf, addVersion, canRenew } from './owner-key.js';
 
-/** A claimant who knows the phrase asks for the secret, whether or not it is due. An owner takes the backup over, and may renew it. */
+/** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
+function wantedBy(claim: RealClaim): RealVersion[] {
+  const { kind, claimant, owner, device, releases, openedAt } = claim;
+  if (kind === 'inheritance')
+    return targetsOf(claim).filter(
+      (each) => each.policy.will !== null && releases.every(({ version }) => version !== each),
+    );
+  if (claimant === IMPOSTOR || owner.diedAt !== null || device.holder !== 'owner') return [];
+  return targetsOf(claim).filter(
+    ({ item }) => item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
+  );
+}
+
+/** Claims whose claimant still wants something. */
+export const unfinishedClaims = (life: Life): RealClaim[] =>
+  life.liveClaims.filter((claim) => wantedBy(claim).length > 0);
+
+/** A claimant opens the claim's page. */
+export const viewClaim = command({
+  name: 'view-claim',
+  weight: 3,
+  args: NO_ARGS,
+  targets: unfinishedClaims,
+  run: checkClaimantsView,
+});
+
+/** Once an item may be due, a claimant who knows the phrases asks for all. An owner takes them over, and by default renews them. */
 export const recover = command({
   name: 'recover',
-  weight: 8,
-  args: fc.record({ renewal: fc.option(TERMS, { freq: 4 }) }),
+  weight: 30,
+  args: fc.record({ isDefault: fc.constantFrom(true, true, true, false), isAll: fc.constantFrom(true, true, false) }),
   targets: (life) =>
-    life.openClaims.filter(
-      ({ claimant, kind, owner }) => claimant !== IMPOSTOR && (kind === 'inheritance' || owner.diedAt === null),
+    unfinishedClaims(life).filter((claim) =>
+      wantedBy(claim).some((each) => life.expect(claim, each).verdict !== 'never'),
     ),
-  async run(life, claim, { renewal }) {
-    const { owner } = claim;
-    const at = Date.now();
-    if (claim.kind === 'inheritance') await checkAttachments(life, claim);
-    const recovered = await fetchSecret(life, claim);
-    if (recovered === null) return;
-    claim.isReleased = true;
-    life.record(claim.kind === 'recovery' ? 'recovered' : 'inherited', claim.name, owner);
-    if (claim.kind === 'recovery') {
-      const { status, error } = recovered.ownership;
-      if (status !== 'installed') throw new Error(`${owner.name} could not install a new owner key`, { cause: error });
-      if (owner.holder === 'thief') owner.replacedDevice = owner.device;
-      Object.assign(owner, { device: claim.device, holder: 'owner', key: { key: owner.key.key + 1, at } });
-      if (renewal !== null && canRenew(life, owner)) await enrolVersion(life, owner, renewal, hasWill(owner));
+  async run(life, claim, { isDefault, isAll }) {
+    if (claim.kind === 'inheritance' && claim.releases.length === 0) await checkAttachments(life, claim);
+    await checkClaimantsView(life, claim);
+    for (const version of wantedBy(claim)) {
+      const at = Date.now();
+      const isRenewed = isDefault && life.reshare === null && canRenew(life, version.item);
+      const recovered = await fetchSecret(life, claim, version, isRenewed);
+      if (recovered === null) continue;
+      claim.releases.push({ at, item: version.item, version });
+      life.record(claim.kind === 'recovery' ? 'recovered' : 'inherited', version.name, claim.owner);
+      if (claim.kind === 'recovery') await takeOver(life, claim, version, recovered);
+      await life.settle();
+      if (!isAll) break;
     }
-    await life.settle();
+    life.noteClosedClaims();
+    await checkCases(life, claim);
   },
 });
 
-async function fetchSecret(life: Life, claim: RealClaim): Promise<Recovered | null> {
-  const { owner, kind } = claim;
-  const version = targetOf(claim);
-  const expect = (of = version) => expectation(life.situationOf(owner), claim, of);
-  const before = expect();
-  const input = { memorable: version.phrases[kind], backup: version.manifestId, afterwards: 'install' } as const;
+async function takeOver(life: Life, claim: RealClaim, version: RealVersion, { ownership }: Recovered): Promise<void> {
+  const { item } = version;
+  const { owner, device } = claim;
+  if (ownership.status === 'unchanged' || ownership.error !== undefined)
+    throw new Error(`the take-over of ${item.name} ended as "${ownership.status}"`, { cause: ownership.error });
+  if (item.device.holder === 'thief') item.replacedDevice = item.device;
+  item.takeOvers.push({ at: Date.now(), from: item.device.key, to: device.key });
+  owner.contacts.push(Date.now());
+  item.device = owner.device = device;
+  if (ownership.rotation === undefined) return;
+  const policy = await readSignedPolicy(life, item);
+  checkKeptConditions(life, claim, item, policy);
+  addVersion(life, item, { ...version, policy }, ownership.rotation);
+}
+
+/** The conditions that the client has chosen by itself. */
+async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
+  const { paths, plan } = await life.onDevice(item.device, (device) => fetchPolicy(device, item.backupId!));
+  const { recovery, inheritance } = paths;
+  const days = (seconds?: number): number | null => (seconds === undefined ? null : seconds / 86_400);
+  const will = inheritance && {
+    executors: inheritance.executors.map(
+      ({ digest }) => item.owner.executors.find((each) => each.digest === digest)!.identity.givenNames,
+    ),
+    waitingDays: days(inheritance.waitingSeconds),
+    silenceDays: inheritance.silenceSeconds / 86_400,
+    notBefore: inheritance.notBefore ?? 0,
+  };
+  return {
+    ...actOf(item),
+    delayDays: days(recovery?.delaySeconds),
+    will: will ?? null,
+    mail: plan?.owner.mail ?? null,
+  };
+}
+
+/** Promise 1. Without an override the conditions stay; with one, nothing that only the thief has signed does. */
+function checkKeptConditions(life: Life, claim: RealClaim, item: RealItem, signed: Policy): void {
+  const conditionsOf = ({ delayDays, will, mail }: Policy) => ({ delayDays, will, mail });
+  const last = item.policies.at(-1)!;
+  const hers = item.policies.filter(({ isByThief }) => !isByThief);
+  const hasThiefsMail = signed.mail !== null && hers.every(({ mail }) => mail !== signed.mail);
+  const namesThief = ({ will }: Policy): boolean => will?.executors.includes(THIEF) === true;
+  const isRight = readingsOf(life.situationOf(item.owner), claim, item, 'latest').some((reading) =>
+    isVoid(reading, last)
+      ? !hasThiefsMail && (!namesThief(signed) || hers.some(namesThief))
+      : isDeepStrictEqual(conditionsOf(signed), conditionsOf(last)),
+  );
+  if (!isRight) life.fail('defaults', `the recovery renewed ${item.name} with ${JSON.stringify(conditionsOf(signed))}`);
+}
+
+async function fetchSecret(
+  life: Life,
+  claim: RealClaim,
+  version: RealVersion,
+  isRenewed: boolean,
+): Promise<Recovered | null> {
+  const { kind } = claim;
+  const { q } = life.federation.history;
+  const isDue = (): boolean =>
+    life.holdersOf(version).filter((each) => life.expect(claim, version, each).verdict === 'must').length >= q;
+  const findBan = () => {
+    const all = life.federation.up.map((guardian) => life.expect(claim, version, guardian));
+    const bans = all.filter(({ verdict }) => verdict === 'never');
+    // During a reshare, newcomers that are not listed yet may serve it.
+    return all.length - bans.length < (life.reshare === null ? q : 1) ? bans[0] : undefined;
+  };
+  const [wasDue, ban] = [isDue(), findBan()];
+  const input = {
+    memorable: version.phrases[kind],
+    backup: version.manifestId,
+    ...(!isRenewed && { afterwards: 'install' as const }),
+  };
   const outcome = await life
     .onDevice(claim.device, (device) => runRecovery(device, input))
     .catch((error: unknown) => {
@@ -52,14 +149,17 @@ async function fetchSecret(life: Life, claim: RealClaim): Promise<Recovered | nu
 
   if (outcome instanceof ClientError) {
     // The claimable versions of a backup share one limit.
-    const shared = owner.versions.filter((each) => expect(each).verdict !== 'never');
+    const shared = version.item.versions.filter((each) => life.expect(claim, each).verdict !== 'never');
     const mayBeLocked = shared.reduce((sum, each) => sum + each.wrongGuesses[kind], 0) >= GUESS_LIMIT;
-    if (before.verdict === 'must' && expect().verdict === 'must' && !mayBeLocked && !version.isLost)
-      life.fail('liveness', `${claim.name} fails with ${outcome.code} (${outcome.message}); ${explain(before)}`);
+    if (wasDue && isDue() && !mayBeLocked)
+      life.fail(
+        'liveness',
+        `${claim.name} fails with ${outcome.code} (${outcome.message}), but ${version.name} is due`,
+      );
     return null;
   }
-  if (before.verdict === 'never' && expect().verdict === 'never')
-    life.fail('safety', `${claim.name} got ${version.name}; ${explain(before)}`);
+  if (ban !== undefined && findBan() !== undefined)
+    life.fail('safety', `${claim.name} got ${version.name}; ${explain(ban)}`);
   if (version.wrongGuesses[kind] >= GUESS_LIMIT) life.fail('guesses', `${version.name} opened although it is locked`);
   if (fromUtf8(outcome.secrets[0]!.bytes.reveal()) !== version.secret)
     life.fail('safety', `${claim.name} got another secret`);

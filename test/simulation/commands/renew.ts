@@ -1,15 +1,15 @@
 import { DAY } from '../oracle/history.js';
-import { newestOf } from '../people.js';
+import { hasWill, newestOf } from '../people.js';
 import { command } from './command.js';
-import { activeOwners, canRenew, deletedAt, enrolVersion, hasWill, keyHolders, TERMS } from './owner-key.js';
+import { activeItems, canRenew, deletedAt, enrolVersion, heldItems, TERMS } from './owner-key.js';
 
 /** The owner, or a thief, replaces the backup by a new version. */
 export const renew = command({
   name: 'renew',
-  weight: 6,
+  weight: 10,
   args: TERMS,
-  targets: (life) => activeOwners(life).filter((owner) => canRenew(life, owner)),
-  run: (life, owner, terms) => enrolVersion(life, owner, terms, hasWill(owner)),
+  targets: (life) => activeItems(life).filter((item) => canRenew(life, item)),
+  run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });
 
 /** A renewal that adds a path for heirs. */
@@ -18,8 +18,17 @@ export const addHeirs = command({
   weight: 3,
   args: TERMS,
   targets: (life) =>
-    activeOwners(life).filter((owner) => owner.holder === 'owner' && !hasWill(owner) && canRenew(life, owner)),
-  run: (life, owner, terms) => enrolVersion(life, owner, terms, true),
+    activeItems(life).filter((item) => item.device.holder === 'owner' && !hasWill(item) && canRenew(life, item)),
+  run: (life, item, terms) => enrolVersion(life, item, terms, true),
+});
+
+/** A renewal that blocks all claims after her death. */
+export const removeHeirs = command({
+  name: 'remove-heirs',
+  weight: 1,
+  args: TERMS,
+  targets: (life) => activeItems(life).filter((item) => hasWill(item) && canRenew(life, item)),
+  run: (life, item, terms) => enrolVersion(life, item, terms, false),
 });
 
 /** A renewal that undoes a deletion before it has taken effect. */
@@ -28,9 +37,9 @@ export const undoDeletion = command({
   weight: 16,
   args: TERMS,
   targets: (life) =>
-    keyHolders(life).filter((owner) => {
-      const isPending = Date.now() < (deletedAt(owner) ?? 0) + (hasWill(owner) ? 29 : 6) * DAY;
-      return isPending && !newestOf(owner).isLost && canRenew(life, owner);
+    heldItems(life).filter((item) => {
+      const isPending = Date.now() < (deletedAt(item) ?? 0) + (hasWill(item) ? 29 : 6) * DAY;
+      return isPending && !newestOf(item).isLost && canRenew(life, item);
     }),
-  run: (life, owner, terms) => enrolVersion(life, owner, terms, hasWill(owner)),
+  run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });

@@ -34,12 +34,12 @@ export const restore = command({
     guardian.downSince = null;
     await guardian.restore();
     // Tolerance: a bounce is local, so it is lost unless the share file has it (docs/protocol/inheritance.md).
-    for (const owner of life.owners)
-      owner.bounces = owner.bounces.filter(
+    for (const claim of life.owners.flatMap(({ claims }) => claims))
+      claim.bounces = claim.bounces.filter(
         (each) => each.guardian !== guardian.name || each.at < guardian.shareFile!.at,
       );
     const holdingOf = await readHoldings(life, guardian);
-    for (const version of life.owners.flatMap(({ versions }) => versions))
+    for (const version of life.versions)
       if (holdingOf(version) !== 'intact' && !version.isErased) version.damagedOn.set(guardian, Date.now());
     await federation.untilReady(guardian);
     await life.finishReshare();

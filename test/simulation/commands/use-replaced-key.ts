@@ -6,14 +6,14 @@ export const useReplacedKey = command({
   name: 'use-replaced-key',
   weight: 2,
   args: NO_ARGS,
-  targets: (life) => life.recentOwners.filter(({ replacedDevice }) => replacedDevice !== null),
-  async run(life, owner) {
+  targets: (life) => life.items.filter(({ replacedDevice }) => replacedDevice !== null),
+  async run(life, item) {
     try {
-      await life.onDevice(owner.replacedDevice!, (device) => deleteBackup(device, owner.backupId!));
+      await life.onDevice(item.replacedDevice!, (device) => deleteBackup(device, item.backupId!));
     } catch (error) {
       if (error instanceof ClientError) return life.settle();
       throw error;
     }
-    life.fail('safety', `a quorum accepted a deletion by a replaced key of ${owner.name}`);
+    life.fail('safety', `a quorum accepted a deletion by a replaced key of ${item.name}`);
   },
 });

@@ -7,10 +7,7 @@ export const withdrawClaim = command({
   args: NO_ARGS,
   targets: (life) => life.openClaims,
   async run(life, claim) {
-    // The client forgets the session key. The audit goes on probing with it, as a thief of the device would.
-    const state = await claim.device.store.load();
     await life.onDevice(claim.device, (device) => sendWithdrawal(device));
-    await claim.device.store.save(state!);
     claim.isWithdrawn = true;
     await life.settle();
   },

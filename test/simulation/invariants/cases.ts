@@ -1,8 +1,8 @@
 // What the people around a claim get to see: the owner a notice, each operator the plan and the evidence.
 import type { CasesResponse, CaseView } from '@wardkeep/protocol/internal';
 import type { Life } from '../life.js';
-import { addressesToNotify } from '../oracle/release.js';
-import { newestOf, type RealClaim } from '../people.js';
+import { addressesToWarn } from '../oracle/truth.js';
+import { claimedItems, newestOf, type RealClaim } from '../people.js';
 import { type Guardian, OperatorError } from '../world/guardian.js';
 
 /** The death certificate that every heir uploads. */
@@ -10,21 +10,22 @@ export const EVIDENCE = Buffer.from('%PDF-1.7 death certificate');
 
 const CLAIM_SUBJECT = /Someone (is trying|has claimed)|Your guardians (have approved|believe)/;
 
-/** Those who have no excuse: they hold the backup, and have had time to fetch what belongs to it. */
-function informedGuardians(life: Life, { owner }: RealClaim): Guardian[] {
-  const isQuiet = life.reshare === null && !life.federation.site.network.areReportsLost;
-  const isThere =
-    !newestOf(owner).isLost && !newestOf(owner).isErased && owner.deletions.every(({ at }) => at < newestOf(owner).at);
-  return isQuiet && isThere ? life.holdersOf(newestOf(owner)) : [];
+/** Those who have no excuse: they hold the items, and have had time to fetch what belongs to them. */
+export function informedGuardians(life: Life, claim: RealClaim): Guardian[] {
+  if (!life.isQuiet || claimedItems(claim).length === 0) return [];
+  return life.federation.up.filter((guardian) =>
+    claim.owner.items.every((item) => !newestOf(item).damagedOn.has(guardian)),
+  );
 }
 
 /** Call it after the first approval of a claim. */
 export function checkNotices(life: Life, claim: RealClaim): void {
+  if (claim.owner.fullMailbox.some(({ to }) => to > claim.openedAt)) return;
   const sent = life.federation.site.network.mail.filter(
     ({ at, subject }) => at >= claim.openedAt && CLAIM_SUBJECT.test(subject),
   );
   for (const { name } of informedGuardians(life, claim))
-    for (const address of addressesToNotify(life.situationOf(claim.owner), claim))
+    for (const address of claimedItems(claim).flatMap((item) => addressesToWarn(life.situationOf(claim.owner), item)))
       if (!sent.some(({ from, to }) => from === name && to === address))
         life.fail('notice', `${name} has not told ${address} of ${claim.name}`);
 }
@@ -65,10 +66,16 @@ export async function checkMatchTask(life: Life, claim: RealClaim, guardian: Gua
     life.fail('tasks', `the inbox of ${guardian.name} does not ask for a match on ${claim.name}`);
 }
 
-async function findMissing(guardian: Guardian, { claimId }: RealClaim): Promise<string | null> {
+async function findMissing(guardian: Guardian, claim: RealClaim): Promise<string | null> {
+  const { claimId } = claim;
   const { backups, evidence, identity }: CaseView = await guardian.operate('GET', `/cases/${claimId}`);
   if (identity === null) return 'the identity';
-  if (backups.some(({ heirs, isSuperseded }) => !isSuperseded && heirs?.instruction === null)) return 'the plan';
+  for (const item of claimedItems(claim)) {
+    const heirs = backups.find(({ manifestId }) => manifestId === newestOf(item).manifestId)?.heirs;
+    if (heirs?.instruction === null && item.policies.every(({ mail }) => mail !== null)) return 'the plan';
+    if (heirs?.named.length === 0 && item.policies.every(({ will }) => will?.executors.length !== 0))
+      return 'the beneficiaries';
+  }
   if (evidence[0]?.isHere !== true) return 'the evidence';
   const { content } = await guardian.operate('GET', `/cases/${claimId}/evidence/${evidence[0].digest}`);
   return EVIDENCE.equals(Buffer.from(content, 'base64url')) ? null : 'the evidence';

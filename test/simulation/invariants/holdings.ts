@@ -2,7 +2,7 @@
 import type { Life } from '../life.js';
 import { DAY } from '../oracle/history.js';
 import { mustBeErased, mustBeKept } from '../oracle/retention.js';
-import type { Owner, RealVersion } from '../people.js';
+import type { RealVersion } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { PIECES, readPieces } from '../world/storage.js';
 
@@ -27,27 +27,26 @@ export async function checkHoldings(life: Life): Promise<void> {
   const { guardians, up } = life.federation;
   const holdings = new Map<Guardian, (version: RealVersion) => Holding>();
   for (const guardian of up) holdings.set(guardian, await readHoldings(life, guardian));
-  for (const owner of life.owners)
-    for (const version of owner.versions) {
-      for (const [guardian, holdingOf] of holdings) check(life, { owner, version, guardian }, holdingOf(version));
-      for (const guardian of version.damagedOn.keys())
-        if (!guardians.includes(guardian)) version.damagedOn.delete(guardian);
-      version.isErased ||= guardians.every((guardian) => holdings.get(guardian)?.(version) === 'absent');
-    }
+  for (const version of life.versions) {
+    for (const [guardian, holdingOf] of holdings) check(life, version, guardian, holdingOf(version));
+    for (const guardian of version.damagedOn.keys())
+      if (!guardians.includes(guardian)) version.damagedOn.delete(guardian);
+    version.isErased ||= guardians.every((guardian) => holdings.get(guardian)?.(version) === 'absent');
+  }
 }
 
-function check(life: Life, about: { owner: Owner; version: RealVersion; guardian: Guardian }, holding: Holding): void {
-  const { version, guardian } = about;
-  const situation = life.situationOf(about.owner);
+function check(life: Life, version: RealVersion, guardian: Guardian, holding: Holding): void {
+  const { item } = version;
+  const situation = life.situationOf(item.owner, guardian);
   const found = `${version.name} is ${holding} on ${guardian.name}`;
   if (holding === 'intact') version.damagedOn.delete(guardian);
   if (holding !== 'intact' && !version.isLost && !version.isErased && !version.damagedOn.has(guardian)) {
-    if (mustBeKept(situation, version)) life.fail('retention', `${found}, but has to be kept`);
+    if (mustBeKept(situation, item, version)) life.fail('retention', `${found}, but has to be kept`);
   }
   if (holding === 'absent') return;
   // Tolerance: an old share file brings erased data back. The restored node has to erase it again, and must not release it.
   if (version.isErased && !guardian.wasRestored) life.fail('erasure', `${found}, after all guardians had erased it`);
-  if (!mustBeErased(situation, version, guardian.heldSince)) return;
+  if (!mustBeErased(situation, item, version)) return;
   // Tolerance: a node erases only after a fresh sync, and when days are skipped it has run for just a second so far.
   const since = version.overdueOn.get(guardian) ?? Date.now();
   version.overdueOn.set(guardian, since);
@@ -56,7 +55,7 @@ function check(life: Life, about: { owner: Owner; version: RealVersion; guardian
 
 /** A guardian that has left keeps neither shares nor payloads. */
 export async function checkDeparted(life: Life, guardian: Guardian): Promise<void> {
-  const versions = life.owners.flatMap((owner) => owner.versions);
+  const { versions } = life;
   // Tolerance: guardians do not move at the same moment, and nobody waits for one that leaves (docs/protocol/membership.md, "Roles").
   for (const end = Date.now() + DEPARTURE_MS; ; await life.settle()) {
     const holdingOf = await readHoldings(life, guardian);

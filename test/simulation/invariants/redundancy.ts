@@ -2,7 +2,7 @@
 import type { ReshareView } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
 import { DAY, HOUR } from '../oracle/history.js';
-import { mustBeRepaired } from '../oracle/retention.js';
+import { isCurrent } from '../oracle/retention.js';
 import { Reshare } from '../world/reshare.js';
 import { sleep } from '../world/virtual-time.js';
 
@@ -13,13 +13,10 @@ const REPAIR_DAYS = 4;
 const OFFER_MS = 1500;
 
 function findOverdue(life: Life): string | null {
-  for (const owner of life.owners)
-    for (const version of owner.versions.filter(
-      (each) => !each.isLost && mustBeRepaired(life.situationOf(owner), each),
-    ))
-      for (const [guardian, since] of version.damagedOn)
-        if (Date.now() > since + NOTICED_WITHIN)
-          return `${guardian.name} has lacked ${version.name} since ${dayOf(since)}`;
+  for (const version of life.versions.filter((each) => !each.isLost && isCurrent(each.item, each)))
+    for (const [guardian, since] of version.damagedOn)
+      if (Date.now() > since + NOTICED_WITHIN)
+        return `${guardian.name} has lacked ${version.name} since ${dayOf(since)}`;
   return null;
 }
 

@@ -1,34 +1,25 @@
 // Safety, liveness and the guess limit, for each guardian by itself: a quorum would hide one guardian that enforces the wrong rules.
-import { readState } from '@wardkeep/client/internal';
-import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import { buildAttemptRequest, encodeBodyWhole, type SealedConfig, type StatementId } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
-import { type Expectation, expectation, GUESS_LIMIT } from '../oracle/release.js';
-import { type RealClaim, type RealVersion, targetOf } from '../people.js';
+import { type Expectation, GUESS_LIMIT } from '../oracle/release.js';
+import { type RealClaim, type RealVersion, targetsOf } from '../people.js';
 
 /** Above every limit. A guardian that would serve the claim responds with `PATH_LOCKED`, and no guess is spent. */
 const PROBE_ATTEMPT = 1000;
-const PROBED_VERSIONS = 3;
+const PROBED_VERSIONS = 2;
 
 export const explain = ({ verdict, reason, date }: Expectation): string =>
   `the oracle says "${verdict}": ${reason}${date === undefined ? '' : ` ${dayOf(date)}`}`;
 
 /** Asks every guardian for a ticket on the newest versions, as a claimant with a client of their own could. */
 export async function checkReleases(life: Life, claim: RealClaim): Promise<void> {
-  const { owner } = claim;
-  const { network } = life.federation.site;
-  for (const version of new Set([...owner.versions.slice(-PROBED_VERSIONS), targetOf(claim)])) {
-    const body = await buildProbe(life, claim, version);
+  const newest = claim.owner.items.flatMap(({ versions }) => versions.slice(-PROBED_VERSIONS));
+  for (const version of new Set([...newest, ...targetsOf(claim)])) {
+    const body = buildProbe(life, claim, version);
     for (const guardian of life.federation.up) {
       const response = await guardian.serve('public', { method: 'POST', path: '/v1/attempts/ticket', body });
       const code = response?.body.code ?? 'no error';
-      // A bounce does not close a backup that was already released.
-      const expected = expectation(
-        life.situationOf(owner),
-        claim,
-        version,
-        claim.isReleased ? undefined : guardian.name,
-      );
+      const expected = life.expect(claim, version, guardian);
       const subject = `${version.name} to ${claim.name}`;
       life.options.coverage.countVerdict(expected.verdict);
       if (code === 'PATH_LOCKED' || response?.status === 200) {
@@ -41,20 +32,18 @@ export async function checkReleases(life: Life, claim: RealClaim): Promise<void>
         continue;
       }
       // Nothing is released during a freeze, by a guardian without intact shares, or from an incomplete record.
-      const isExcused =
-        life.reshare !== null || version.isLost || version.damagedOn.has(guardian) || network.areReportsLost;
+      const isExcused = !life.isQuiet || version.isLost || version.damagedOn.has(guardian);
       if (expected.verdict === 'must' && !isExcused)
         life.fail('liveness', `${guardian.name} refuses ${subject} with ${code}; ${explain(expected)}`);
     }
   }
 }
 
-async function buildProbe(life: Life, claim: RealClaim, { manifestId }: RealVersion) {
-  const { signingSeed, federationId } = (await readState(claim.device)).claims.at(-1)!;
+function buildProbe(life: Life, claim: RealClaim, { manifestId }: RealVersion) {
+  const { key, federationId } = claim.session;
   const { epoch, configId } = life.federation.current;
   const fields = { configId: configId as StatementId, manifestId, claimId: claim.claimId, path: claim.kind };
   const attempt = { ...fields, attempt: PROBE_ATTEMPT, alphaDigest: manifestId };
-  const session = signingKeyPairFromSeed(signingSeed.reveal());
-  const request = buildAttemptRequest(attempt, { federationId, epoch } as SealedConfig, session, Date.now());
+  const request = buildAttemptRequest(attempt, { federationId, epoch } as SealedConfig, key, Date.now());
   return encodeBodyWhole({ request: request.text });
 }

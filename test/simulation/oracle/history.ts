@@ -1,55 +1,86 @@
-/*
- * What people did, as the commands record it: the oracle's only input. This folder imports nothing from the product, not even its
- * constants. Times are milliseconds since 1970.
- */
+// What people did, and when. It is the oracle's only input. "Promise N" refers to the ten promises to the owner.
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
+/** An event is dated when its command begins, and guardians accept it within this time. */
+export const MARGIN = HOUR / 2;
 
-/** A recovery by the owner, or a claim of heirs. Each opens the path of the same name. */
 export type Kind = 'recovery' | 'inheritance';
 
-/** Something that an owner key signed. Keys are numbered: each recovery installs the next one. */
+/** The periods of docs/reference/limits.md that depend on the kind of claim. */
+export const PERIODS = {
+  recovery: { loosening: 7 * DAY, override: 7 * DAY, undecided: 30 * DAY, ready: 30 * DAY },
+  inheritance: { loosening: 30 * DAY, override: 90 * DAY, undecided: 180 * DAY, ready: 90 * DAY },
+} as const;
+
+export interface Interval {
+  readonly from: number;
+  to: number;
+}
+
+export interface FederationHistory {
+  readonly n: number;
+  readonly q: number;
+  readonly configs: { readonly epoch: number; readonly guardians: readonly string[]; readonly at: number }[];
+  /** Times in which news did not reach one guardian or, if none is named, any of them. */
+  readonly outages: (Interval & { readonly guardian?: string })[];
+  /** The default waiting periods, in days. */
+  readonly terms: ({ readonly at: number } & Readonly<Record<Kind, number>>)[];
+}
+
+/** Something signed with an owner key. A person knows devices rather than keys, so the keys of one device are one key. */
 export interface Act {
   readonly at: number;
   readonly key: number;
+  readonly isByThief: boolean;
 }
 
-/** The owner's conditions for heirs. */
 export interface Will {
+  /** Empty for anyone with the phrase. */
   readonly executors: readonly string[];
-  readonly waitingDays: number;
+  /** Null for the federation's default. */
+  readonly waitingDays: number | null;
   readonly silenceDays: number;
   readonly notBefore: number;
 }
 
 export interface Policy extends Act {
-  readonly delayDays: number;
+  /** Null for the federation's default. */
+  readonly delayDays: number | null;
+  /** Null if claims after her death are blocked. */
   readonly will: Will | null;
-  /** The owner's address in its plan. Every policy has a different one. */
-  readonly mail: string;
+  readonly mail: string | null;
 }
 
 export interface Version extends Act {
-  /** The policy that it was enrolled with. */
   readonly policy: Policy;
-  readonly wrongGuesses: Record<Kind, number>;
-  /** Whether it was seen to be gone from every guardian. */
-  isErased: boolean;
+  /** Whether it was damaged on more guardians than the federation tolerates. */
+  isLost: boolean;
 }
 
-/** Something that a guardian signed on a claim. */
+/** Lists are in order of time. An uncommitted renewal is in none of them (promise 1). */
+export interface Item {
+  readonly versions: Version[];
+  readonly policies: Policy[];
+  readonly deletions: Act[];
+  readonly takeOvers: { readonly at: number; readonly from: number; readonly to: number }[];
+}
+
 export interface Decision {
   readonly guardian: string;
   readonly epoch: number;
   readonly at: number;
 }
 
-/** Guardians of one config have declared an owner key stolen. */
-export interface Override extends Act {
-  readonly guardians: readonly string[];
-  /** The key's acts after this time are void: the death for heirs, 0 for a recovery. */
+export interface ItemDecision extends Decision {
+  readonly item: Item;
+}
+
+export interface Override {
+  readonly key: number;
+  /** 0 in a recovery. */
   readonly since: number;
+  readonly signatures: readonly ItemDecision[];
 }
 
 export interface Claim {
@@ -57,62 +88,49 @@ export interface Claim {
   readonly claimant: string;
   readonly openedAt: number;
   readonly approvals: Decision[];
-  readonly matches: Decision[];
   readonly rejections: Decision[];
+  readonly matches: ItemDecision[];
   readonly holds: Decision[];
+  bounces: ItemDecision[];
   readonly vetoes: Act[];
   readonly overrides: Override[];
+  readonly releases: { readonly at: number; readonly item: Item; readonly version: Version }[];
   isWithdrawn: boolean;
-  /** Whether some guardian may have closed it. Closing is final, so later facts do not reset this. */
+  /** Set by `noteEnds`: whether some guardian may have ended it, and when all had to. No later event reopens a claim. */
   mayBeClosed: boolean;
+  closedAt: number | null;
 }
 
-/** Lists are in the order of events. */
-export interface Backup {
-  /** The owner key in force, and since when. */
-  key: Act;
-  readonly versions: Version[];
-  readonly policies: Policy[];
-  readonly deletions: Act[];
-  readonly checkIns: Act[];
+export interface OwnerHistory {
+  readonly items: Item[];
   readonly claims: Claim[];
-  /** Operators' records that mail to the owner bounced. */
-  bounces: Decision[];
+  readonly checkIns: Act[];
+  /** Times of check-ups, take-overs and uncommitted renewals. */
+  readonly contacts: number[];
+  readonly fullMailbox: Interval[];
 }
 
-export interface Config {
-  readonly epoch: number;
-  readonly guardians: readonly string[];
-  /** When the reshare that led to it was complete. */
-  readonly at: number;
-}
-
-export interface FederationHistory {
-  readonly n: number;
-  /** Both the approval and the recovery threshold. */
-  readonly q: number;
-  readonly configs: Config[];
-  /** Periods that a guardian missed and then caught up with. */
-  readonly outages: { readonly from: number; readonly to: number }[];
-}
-
-/** One backup at one moment. */
 export interface Situation {
   readonly federation: FederationHistory;
-  readonly backup: Backup;
+  readonly owner: OwnerHistory;
   readonly now: number;
+  /** The guardian in question, and when it joined or was last restored. Without it, an answer holds for any guardian. */
+  readonly guardian?: { readonly name: string; readonly heldSince: number; readonly wasRestored: boolean } | undefined;
 }
 
-/** Each guardian goes by its own clock, so the oracle computes every date twice: for the first guardian and for the last. */
+/** Where the promises leave room, `earliest` takes the reading that favours the claimant, and `latest` the other one. */
 export type Bound = 'earliest' | 'latest';
 
-/** Tolerance: a command takes seconds, or minutes if it has to wait for a reshare. */
-export const MARGIN = HOUR;
-
-/** When a guardian learned of something that happened at a given time. */
-export function learnedAt({ federation }: Situation, at: number, bound: Bound): number {
-  if (bound === 'earliest') return at;
-  // Tolerance: a guardian that was away starts waiting periods when it catches up (docs/protocol/recovery.md).
-  const missed = federation.outages.filter(({ from, to }) => from <= at + MARGIN && at <= to);
-  return Math.max(at, ...missed.map(({ to }) => to)) + MARGIN;
+/** Room: a guardian may date an event from when it heard of it, and a new machine from when its peers did. */
+export function dateOf({ federation, guardian }: Situation, at: number, bound: Bound): number {
+  if (bound === 'earliest') return at - MARGIN;
+  const wasThere = guardian !== undefined && guardian.heldSince < at;
+  const heardAt = federation.outages
+    .filter((outage) => !wasThere || (outage.guardian ?? guardian.name) === guardian.name)
+    .toSorted((a, b) => a.from - b.from)
+    .reduce((time, { from, to }) => (from <= time + MARGIN && time < to ? to : time), at);
+  return heardAt + MARGIN;
 }
+
+/** The time of the last event; -Infinity if there is none. */
+export const lastOf = (events: readonly { readonly at: number }[]): number => Math.max(...events.map(({ at }) => at));

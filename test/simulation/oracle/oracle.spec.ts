@@ -1,134 +1,135 @@
 import { describe, expect, it } from '@jest/globals';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { ROOT } from '#scripts/processes.mjs';
-import { type Backup, type Claim, DAY, type Policy, type Version } from './history.js';
-import { expectation } from './release.js';
-import { isSurelyOpen, mustBeKept, mustBeRepaired } from './retention.js';
+import { type Claim, DAY, type FederationHistory, type Item, type OwnerHistory, type Will } from './history.js';
+import { expectation, noteEnds } from './release.js';
+import { mustBeErased, mustBeKept } from './retention.js';
 
-const day = (number: number): number => number * DAY;
-
-const policy = (at: number, executor: string, notBefore = 0): Policy => ({
-  at: day(at),
-  key: 1,
-  delayDays: 1,
-  mail: '',
-  will: { executors: [executor], waitingDays: 30, silenceDays: 0, notBefore: day(notBefore) },
+const GUARDIANS = ['G1', 'G2', 'G3'];
+const act = (day: number, key = 1) => ({ at: day * DAY, key, isByThief: false });
+const quorum = (day: number, item: Item, guardians = ['G1', 'G2']) =>
+  guardians.map((guardian) => ({ guardian, epoch: 1, at: day * DAY, item }));
+const policyOf = (day: number, will: Partial<Will> = {}) => ({
+  ...act(day),
+  delayDays: null,
+  mail: 'ada@example.org',
+  will: { executors: ['Eva'], waitingDays: null, silenceDays: 0, notBefore: 0, ...will },
 });
 
-/** A will for Eva, locked until day 1000. Its owner dies on day 100, and on day 110 a thief names himself. */
-function stolenWill(claimant: string, isOverridden: boolean): (today: number) => string {
-  const own = policy(0, 'Eva', 1000);
-  const version: Version = {
-    at: 0,
-    key: 1,
-    policy: own,
-    wrongGuesses: { recovery: 0, inheritance: 0 },
-    isErased: false,
-  };
-  const votes = ['G1', 'G2'].map((guardian) => ({ guardian, epoch: 1, at: day(200) }));
-  const overrides = isOverridden ? [{ at: day(200), key: 1, since: day(100), guardians: ['G1', 'G2'] }] : [];
-  const claim: Claim = {
-    ...{ kind: 'inheritance', claimant, openedAt: day(200), approvals: votes, matches: votes, overrides },
-    ...{ rejections: [], holds: [], vetoes: [], isWithdrawn: false, mayBeClosed: false },
-  };
-  const policies = [own, policy(110, 'Thief')];
-  const backup: Backup = {
-    key: { at: 0, key: 1 },
-    versions: [version],
-    policies,
-    deletions: [],
-    checkIns: [],
-    bounces: [],
-    claims: [claim],
-  };
-  const federation = { n: 3, q: 2, configs: [{ epoch: 1, guardians: ['G1', 'G2', 'G3'], at: 0 }], outages: [] };
-  return (today) => expectation({ federation, backup, now: day(today) }, claim, version).verdict;
+function commit(day: number, item: Item = { versions: [], policies: [], deletions: [], takeOvers: [] }): Item {
+  const policy = policyOf(day);
+  item.policies.push(policy);
+  item.versions.push({ ...act(day), policy, isLost: false });
+  return item;
 }
 
-describe('when a thief changes a will after the death', () => {
-  it('releases to the thief after the single or doubled wait, for 90 days', () => {
-    expect([229, 231, 261, 349, 351].map(stolenWill('Thief', false))).toEqual([
-      'never',
-      'may',
-      'must',
-      'must',
-      'never',
-    ]);
-  });
-
-  it('gives the executor nothing without an override', () => {
-    expect([261, 1001].map(stolenWill('Eva', false))).toEqual(['never', 'never']);
-  });
-
-  it("restores the owner's lock and executor by an override", () => {
-    expect([291, 999, 1001, 1091].map(stolenWill('Eva', true))).toEqual(['never', 'never', 'must', 'never']);
-    expect([291, 1001].map(stolenWill('Thief', true))).toEqual(['never', 'never']);
-  });
-});
-
-describe('when a guardian lacks a share of a version that has to be kept', () => {
-  const versionOf = (at: number): Version => ({
-    ...{ at: day(at), key: 1, policy: policy(at, 'Eva'), isErased: false },
-    wrongGuesses: { recovery: 0, inheritance: 0 },
-  });
-  const version = versionOf(0);
-  const deletions = [{ at: day(10), key: 1 }];
-
-  it.each<[string, Partial<Backup>, boolean]>([
-    ['current', {}, true],
-    ['replaced', { versions: [version, versionOf(10)] }, false],
-    ['deleted', { deletions }, false],
-    ['recovered after a deletion', { deletions, key: { at: day(11), key: 2 } }, true],
-  ])('decides whether a %s version has to be repaired', (_, changes, expected) => {
-    const history = {
-      versions: [version],
-      policies: [version.policy],
-      deletions: [],
-      checkIns: [],
-      bounces: [],
-      claims: [],
-    };
-    const backup: Backup = { key: { at: 0, key: 1 }, ...history, ...changes };
-    const situation = { federation: { n: 3, q: 2, configs: [], outages: [] }, backup, now: day(12) };
-    expect([mustBeKept(situation, version), mustBeRepaired(situation, version)]).toEqual([true, expected]);
-  });
-});
-
-describe('when a backup with a delay of 20 days is deleted on day 100', () => {
-  const isOpenAfter = (openedOn: number) => (days: number) => {
-    const own: Policy = { at: 0, key: 1, delayDays: 20, mail: '', will: null };
-    const wrongGuesses = { recovery: 0, inheritance: 0 };
-    const approvals = ['G1', 'G2'].map((guardian) => ({ guardian, epoch: 1, at: day(openedOn) }));
-    const claim: Claim = {
-      ...{ kind: 'recovery', claimant: 'Ada', openedAt: day(openedOn), approvals, matches: [], overrides: [] },
-      ...{ rejections: [], holds: [], vetoes: [], isWithdrawn: false, mayBeClosed: false },
-    };
-    const backup: Backup = {
-      ...{ key: { at: 0, key: 1 }, versions: [{ at: 0, key: 1, policy: own, wrongGuesses, isErased: false }] },
-      ...{ policies: [own], deletions: [{ at: day(100), key: 1 }], checkIns: [], bounces: [], claims: [claim] },
-    };
-    const federation = { n: 3, q: 2, configs: [{ epoch: 1, guardians: ['G1', 'G2', 'G3'], at: 0 }], outages: [] };
-    return isSurelyOpen({ federation, backup, now: day(openedOn + days) }, claim);
+/** A will of day 1 with the default wait of 30 days, and Eva's claim, approved on day 100. */
+function claimedWill() {
+  const item = commit(1);
+  const claim: Claim = {
+    ...{
+      kind: 'inheritance',
+      claimant: 'Eva',
+      openedAt: 100 * DAY,
+      approvals: quorum(100, item),
+      matches: quorum(100, item),
+    },
+    ...{ rejections: [], holds: [], bounces: [], vetoes: [], overrides: [], releases: [] },
+    ...{ isWithdrawn: false, mayBeClosed: false, closedAt: null },
   };
+  const owner: OwnerHistory = { items: [item], claims: [claim], checkIns: [], contacts: [], fullMailbox: [] };
+  const configs = [{ epoch: 1, guardians: GUARDIANS, at: 0 }];
+  const federation: FederationHistory = {
+    n: 3,
+    q: 2,
+    configs,
+    outages: [],
+    terms: [{ at: 0, recovery: 1, inheritance: 30 }],
+  };
+  const on = (day: number) => ({
+    federation,
+    owner,
+    now: day * DAY,
+    guardian: { name: 'G1', heldSince: 0, wasRestored: false },
+  });
+  const verdictOn = (day: number) => {
+    noteEnds(on(day));
+    const newest = owner.items.at(-1)!;
+    return expectation(on(day), claim, newest, newest.versions.at(-1)!).verdict;
+  };
+  return { item, claim, owner, federation, on, verdictOn };
+}
+type Change = (will: ReturnType<typeof claimedWill>) => unknown;
 
-  it('counts that delay for a claim that prevents the erasure', () => {
-    expect([49, 51].map(isOpenAfter(106))).toEqual([true, false]);
+const addItem: Change = ({ owner, claim }) => {
+  owner.items.push(commit(120));
+  claim.matches.push(...quorum(120, owner.items[1]!));
+};
+
+describe('the oracle', () => {
+  it.each<[string, number, Change]>([
+    ['no further event', 130, () => null],
+    ['a longer period', 160, ({ item }) => item.policies.push(policyOf(110, { waitingDays: 60 }))],
+    ['a recent loosening', 130, ({ item }) => item.policies.push(policyOf(80, { waitingDays: 7 }))],
+    ['an old loosening', 107, ({ item }) => item.policies.push(policyOf(60, { waitingDays: 7 }))],
+    [
+      'a shorter default',
+      130,
+      ({ federation }) => federation.terms.push({ at: 101 * DAY, recovery: 1, inheritance: 7 }),
+    ],
+    ['required silence', 230, ({ item }) => item.policies.push(policyOf(50, { silenceDays: 180 }))],
+    ['a warning on day 110', 140, ({ owner }) => owner.fullMailbox.push({ from: 0, to: 110 * DAY })],
+    ['a warning on day 136', 160, ({ owner }) => owner.fullMailbox.push({ from: 0, to: 136 * DAY })],
+    ['a hold', 139, ({ claim, item }) => claim.holds.push(...quorum(125, item, ['G3']))],
+    ['its enrolment on day 120', 150, addItem],
+    [
+      'the revocation of a spare approval',
+      130,
+      ({ claim, item }) => {
+        for (const list of [claim.approvals, claim.matches]) list.push(...quorum(100, item, ['G3']));
+        claim.rejections.push(...quorum(120, item, ['G2']));
+      },
+    ],
+  ])('after %s, opens a will on day %i', (_, day, change) => {
+    const will = claimedWill();
+    change(will);
+    expect([day - 0.1, day, day + 0.1, day + 400].map(will.verdictOn)).toEqual(['never', 'may', 'must', 'never']);
   });
 
-  it("counts the federation's delay for a later claim", () => {
-    expect([30, 32].map(isOpenAfter(108))).toEqual([true, false]);
+  it.each<[string, Change]>([
+    ['a revoked approval', ({ claim, item }) => claim.rejections.push(...quorum(120, item, ['G2']))],
+    ['a change of beneficiary', ({ item }) => item.policies.push(policyOf(110, { executors: ['Finn'] }))],
+    [
+      'a veto and her recovery',
+      ({ claim, item }) => [claim.vetoes.push(act(101)), item.takeOvers.push({ at: 110 * DAY, from: 1, to: 2 })],
+    ],
+    ['a veto before its enrolment', (will) => [will.claim.vetoes.push(act(101)), addItem(will)]],
+    [
+      'a release and a renewal',
+      ({ claim, item }) => [
+        claim.releases.push({ at: 131 * DAY, item, version: item.versions[0]! }),
+        commit(132, item),
+      ],
+    ],
+  ])('after %s, keeps a will closed', (_, change) => {
+    const will = claimedWill();
+    change(will);
+    expect(will.verdictOn(170)).toBe('never');
   });
-});
 
-describe('the sources of the oracle', () => {
-  it('import nothing from outside their folder', () => {
-    const folder = join(ROOT, 'test/simulation/oracle');
-    const sources = readdirSync(folder).filter((name) => !name.endsWith('.spec.ts'));
-    const imported = sources.flatMap(
-      (name) => readFileSync(join(folder, name), 'utf8').match(/(?<=(?:from |import ?\(?)')[^']+/g) ?? [],
-    );
-    expect(imported).toContain('./history.js');
-    expect(imported.filter((path) => !/^\.\/[\w-]+\.js$/.test(path))).toEqual([]);
+  it.each([
+    [99, 'must'],
+    [102, 'never'],
+  ])('with a veto of day 101 and an override since day %i, says "%s" after the delay', (since, verdict) => {
+    const { claim, item, verdictOn } = claimedWill();
+    claim.vetoes.push(act(101));
+    claim.overrides.push({ key: 1, since: since * DAY, signatures: quorum(110, item) });
+    expect([199, 231].map(verdictOn)).toEqual(['never', verdict]);
+  });
+
+  it('keeps a replaced will for 120 days, and then requires its erasure', () => {
+    const { owner, item, on } = claimedWill();
+    owner.claims.pop();
+    const [replaced] = commit(10, item).versions;
+    expect([129, 131].map((day) => mustBeKept(on(day), item, replaced!))).toEqual([true, false]);
+    expect([129, 131].map((day) => mustBeErased(on(day), item, replaced!))).toEqual([false, true]);
   });
 });

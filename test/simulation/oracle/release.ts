@@ -1,81 +1,162 @@
-// The oracle's verdict: who may get which version on which day.
-import { standingApprovals, standsFor } from './decisions.js';
-import { type Bound, type Claim, DAY, MARGIN, type Policy, type Situation, type Version } from './history.js';
-import { mustBeKept } from './retention.js';
-import { countingPolicies, type Reading, windowOf } from './window.js';
+// May this claimant get this version from this guardian today?
+import {
+  type Bound,
+  type Claim,
+  dateOf,
+  DAY,
+  type Item,
+  lastOf,
+  MARGIN,
+  PERIODS,
+  type Situation,
+  type Version,
+} from './history.js';
+import { counts, isVoid, overridesOf, type Reading, readingsOf } from './keys.js';
+import { approvedAt, isRejected, quorumAt, upheld } from './quorums.js';
+import { isDeleted, mustBeKept } from './retention.js';
+import { bindingPolicies, bindingWills, endOfHolds, endOfWait } from './wait.js';
 
 export const GUESS_LIMIT = 10;
-const DELETION_DAYS = 30;
-const PLAN_KEPT_DAYS = 90;
-const BOUNDS: readonly Bound[] = ['earliest', 'latest'];
 
 export interface Expectation {
-  /** `may` where honest guardians can differ, because they learned of something at different times. */
   readonly verdict: 'never' | 'may' | 'must';
   readonly reason: string;
-  /** The date that `reason` refers to. */
   readonly date?: number;
 }
 
-/** Whether a guardian serves a claimant who knows the memorable information and has guesses left. */
-export function expectation(situation: Situation, claim: Claim, version: Version, guardian?: string): Expectation {
-  // An override can both open and close a version, so it is judged as in effect and as pending while guardians can differ.
-  const [one, other] = BOUNDS.map((bound) =>
-    judge(situation, { claim, version, guardian, stands: standsFor(situation, claim.kind, bound) }),
-  ) as [Expectation, Expectation];
-  return one.verdict === other.verdict ? one : { verdict: 'may', reason: 'an override is taking effect' };
+function findVersionObstacle(reading: Reading, version: Version): string | null {
+  const { claim, item, bound } = reading;
+  const stands = (act: Parameters<typeof isVoid>[1]): boolean => !isVoid(reading, act);
+  if (claim.releases.some(({ at }) => at < version.at) && (stands(version) || bound === 'latest'))
+    return 'it was committed after a release to this claim (promise 4)';
+  if (item.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
+  if (item.deletions.some((each) => stands(each) && isDeleted(reading, item, version, each, bound)))
+    return 'it is deleted';
+  if (bound === 'latest' && !mustBeKept(reading, item, version)) return 'it may be erased';
+  if (stands(version)) return null;
+  // Room: nobody is promised a thief's version, nor one that she replaced herself.
+  const hers = item.versions.findLast((each) => !each.isByThief);
+  if (bound === 'latest') return version === hers ? null : 'it is void';
+  const other = claim.kind === 'inheritance' ? item.versions.findLast(stands) : undefined;
+  const remains =
+    other !== undefined && other.policy.will !== null && !other.isLost && mustBeKept(reading, item, other);
+  return remains ? 'it is void, and another version remains' : null;
 }
 
-function judge(situation: Situation, about: Omit<Reading, 'bound'>): Expectation {
+/** What no waiting removes. */
+function findObstacle(reading: Reading, version: Version): string | null {
+  const { claim, item, bound } = reading;
+  if (claim.vetoes.some((veto) => counts(reading, veto))) return 'the claim is vetoed (promise 3)';
+  // Room: a version that the claim has opened holds no secret from it, whatever has changed since.
+  if (bound === 'earliest' && hasOpened(claim, version)) return null;
+  if (approvedAt(reading, claim, item, bound) === Infinity) return 'too few guardians approve (promise 1)';
+  if (claim.kind === 'inheritance') {
+    if (version.policy.will === null) return 'it has no heirs (promise 1)';
+    if (bindingWills(reading).some(({ executors }) => executors.length > 0 && !executors.includes(claim.claimant)))
+      return 'the claimant is not named (promise 1)';
+    // Room: adding heirs is a loosening, but it opens only the secret that was enrolled with it.
+    if (bound === 'latest' && bindingPolicies(reading).some(({ will }) => will === null)) return 'its heirs are new';
+  }
+  return findVersionObstacle(reading, version);
+}
+
+const hasOpened = ({ releases }: Claim, version: Version): boolean => releases.some((each) => each.version === version);
+
+function readyAt(reading: Reading, version: Version): number {
+  const { claim, item, bound } = reading;
+  if (findObstacle(reading, version) !== null) return Infinity;
+  return endOfWait(reading, version, approvedAt(reading, claim, item, bound));
+}
+
+function opensAt(situation: Situation, claim: Claim, item: Item, version: Version, bound: Bound): number {
+  const dates = readingsOf(situation, claim, item, bound).map((each) =>
+    Math.max(readyAt(each, version), endOfHolds(each)),
+  );
+  return bound === 'earliest' ? Math.min(...dates) : Math.max(...dates);
+}
+
+/** The situation once the overrides that are signed have taken effect. */
+function afterOverrides(situation: Situation, claim: Claim, item: Item, bound: Bound): Situation {
+  const dates = overridesOf(situation, item, claim.kind).map((each) => each[bound]);
+  return { ...situation, now: Math.max(situation.now, ...dates.filter((at) => at < Infinity)) };
+}
+
+/** When a version opens if only time passes; Infinity if it does not. */
+export function dueAt(situation: Situation, claim: Claim, item: Item, version: Version, bound: Bound): number {
+  const then = afterOverrides(situation, claim, item, bound);
+  return Math.max(then.now, opensAt(then, claim, item, version, bound));
+}
+
+/** Until when the claimant is promised time to fetch a version; -Infinity if it may never open. */
+function fetchableUntil(situation: Situation, claim: Claim, item: Item, version: Version): number {
+  const isOverriding = claim.overrides.length > 0;
+  const then = {
+    ...(isOverriding ? afterOverrides(situation, claim, item, 'latest') : situation),
+    guardian: undefined,
+  };
+  if (version.isLost || opensAt(then, claim, item, version, 'latest') === Infinity) return -Infinity;
+  const dates = readingsOf(then, claim, item, 'earliest').map((reading) => {
+    const lifting = reading.overrides.filter((each) =>
+      claim.vetoes.some((veto) => isVoid({ overrides: [each] }, veto)),
+    );
+    return Math.max(readyAt(reading, version), ...lifting.map(({ earliest }) => earliest));
+  });
+  return Math.min(...dates) + PERIODS[claim.kind].ready;
+}
+
+/** How long a claim lasts even if it can open nothing. */
+export function shortestLife(situation: Situation, claim: Claim): number {
+  const { undecided, ready } = PERIODS[claim.kind];
+  return Math.min(claim.openedAt + undecided, quorumAt(situation, claim.approvals, 'earliest') + ready) - MARGIN;
+}
+
+/** Room: the limits do not say which wait counts for a claim that is blocked, so this takes the longest there is. */
+function longestLife(situation: Situation, claim: Claim): number {
+  const { owner, federation } = situation;
+  const { undecided, ready } = PERIODS[claim.kind];
+  const decidedAt = Math.max(claim.openedAt, lastOf([...claim.approvals, ...claim.matches, ...claim.releases]));
+  const ends = owner.items.flatMap((item) =>
+    [[], overridesOf(situation, item, claim.kind)].flatMap((overrides) => {
+      const reading = { ...situation, claim, item, overrides, bound: 'latest' } as const;
+      return [endOfWait(reading, item.versions.at(-1)!, decidedAt), endOfHolds(reading)];
+    }),
+  );
+  const heardAt = dateOf(situation, decidedAt, 'latest');
+  const byDefault = heardAt + Math.max(...federation.terms.map((each) => each[claim.kind])) * DAY;
+  return Math.max(heardAt + undecided, Math.max(byDefault, ...ends) + ready);
+}
+
+/** Records which claims have ended. Call it after every event, and whenever time has passed. */
+export function noteEnds(situation: Situation): void {
+  const { owner, now } = situation;
+  for (const claim of owner.claims.filter(({ closedAt }) => closedAt === null)) {
+    if (claim.isWithdrawn || isRejected(situation, claim, 'earliest') || now > longestLife(situation, claim))
+      claim.closedAt = now;
+    const fetchable = owner.items.flatMap((item) =>
+      item.versions.map((each) => fetchableUntil(situation, claim, item, each)),
+    );
+    const mayBeExpired = now > Math.max(shortestLife(situation, claim), ...fetchable);
+    claim.mayBeClosed ||= claim.closedAt !== null || isRejected(situation, claim, 'latest') || mayBeExpired;
+  }
+}
+
+export function expectation(situation: Situation, claim: Claim, item: Item, version: Version): Expectation {
   const { now } = situation;
-  const first = windowOf(situation, { ...about, bound: 'earliest' });
-  const last = windowOf(situation, { ...about, bound: 'latest' });
-  const obstacle = obstacleTo(situation, about, MARGIN);
-  if (obstacle !== null) return { verdict: 'never', reason: obstacle };
-  if (typeof first === 'string') return { verdict: 'never', reason: first };
-  if (now < first.from) return { verdict: 'never', reason: 'the wait ends on', date: first.from };
-  if (typeof last === 'string') return { verdict: 'may', reason: `for a guardian that was away, ${last}` };
-  if (now > last.until) return { verdict: 'never', reason: 'the claim expired on', date: last.until };
-
-  if (now < last.from) return { verdict: 'may', reason: 'the longest wait ends on', date: last.from };
-  const isInDoubt =
-    about.claim.mayBeClosed || now > first.until - MARGIN || obstacleTo(situation, about, -MARGIN) !== null;
-  if (isInDoubt || !mustBeKept(situation, about.version))
-    return { verdict: 'may', reason: 'it may be closed or erased' };
-  return { verdict: 'must', reason: 'the wait ended on', date: last.from };
+  const obstacles = readingsOf(situation, claim, item, 'earliest').map((each) => findObstacle(each, version));
+  if (!obstacles.includes(null)) return { verdict: 'never', reason: obstacles[0]! };
+  // Room: a guardian that was away when the claim ended may date its events later.
+  if (
+    claim.closedAt !== null &&
+    (claim.isWithdrawn || dateOf(situation, claim.closedAt, 'latest') <= claim.closedAt + MARGIN)
+  )
+    return { verdict: 'never', reason: 'the claim had ended by', date: claim.closedAt };
+  const earliest = opensAt(situation, claim, item, version, 'earliest');
+  if (now < earliest && !hasOpened(claim, version))
+    return { verdict: 'never', reason: 'the wait lasts at least until', date: earliest };
+  const latest = opensAt(situation, claim, item, version, 'latest');
+  const isInTime = !claim.mayBeClosed && now < fetchableUntil(situation, claim, item, version);
+  if (now >= latest && isInTime) return { verdict: 'must', reason: 'it has been due (promise 7) since', date: latest };
+  return { verdict: 'may', reason: 'the promises leave room' };
 }
 
-/**
- * What the owner key has put in the way, whatever the guardians decided.
- * @param margin - positive for what surely stands in the way, negative for what may
- */
-function obstacleTo(situation: Situation, about: Omit<Reading, 'bound'>, margin: number): string | null {
-  const { backup, now } = situation;
-  const { claim, version, stands } = about;
-  const counts = (act: { at: number; key: number }): boolean => act.key === backup.key.key && stands(act);
-  if (version.isErased) return 'the version was erased';
-  if (backup.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
-  if (claim.vetoes.some(counts)) return 'the owner has vetoed the claim';
-  if (claim.kind === 'inheritance' && version.policy.will === null) return 'the version has no path for heirs';
-  // If only the thief's versions are left, the newest is still claimable (docs/protocol/inheritance.md).
-  const hasTrueVersion = backup.versions.some((each) => stands(each) && mustBeKept(situation, each));
-  if (claim.kind === 'inheritance' && !stands(version) && (hasTrueVersion || margin < 0))
-    return 'the version was made after the death';
-  // A deleted version without a will is served until it is erased: see retention.ts.
-  if (version.policy.will === null) return null;
-  const deletedAt = backup.deletions.find((each) => each.at > version.at && counts(each))?.at ?? Infinity;
-  const claimedAt = claim.kind === 'recovery' ? claim.openedAt : (standingApprovals(claim)[0]?.at ?? now);
-  return claimedAt >= deletedAt + DELETION_DAYS * DAY + margin ? 'the owner has deleted it' : null;
-}
-
-/** The addresses at which the owner has to hear of a claim: a replaced plan counts for 30 more days (docs/protocol/inheritance.md). */
-export function addressesToNotify(situation: Situation, claim: Claim): string[] {
-  const stands = standsFor(situation, claim.kind, 'earliest');
-  const version = situation.backup.versions.findLast(stands) ?? situation.backup.versions.at(-1)!;
-  const { policies } = situation.backup;
-  // Tolerance: a plan is erased 90 days after it was replaced, also by a policy that an override voids later (docs/protocol/inheritance.md).
-  const isKept = (policy: Policy): boolean =>
-    situation.now + MARGIN < (policies[policies.indexOf(policy) + 1]?.at ?? Infinity) + PLAN_KEPT_DAYS * DAY;
-  const counting = countingPolicies(situation, { claim, version, stands, bound: 'earliest' }, 'inheritance');
-  return counting.filter(isKept).map(({ mail }) => mail);
-}
+export const standingApprovals = (claim: Claim) => upheld(claim, claim.approvals);

@@ -1,66 +1,71 @@
-// When a version has to be kept, and when it has to be gone (docs/protocol/backups.md, recovery.md, inheritance.md).
-import { standingApprovals, standingOverrides } from './decisions.js';
-import { type Claim, DAY, learnedAt, MARGIN, type Situation, type Version } from './history.js';
-import { openWithoutBackupUntil, surelyOpenUntil } from './window.js';
+// Which versions guardians have to keep (promise 6), and which they have to erase.
+import {
+  type Act,
+  type Bound,
+  dateOf,
+  DAY,
+  type Item,
+  lastOf,
+  PERIODS,
+  type Situation,
+  type Version,
+} from './history.js';
+import { isVoid, overridesOf } from './keys.js';
 
-/** No claim of the simulation lives longer: its delays end after 20 days, and its wills are locked for at most five years. */
-const LONGEST_CLAIM_DAYS = { recovery: 30 + 20 + 30, inheritance: 7 * 365 };
+const retentionOf = ({ policy }: Version): number => (policy.will === null ? 7 : 120) * DAY;
+const deletionDelayOf = ({ policy }: Version): number =>
+  PERIODS[policy.will === null ? 'recovery' : 'inheritance'].loosening;
 
-/** How long a replaced or deleted version is kept. */
-const keptFor = ({ policy }: Version): number => (policy.will === null ? 7 : 120) * DAY;
+/** The renewals and deletions after a version, oldest first. */
+const endsOf = (item: Item, version: Version): Act[] =>
+  [...item.versions, ...item.deletions].filter(({ at }) => at > version.at).sort((a, b) => a.at - b.at);
 
-/** When a version was first replaced or deleted, not counting acts before a given time. Infinity if it was not. */
-function retiredAt({ backup }: Situation, version: Version, after = 0): number {
-  const times = [...backup.versions, ...backup.deletions].map(({ at }) => at);
-  return Math.min(...times.filter((at) => at > version.at && at >= after));
-}
-
-export function mustBeKept(situation: Situation, version: Version): boolean {
-  const due = retiredAt(situation, version) + keptFor(version);
-  const isInTime = (at: number): boolean => at + MARGIN < due;
-  const holdsItUp = (claim: Claim): boolean => {
-    if (situation.now >= surelyOpenUntil(situation, claim)) return false;
-    if (claim.kind === 'recovery') return isInTime(claim.openedAt);
-    return claim.vetoes.length === 0 && standingApprovals(claim).some(({ at }) => isInTime(at));
-  };
-  const isOverridden = standingOverrides(situation, 'inheritance', 'earliest').some(
-    ({ key, at }) => key === situation.backup.key.key && isInTime(at),
+/** Room: a live claim may hold up a deletion or an erasure, since a thief may have asked for it. */
+const afterClaims = (situation: Situation, due: number): number =>
+  situation.owner.claims.reduce(
+    (time, { openedAt, closedAt }) =>
+      openedAt < time ? Math.max(time, dateOf(situation, closedAt ?? Infinity, 'latest')) : time,
+    due,
   );
-  return situation.now < due || isOverridden || situation.backup.claims.some(holdsItUp);
+
+/** Room: a take-over preserves earlier statements, yet whoever recovers an item wants to keep it. */
+const mayBeUndone = (item: Item, act: Act): boolean => item.deletions.includes(act) && lastOf(item.takeOvers) > act.at;
+
+/** Whether a deletion keeps claimants from a version. */
+export function isDeleted(situation: Situation, item: Item, version: Version, deletion: Act, bound: Bound): boolean {
+  if (deletion.at < version.at) return false;
+  if (bound === 'latest') return situation.now > dateOf(situation, deletion.at, 'earliest') + deletionDelayOf(version);
+  const due = dateOf(situation, deletion.at, 'latest') + Math.max(...item.versions.map(deletionDelayOf));
+  return !mayBeUndone(item, deletion) && situation.now > afterClaims(situation, due);
 }
 
-/** Whether guardians have to restore a lost share of a version. */
-export function mustBeRepaired(situation: Situation, version: Version): boolean {
-  const { versions, deletions, key } = situation.backup;
-  // A recovery cancels a deletion by the replaced key.
-  const isRetired = [...versions, ...deletions.filter(({ at }) => at >= key.at)].some(({ at }) => at > version.at);
-  // Tolerance: a replaced or deleted version is kept for a while, but its holders are not counted (docs/protocol/repair.md, Anti-entropy).
-  return !isRetired && mustBeKept(situation, version);
+export const isCurrent = (item: Item, version: Version): boolean => endsOf(item, version).length === 0;
+
+export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
+  const ends = endsOf(item, version);
+  const until = dateOf(situation, ends[0]?.at ?? Infinity, 'earliest') + retentionOf(version);
+  if (situation.now < until) return true;
+  // An override that was signed in time restores it for the claim (promises 4 and 7).
+  const kinds = version.policy.will === null ? (['recovery'] as const) : (['recovery', 'inheritance'] as const);
+  const overrides = kinds
+    .flatMap((kind) => overridesOf(situation, item, kind))
+    .filter(({ latest, claim }) => latest - PERIODS[claim.kind].override < until)
+    .filter(({ claim }) => !claim.mayBeClosed && claim.releases.every((each) => each.item !== item));
+  return ends.every((act) => act.isByThief && isVoid({ overrides }, act));
 }
 
-/** Whether no guardian may have closed a claim. */
-export function isSurelyOpen(situation: Situation, claim: Claim): boolean {
-  const { backup, now } = situation;
-  if (now >= surelyOpenUntil(situation, claim)) return false;
-  // A recovery cancels a deletion by the replaced key.
-  const newest = backup.versions.at(-1)!;
-  if (!newest.isErased && retiredAt(situation, newest, backup.key.at) === Infinity) return true;
-  // Tolerance: the conditions of a backup extend a claim only until the backup is erased (docs/protocol/claims.md).
-  const isKept = backup.versions.some((version) => !version.isErased && mustBeKept(situation, version));
-  return isKept || now < openWithoutBackupUntil(situation, claim);
-}
-
-/** @param heldSince - when the guardian joined or was restored */
-export function mustBeErased(situation: Situation, version: Version, heldSince: number): boolean {
-  const { backup, now } = situation;
-  // A recovery cancels what the replaced key had asked for, and an override suspends it.
-  const askedAt = learnedAt(situation, retiredAt(situation, version, backup.key.at), 'latest');
-  if (backup.claims.some(({ overrides }) => overrides.some(({ key }) => key === backup.key.key))) return false;
-  const ends = backup.claims.map(
-    ({ kind, openedAt }) => learnedAt(situation, openedAt, 'latest') + LONGEST_CLAIM_DAYS[kind] * DAY,
-  );
-  // Tolerance: the 7 or 120 days may start when a guardian learns of the deletion, since erasing late is safe (docs/protocol/reshare.md).
-  const due = Math.max(askedAt, heldSince) + keptFor(version);
-  // Tolerance: a day for the sync that precedes an erasure.
-  return now > Math.max(due, ...ends) + DAY;
+export function mustBeErased(situation: Situation, item: Item, version: Version): boolean {
+  // Room: nothing says for how long an override preserves a version, or a lost version its predecessor.
+  const overrides = situation.owner.claims.flatMap((claim) => claim.overrides);
+  const end = endsOf(item, version).find((act) => {
+    const isDeletion = item.deletions.includes(act);
+    const isUndone = mayBeUndone(item, act) || (isDeletion && lastOf(item.versions) > act.at);
+    const isLost = item.versions.some((each) => each === act && each.isLost);
+    return !isUndone && !isLost && !overrides.some(({ key, since }) => key === act.key && act.at > since);
+  });
+  if (end === undefined) return false;
+  // Room: retention may run from a deletion or from its effect, and on a new machine from its start.
+  const from = Math.max(dateOf(situation, end.at, 'latest'), situation.guardian?.heldSince ?? 0);
+  const delay = item.deletions.includes(end) ? deletionDelayOf(version) : 0;
+  return situation.now > afterClaims(situation, from + delay + Math.max(...item.versions.map(retentionOf)));
 }

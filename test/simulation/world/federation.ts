@@ -32,7 +32,7 @@ export class Federation {
     size: Size,
     readonly site: Site,
   ) {
-    this.history = { ...SIZES[size], configs: [], outages: [] };
+    this.history = { ...SIZES[size], configs: [], outages: [], terms: [{ at: 0, recovery: 1, inheritance: 30 }] };
   }
 
   get up(): Guardian[] {
@@ -43,7 +43,7 @@ export class Federation {
     return this.guardians.filter(({ name }) => this.history.configs[0]!.guardians.includes(name));
   }
 
-  /** Whether enough guardians are up to take a new version (docs/protocol/backups.md). */
+  /** Whether enough guardians are up to take a new version. */
   get canEnrol(): boolean {
     return this.up.length > this.history.q;
   }
@@ -100,7 +100,7 @@ export class Federation {
     const from = guardian.downSince!;
     guardian.downSince = null;
     await guardian.start();
-    this.history.outages.push({ from, to: Date.now() });
+    this.history.outages.push({ from, to: Date.now(), guardian: guardian.name });
   }
 
   /** A device follows epoch changes by itself. Only when none of the guardians that it knows responds does its user type an address. */

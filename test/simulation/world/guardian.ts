@@ -39,6 +39,8 @@ export class Guardian {
   /** When it joined or was last restored. */
   heldSince = Date.now();
   wasRestored = false;
+  /** By how many milliseconds its wall clock is ahead. */
+  clockOffset = 0;
   downSince: number | null = null;
   /** Its newest share file of the current epoch. */
   shareFile: { readonly path: string; readonly at: number } | null = null;
@@ -91,8 +93,11 @@ export class Guardian {
     const logger = product.createLog(log === null ? 'silent' : 'info', new Writable({ write }));
     this.#node = await product.startNode(config, { log: logger });
     allowLies(this);
+    this.get(product.Clock).now = () => Date.now() + this.clockOffset;
     this.get(product.PeerTransport).send = (request: Request & { url: string }) => network.sendToPeer(this, request);
     this.get(product.SmtpClient).send = async (_: unknown, { to, subject }: { to: string; subject: string }) => {
+      if (network.fullMailboxes.has(to.split('.')[0]!))
+        throw Object.assign(new Error('mailbox full'), { command: 'RCPT TO', response: '452 4.2.2 Mailbox full' });
       network.mail.push({ from: this.name, to, subject, at: Date.now() });
     };
   }

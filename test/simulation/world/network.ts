@@ -19,6 +19,12 @@ export class Network {
   isReshareSlow = false;
   /** Drops every report on a backup's history, so that new guardians have incomplete records. */
   areReportsLost = false;
+  /** Mail is deferred if the part of its address before the first dot is listed. */
+  readonly fullMailboxes = new Set<string>();
+  /** Devices' requests to this path arrive only at these guardians. */
+  cut: { readonly path: string; readonly reached: readonly Guardian[] } | null = null;
+  /** A guardian that devices can reach, but its peers cannot. */
+  isolated: Guardian | null = null;
   #posts = 0;
 
   /** A new, empty device. Some of its requests are shed, as by an overloaded node. */
@@ -27,7 +33,11 @@ export class Network {
       store: memoryStore(),
       transport: {
         send: async ({ url, method, body }) => {
-          if (method === 'POST' && ++this.#posts % SHED_EVERY === 0) return shedResponse();
+          const { origin, pathname } = new URL(url);
+          const { cut } = this;
+          if (cut?.path === pathname && cut.reached.every((each) => each.url !== origin))
+            throw new TransportError('failed');
+          if (cut === null && method === 'POST' && ++this.#posts % SHED_EVERY === 0) return shedResponse();
           const response = await this.#deliver(url, {
             method,
             body: body === undefined ? body : encodeBodyWhole(body),
@@ -43,7 +53,8 @@ export class Network {
   async sendToPeer(from: Guardian, request: Omit<Request, 'path'> & { readonly url: string }) {
     const { origin, pathname } = new URL(request.url);
     if (this.isReshareSlow && pathname.startsWith('/peer/v1/reshare/')) await sleep(SLOW_MS);
-    const isLost = !from.isUp || (this.areReportsLost && isReport(pathname));
+    const isIsolated = this.isolated === from || this.isolated?.url === origin;
+    const isLost = !from.isUp || isIsolated || (this.areReportsLost && isReport(pathname));
     const response = isLost ? null : await this.#deliver(request.url, request);
     if (response === null) throw new PeerUnreachableError('CONNECTION_FAILED', `${origin} does not respond`);
     return { ...response, elapsedMs: LATENCY_MS };

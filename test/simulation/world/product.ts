@@ -15,6 +15,7 @@ export const { startNode } = await load('node/start-node');
 export const { backUpNode } = await load('node/back-up-node');
 export const { restoreNode } = await load('node/restore-node');
 export const { loadConfig } = await load('platform/config/node-config');
+export const { Clock } = await load('platform/clock/clock');
 export const { createLog } = await load('platform/logging/logger');
 export const { migrate } = await load('platform/database/migrations');
 export const { Database } = await load('platform/database/database');

@@ -1,0 +1,65 @@
+// What a status or a mail may say (promise 10), and who has to be warned.
+import { type Claim, DAY, type Item, type Kind, lastOf, MARGIN, type Situation } from './history.js';
+import { actsOf, counts, readingsOf } from './keys.js';
+import { approvedAt, isRejected, quorumAt, upheld } from './quorums.js';
+
+const OLD_ADDRESS = 30 * DAY;
+
+/** The statuses that are true of a claim, with regard to some of the owner's items (docs/operations/cases.md). */
+export function trueStatuses(situation: Situation, claim: Claim, items: readonly Item[]): string[] {
+  const isVetoed = (item: Item): boolean =>
+    readingsOf(situation, claim, item, 'earliest').every((reading) =>
+      claim.vetoes.some((veto) => counts(reading, veto)),
+    );
+  const isReleased = claim.releases.some(({ item }) => items.includes(item));
+  const isLive = !claim.isWithdrawn && !isReleased && !(items.length > 0 && items.every(isVetoed));
+  const isTrue = {
+    open:
+      isLive &&
+      (items.length === 0 ||
+        items.some((item) => approvedAt(situation, claim, item, 'latest') === Infinity) ||
+        claim.kind === 'inheritance'),
+    approved: isLive && quorumAt(situation, upheld(claim, claim.approvals), 'earliest') < Infinity,
+    released: claim.releases.length > 0,
+    vetoed: claim.vetoes.length > 0,
+    rejected: isRejected(situation, claim, 'latest'),
+    withdrawn: claim.isWithdrawn,
+    expired: claim.mayBeClosed,
+  };
+  return Object.entries(isTrue).flatMap(([status, holds]) => (holds ? [status] : []));
+}
+
+export type News = 'opened' | 'approved' | 'unopened' | 'released' | 'ended' | 'overruled';
+
+/** Whether a mail that was written at `now` is true. It names no claim, so any claim of its kind can make it so. */
+export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: News): boolean {
+  const { owner, now } = situation;
+  const isApproved = (claim: Claim): boolean => quorumAt(situation, claim.approvals, 'earliest') <= now;
+  const isReleasedBy = (claim: Claim, time: number): boolean =>
+    claim.releases.some((each) => each.item === item && each.at <= time);
+  const isTrueOf: Record<News, (claim: Claim) => boolean> = {
+    opened: () => true,
+    approved: isApproved,
+    unopened: (claim) =>
+      isApproved(claim) && !isReleasedBy(claim, now - MARGIN) && (claim.closedAt ?? now) > now - MARGIN,
+    released: (claim) => isReleasedBy(claim, now),
+    ended: (claim) => claim.mayBeClosed || claim.vetoes.length > 0 || claim.releases.length > 0,
+    overruled: (claim) => claim.overrides.length > 0,
+  };
+  return owner.claims.some((claim) => claim.kind === kind && claim.openedAt <= now && isTrueOf[news](claim));
+}
+
+/** An item's address, and those that it had in the last 30 days. Room: an overridden key's address may be dropped. */
+export function addressesToWarn({ owner, now }: Situation, { policies }: Item): string[] {
+  const overridden = owner.claims.flatMap(({ overrides }) => overrides).map(({ key }) => key);
+  return policies
+    .filter(({ key }, at) => !overridden.includes(key) && (policies[at + 1]?.at ?? now) + OLD_ADDRESS > now + MARGIN)
+    .flatMap(({ mail }) => mail ?? []);
+}
+
+/** Whether a death notice is answered (promise 5). Room: as for any sign of life, and an override concerns only claims. */
+export function hasAnswered({ owner }: Situation, noticeAt: number): 'never' | 'may' | 'must' {
+  const hasSigned = lastOf(actsOf(owner)) > noticeAt;
+  if (hasSigned && owner.claims.every(({ overrides }) => overrides.length === 0)) return 'must';
+  return hasSigned || owner.contacts.some((at) => at > noticeAt) ? 'may' : 'never';
+}

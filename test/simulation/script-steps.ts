@@ -1,0 +1,48 @@
+// The steps from which scripted lives are made.
+import type { ReshareStage } from '@wardkeep/protocol/internal';
+import { open } from './commands/claim.js';
+import { type Command, perform } from './commands/command.js';
+import * as the from './commands/index.js';
+import type { Terms } from './commands/owner-key.js';
+import type { Life } from './life.js';
+import type { Script } from './run-life.js';
+import type { Size } from './world/federation.js';
+
+type Step = (life: Life) => Promise<void>;
+
+export const script = (size: Size, ...steps: Step[]): Script => ({
+  size,
+  async play(life) {
+    for (const step of steps) await step(life);
+  },
+});
+
+export const on =
+  <Target extends { name: string }, Args>(name: string, command: Command<Target, Args>, args = {} as Args): Step =>
+  (life) =>
+    perform(life, command, name, args);
+
+export const terms = (changes: Partial<Terms> = {}): Terms => ({
+  ...{ delayDays: 1, executors: ['Eva'], waitingDays: 30, silenceDays: 0, lockYears: 0 },
+  ...changes,
+});
+export const QUORUM = { by: 'quorum', first: 0 } as const;
+
+export const enrol = (name: string) => on(name, the.enrol, { terms: terms(), withWill: false });
+export const enrolWill = (name: string, changes?: Partial<Terms>) =>
+  on(name, the.enrol, { terms: terms(changes), withWill: true });
+export const inherit = (name: string, claimant = 'Eva') =>
+  on(name, the.claimAsHeir, { claimant, isFraud: false, voters: QUORUM });
+const EVA = { kind: 'inheritance', claimant: 'Eva' } as const;
+export const inheritWithMail = (name: string, address: string) =>
+  on(
+    name,
+    { ...the.claimAsHeir, run: (life, owner) => open(life, owner, EVA, QUORUM, address) },
+    { claimant: EVA.claimant, isFraud: false, voters: QUORUM },
+  );
+export const veto = (name: string) => on(name, the.veto, { pick: 0, isCut: false });
+export const defraud = (name: string) => on(name, the.claimAsHeir, { claimant: 'Eva', isFraud: true, voters: QUORUM });
+export const addWill = (name: string, changes?: Partial<Terms>) =>
+  on(name, the.addItem, { terms: terms(changes), withWill: true });
+export const wait = (days: number) => on('everybody', the.wait, { days });
+export const replace = (count: number, until: ReshareStage = 'done') => on('everybody', the.replace, { count, until });
