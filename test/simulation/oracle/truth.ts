@@ -12,7 +12,9 @@ export function trueStatuses(situation: Situation, claim: Claim, items: readonly
       claim.vetoes.some((veto) => counts(reading, veto)),
     );
   const isReleased = claim.releases.some(({ item }) => items.includes(item));
-  const isLive = !claim.isWithdrawn && !isReleased && !(items.length > 0 && items.every(isVetoed));
+  // Room: a veto shows that a backup exists, which promise 10 discloses only from q approvals on.
+  const isDisclosed = quorumAt(situation, upheld(claim, claim.approvals), 'latest') < Infinity;
+  const isLive = !claim.isWithdrawn && !isReleased && !(isDisclosed && items.length > 0 && items.every(isVetoed));
   const isTrue = {
     open:
       isLive &&
