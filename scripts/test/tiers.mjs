@@ -119,7 +119,7 @@ export const LISTED = Object.freeze({
       reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
       theft tls vault-shares warning-address wrong-clock
     `),
-    'test/interruptions/every-cut.',
+    'test/interruptions/every-operation.',
     'test/models/',
     'test/simulation/random-lives.',
     // Screens and their states

@@ -21,7 +21,7 @@ async function countPassesInAnHour(guardians: number): Promise<number> {
   const readiness = { isInformed: true, beforeNewInstanceReady: () => undefined };
   const [lease, transfer] = [{ isHeld: async () => true }, { catchUp: async () => true }];
   const sweeper = { allow: jest.fn() };
-  const given = [Date, federation, readiness, lease, transfer, sweeper, console];
+  const given = [Date, federation, readiness, lease, transfer, sweeper, console, { find: async () => Date.now() }];
   const worker = new RecordWorker(...(given as unknown as ConstructorParameters<typeof RecordWorker>));
   worker.onApplicationBootstrap();
   await jest.advanceTimersByTimeAsync(HOUR);
