@@ -52,7 +52,7 @@ export interface OwnerActions {
   readonly ownerKey: string;
   /** Owner keys whose vetoes of the claim hold for this backup. */
   readonly vetoedBy: readonly string[];
-  /** Policies, check-ins and deletions of this backup that the key in force has signed. */
+  /** Policies, check-ins, deletions and vetoes that the key has signed, for any backup. */
   readonly acts: readonly { readonly id: string; readonly type: string }[];
   /** Ids of the policies enrolled with versions, which do not count as separate actions. */
   readonly enrolledPolicies: ReadonlySet<string>;

@@ -47,6 +47,15 @@ describe('the status of each item', () => {
     expect(statusesOf(claim.open('a2'))).toEqual({ a2: 'released' });
   });
 
+  it('is not reported for a deleted will, whose wait starts when a renewal brings it back', () => {
+    const story = new Story().enrol('a').enrol('b').enrol('c').delete('a').delete('b').wait(30);
+    const claim = story.heirs();
+    story.delete('c').wait(29).renew('c').wait(11).override('b', 'phone', null, 90);
+    expect(statusesOf(claim)).toEqual({ b1: 'releasable', c2: 'releasable' });
+    story.renew('a').wait(1).renew('a');
+    expect(claim.outlook()).toMatchObject({ a3: 100, c2: 60 });
+  });
+
   it('is that of the restored version while heirs lack a certificate', () => {
     const story = new Story().enrol('a').wait(1).renew('a').override('a', 'phone', START);
     expect(statusesOf(story.claim('inheritance').approve())).toEqual({ a1: 'waiting' });

@@ -12,7 +12,7 @@ export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, ver
 
 /**
  * The version whose status is that of its item: a released one, or else the claimable one that opens first, or else the newest.
- * Items that a fresh start has put out of the claim's reach are omitted.
+ * An item that the claim cannot open is omitted, unless it was released, vetoed or overridden.
  */
 export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): V[] {
   const opensAt = ({ isClaimable, state }: V): number => (isClaimable ? state.releasableAt : null) ?? Number.MAX_VALUE;
@@ -26,7 +26,9 @@ export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): 
     const other = items.get(version.backupId);
     if (other === undefined || compare(version, other) < 0) items.set(version.backupId, version);
   }
-  return [...items.values()].filter(isAtStake);
+  const isNews = ({ isClaimable, overriddenAt, state }: V): boolean =>
+    isClaimable || overriddenAt !== null || state.status === 'released' || state.status === 'vetoed';
+  return [...items.values()].filter((item) => isAtStake(item) && isNews(item));
 }
 
 /** What a claim has done to an item, or can still do. A claim that has opened one item can end for the others. */

@@ -167,14 +167,14 @@ describe('promise 3: a veto is final', () => {
   });
 
   it.each([
-    ['a', { a1: 1, b1: 1, c1: 1 }],
+    ['a', { a1: 1, b1: VETOED, c1: VETOED }],
     ['b', { a1: VETOED, b1: 1, c1: VETOED }],
-  ])('is lifted by an override on item %s, after its delay', (id, outlook) => {
+  ])('is lifted only for item %s by an override on it, after its delay', (id, outlook) => {
     const story = twoItems().enrol('c');
     const claim = story.claim().approve().veto('a');
     expect(claim.version('b1')).toMatchObject({ vetoedBy: ['phone'], overriddenAt: null });
     story.override(id, 'phone', null, 7).wait(6);
-    expect(claim.version('b1')).toMatchObject({ vetoedBy: ['phone'], overriddenAt: START + 7 * DAY });
+    expect(claim.version(`${id}1`)).toMatchObject({ vetoedBy: ['phone'], overriddenAt: START + 7 * DAY });
     story.wait(1);
     expect(claim.outlook()).toEqual(outlook);
   });
@@ -185,7 +185,7 @@ describe('promise 3: a veto is final', () => {
     story.recover('a', 'new').override('a', 'phone', null, 7);
     expect(claim.veto('a').version('a1')).toMatchObject({ vetoedBy: ['new', 'phone'], overriddenAt: null });
     story.override('a', 'new', null, 9).override('b', 'new', null, 20);
-    expect(claim.version('b1').overriddenAt).toBe(START + 9 * DAY);
+    expect([claim.version('a1').overriddenAt, claim.version('b1').overriddenAt]).toEqual([START + 9 * DAY, null]);
   });
 });
 
@@ -260,6 +260,7 @@ describe('promise 5: a sign of life', () => {
     ],
     ['a late check-in', (story) => story.item('b').otherActs.push({ ...story.act('b'), issuedAt: START }), 230],
     ['a void check-in', (story) => story.checkIn('b').override('a', 'phone', START), 230],
+    ['a check-in that is void there', (story) => story.checkIn('b').override('b', 'phone', START), 230],
     ['a stranger’s backup', (story) => story.enrol('z', 'stranger'), 230],
   ])('dates the silence for a will after %s on another item', (_, sign, opens) => {
     const story = new Story().enrol('a', 'phone', willFor('notary', { silenceSeconds: 180 * 86_400 })).enrol('b');

@@ -137,11 +137,21 @@ function versionsUnder(
       const released =
         isReleased || (refusal !== null && releases.some((each) => versionNumberOf(item, each) !== undefined));
       // Guardians can match an item to heirs only once it exists.
-      const existsFrom = claim.heirs === undefined ? item.enrolledAt : 0;
+      const existsFrom = Math.max(claim.heirs === undefined ? item.enrolledAt : 0, revivedAt(item, version));
       const waitsFrom = isBarred ? 0 : before.length > 0 ? version.committedAt : existsFrom;
       return describe({ item, version, ...found, released, waitsFrom }, refusal, claim, viewpoint) ?? [];
     }),
   );
+}
+
+/** When a commit up to this version undid a deletion that had taken effect; 0 if none did. */
+function revivedAt({ record: { commits, deletions } }: ItemState, { backupVersion }: VersionState): number {
+  const times = commits.filter((each) => each.backupVersion <= backupVersion).map(({ receivedAt }) => receivedAt);
+  const revivals = deletions.map(({ receivedAt }) => {
+    const next = Math.min(...times.filter((at) => at > receivedAt));
+    return next < Infinity && next >= receivedAt + LIMITS.looserInheritanceSeconds * 1000 ? next : 0;
+  });
+  return Math.max(0, ...revivals);
 }
 
 /** A device that crashed after the rotation of its recovery needs the released version again to show its secrets. */

@@ -45,9 +45,9 @@ export function termsForHeirs(
 
 /** When the overrides that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */
 export function overrideFor(item: ItemState, { vetoes }: ClaimRecord): number | null {
-  const { ownerKey: by, backupId } = item.record;
-  const times = [...vetoes, { by, backupId }].flatMap((act) => item.overriddenAt(act) ?? []);
-  const isBlocked = item.standing(vetoes).some((veto) => item.overriddenAt(veto) === null);
+  const { ownerKey, overrides } = item.record;
+  const times = [...vetoes.map(({ by }) => by), ownerKey].flatMap((key) => overrides.get(key)?.effectiveAt ?? []);
+  const isBlocked = item.standing(vetoes).some(({ by }) => !overrides.has(by));
   return isBlocked || times.length === 0 ? null : Math.max(...times);
 }
 

@@ -29,7 +29,7 @@ export class History {
   readonly versions: (Act & { item: string; name: string })[] = [];
   readonly vetoes: Act[] = [];
   readonly signs: Act[] = [];
-  readonly overridden = new Set<string>();
+  readonly overridden = new Map<string, number>();
   readonly matchedAt = new Map<string, number>();
   readonly warnedAt = new Map<string, number>();
   openedAt = Infinity;
@@ -84,13 +84,15 @@ export class History {
     // Promise 1: q guardians approved, and no failed renewal or new terms change a condition.
     if (this.approvedAt === null || matchedAt === undefined) return null;
     // Promise 3
-    if (this.vetoes.some(this.stands)) return null;
+    const enrolledAt = siblings[0]!.at;
+    // An override lifts a veto only for the items that it names.
+    if (this.vetoes.some((veto) => this.stands(veto) || enrolledAt > this.overridden.get(veto.key)!)) return null;
     // Promise 4
     if (version.at > this.openedAt || siblings.some((each) => each.at > version.at && this.stands(each))) return null;
     if (this.isHeirs && !this.stands(version) && siblings.some(this.stands)) return null;
     const certifiedAt = Math.max(this.approvedAt, matchedAt);
     // Promises 2 and 4
-    const start = Math.max(certifiedAt, siblings[0]!.at, version.at > this.recoveredAt ? version.at : 0);
+    const start = Math.max(certifiedAt, enrolledAt, version.at > this.recoveredAt ? version.at : 0);
     const warnedAt = this.isHeirs ? (this.warnedAt.get(version.item) ?? Infinity) : start;
     const end = Math.max(start + period, Math.min(start + 2 * period, warnedAt + period));
     // Promise 5
@@ -189,7 +191,7 @@ const EVENTS: Record<string, { can(h: History): boolean; play(h: History): unkno
     play(h) {
       const { key } = h.vetoes.find(h.stands) ?? h;
       for (const item of h.items) h.story.override(item, key, h.isHeirs ? h.claim.openedAt : null, h.days.override);
-      h.overridden.add(key);
+      h.overridden.set(key, h.today);
       h.story.wait(h.days.override);
     },
   },

@@ -8,10 +8,8 @@ export interface ItemState {
   /** When its first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly versions: readonly VersionState[];
-  /** Selects the statements that count for this item and that no override has voided. */
+  /** Selects the statements that count for this item and that no override on it has voided. */
   standing(acts: readonly OwnerAct[]): readonly OwnerAct[];
-  /** When the override of a statement's key takes effect for this item; null without one. */
-  overriddenAt(act: Pick<OwnerAct, 'by' | 'backupId'>): number | null;
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
 }
@@ -26,15 +24,9 @@ export function deriveOwners(items: readonly ItemRecord[], now: number): OwnerSt
 }
 
 function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemState {
-  const overridden = chain.items.filter(({ overrides }) => overrides.size > 0);
-  /** An override reaches a statement through the item that it names, or through this one. */
-  const reaching = (backupId: string) => overridden.filter((item) => item === record || item.backupId === backupId);
+  // An override on another item leaves a thief's versions and conditions on this one, so it must not open it.
   const standing = (acts: readonly OwnerAct[]): OwnerAct[] =>
-    acts.filter(
-      (act) =>
-        chain.countsFor(act, record) &&
-        !reaching(act.backupId).some((item) => isVoid(item, act.by, act.notBefore, now)),
-    );
+    acts.filter((act) => chain.countsFor(act, record) && !isVoid(record, act.by, act.notBefore, now));
   const isUnderName = ({ backupVersion }: { readonly backupVersion: number }) =>
     backupVersion > (record.renamedAfter ?? 0);
   let signs: readonly number[] | undefined;
@@ -46,24 +38,17 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
     ),
     versions: versionsOf(record, now),
     standing,
-    overriddenAt({ by, backupId }) {
-      const times = reaching(backupId).flatMap(({ overrides }) => overrides.get(by)?.effectiveAt ?? []);
-      return times.length === 0 ? null : Math.min(...times);
-    },
     signsOfLife: () =>
-      (signs ??= standing(chain.items.flatMap(actsOf))
+      (signs ??= standing(chain.items.flatMap((item) => actsOf(item, now)))
         .map(signedAt)
         .sort((a, b) => a - b)),
   };
 }
 
-const actsOf = (item: ItemRecord): OwnerAct[] => [
-  ...item.commits,
-  ...item.policies,
-  ...item.deletions,
-  ...takeOversOf(item),
-  ...item.otherActs,
-];
+const actsOf = (item: ItemRecord, now: number): OwnerAct[] =>
+  [...item.commits, ...item.policies, ...item.deletions, ...takeOversOf(item), ...item.otherActs].filter(
+    ({ by, notBefore }) => !isVoid(item, by, notBefore, now),
+  );
 
 /** Neither postdating nor late delivery makes a sign of life newer. */
 const signedAt = ({ issuedAt, receivedAt }: OwnerAct): number => Math.min(issuedAt, receivedAt);

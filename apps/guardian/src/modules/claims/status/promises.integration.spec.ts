@@ -148,6 +148,14 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect([await release(stopped, first), await release(stopped, next)]).toEqual(['CLAIM_VETOED', 'ok']);
   });
 
+  it('lets guardians override a key on an item for what it did to another', async () => {
+    const other = await addItem();
+    await mail.checkIn();
+    const { id } = (await approvedClaim()).claim;
+    await node.votes.vote(id, { decision: 'approve', ...PAPERS }, OPERATOR);
+    expect(await codeOf(() => node.overrides.override(id, { ...PAPERS, backupId: idOf(other) }, OPERATOR))).toBe('ok');
+  });
+
   it('opens no later version to a claim that has had a release, and makes other claims wait again', async () => {
     const [leaked, rival] = [await approvedClaim(), await approvedClaim()];
     expect(await release(leaked, first)).toBe('ok');

@@ -89,12 +89,15 @@ export class OverrideService {
     { row, backupId, backupVersion: version, vetoedBy }: BackupSnapshot,
   ): Promise<OwnerActions> {
     const ownerKey = keyToOverride(row.owner_key, vetoedBy);
-    const about = { backup_id: backupId, signer_key: ownerKey };
+    // What the key signs for its other backups counts too, as a sign of life.
+    const about = { signer_key: ownerKey };
     const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
     return {
       ownerKey,
       vetoedBy,
-      acts: await this.statements.list(reader, about, ['policy', 'check-in', 'deletion']),
+      acts: await this.statements.list(reader, about, ['policy', 'check-in', 'deletion', 'veto'], {
+        limit: commits.length + 1,
+      }),
       enrolledPolicies: new Set<string>(commits.map(({ policyId }) => policyId)),
       isReplaced: commits.some(({ backupVersion }) => backupVersion > version),
     };
