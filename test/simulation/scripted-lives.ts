@@ -119,6 +119,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     defraud('Ada'),
     wait(8),
     on('everybody', the.changeTerms, { recovery: 1, inheritance: 7 }),
+    on('Ada', the.claimAsOwner, { by: 'one', first: 0 } as const),
     on('G1', the.jumpClock, { days: 400 }),
     concludeClaims,
   ),
