@@ -134,7 +134,7 @@ describe("a guardian's view of a case", () => {
     ['its own unlock', { ...READY, backup: guesses(0, [2, 15], [1, 12]) }, 'locked'],
     ['an unlock that is in force', { ...READY, backup: guesses(1, [2, 10]) }, 'ready'],
     ['a remaining backup after a release', { status: 'released' }, 'released match'],
-    ['a remaining backup, when it can no longer vote', { status: 'released', self: N, votes: COPIES }, 'released'],
+    ['a remaining backup that needs its vote', { status: 'released', self: N, votes: COPIES }, 'released check-death'],
     ['a remaining backup, after the deadline', { status: 'released', expiresAt: NOW - 1 }, 'released'],
     ['a rejected claim', { status: 'rejected' }, 'rejected'],
     ['a withdrawn claim', { status: 'withdrawn' }, 'withdrawn'],

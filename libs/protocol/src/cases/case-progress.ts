@@ -84,8 +84,6 @@ function findCertificateTask(facts: CaseFacts, backup: CaseBackupFacts): Task | 
   // Once an override is pending, the certificate can be completed so that it is ready when the veto lapses.
   const isOpen = stage === 'vetoed' ? backup.isOverridden : stage === 'voting' || stage === 'matching';
   if (facts.approvedAt === null || backup.state.certificate !== null || !isOpen) return null;
-  // After its first release a claim takes matches for other backups, but no more approvals.
-  if (facts.status === 'released' && facts.ownDecision === null) return null;
   if (backup.terms !== null) return findHeirsTask(facts, backup, backup.terms);
   return facts.ownDecision === null ? { kind: 'vote', occasion: 'more' } : null;
 }
@@ -95,8 +93,7 @@ function findOverride(facts: CaseFacts, { backupId, overriders, isOverridden }: 
   const ballot = ballots.at(-1) ?? ballots[0];
   const approvers = [...tallyBallot(ballot, claimId).approvals.keys()];
   const isRequested = approvers.some((index) => index !== self && overriders.includes(index));
-  if (!isRequested || isOverridden || facts.status === 'released' || overriders.some((index) => index === self))
-    return null;
+  if (!isRequested || isOverridden || overriders.some((index) => index === self)) return null;
   // Only approvers can override. The others are needed only while there are too few of those.
   const isNeeded = facts.ownDecision === 'approve' || !ballot.config.size.hasApprovalQuorum(approvers);
   return isNeeded ? { kind: 'override', occasion: backupId } : null;

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';
 import { Fact } from '../../shell/facts.js';
-import { backupsWithTask, hasReleaseDate, isDecidable, isGuessed, isUnderWay, noonOf } from './case-state.js';
+import { backupsWithTask, hasReleaseDate, isGuessed, isUnderWay, noonOf } from './case-state.js';
 import { OverrideForm } from './override-form.js';
 import { OwnerChanges } from './owner-changes.js';
 import { UnlockForm } from './unlock-form.js';
@@ -77,14 +77,16 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
   const { guesses, enrolledAt } = backup;
   const why = backup.unclaimable ?? 'replaced';
   const self = useFederation().data?.self;
-  const isOverridden = one.overrides.some(
-    ({ guardian, backupId }) => guardian === self && backupId === backup.backupId,
-  );
+  const overrides = one.overrides.filter(({ backupId }) => backupId === backup.backupId);
+  // A quorum has signed, but another of the owner's keys has vetoed too.
+  const isStillBlocked = backup.overriddenAt === null && overrides.length >= one.approvalsNeeded;
+  const isOverridden = overrides.some(({ guardian }) => guardian === self) && !isStillBlocked;
   const now = useNow(60_000);
   // A task's form is at the top of the page already.
   const isAsked = (kind: 'unlock' | 'override'): boolean => backupsWithTask(one, kind).includes(backup);
   const mayUnlock = one.approvedAt !== null && guesses.limit < LIMITS.guessLimitMaximum && !isAsked('unlock');
-  const mayOverride = isDecidable(one) && one.ownDecision === 'approve' && !isOverridden && !isAsked('override');
+  const mayOverride =
+    backup.status !== 'released' && one.ownDecision === 'approve' && !isOverridden && !isAsked('override');
   const close = (): void => setOpened(null);
   return (
     <li className="admin-row">
