@@ -88,7 +88,7 @@ describe('a node without a federation', () => {
 
   it('keeps no copy with alertsWhileSealed off, and alerts once it is unsealed', async () => {
     await configure(node, { alertsWhileSealed: false });
-    await eventually(async () => (await copiesOf(node)) === '');
+    await eventually(() => !existsSync(join(node.folder, 'alert-secrets')));
     await node.admin('POST', '/seal', {});
     await conditionsOf(node);
     await pass(clock, 10, node);
