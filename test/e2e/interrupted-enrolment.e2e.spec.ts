@@ -28,10 +28,14 @@ describe('when a device crashes at each step of an enrolment', () => {
   let federation: RunningFederation;
   let claim: TestClaim;
 
-  beforeAll(async () => {
-    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  const claimAgain = async () => {
     claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
     await untilApproved(federation, claim, [1, 2, 3], 2);
+  };
+
+  beforeAll(async () => {
+    federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+    await claimAgain();
   }, 300_000);
   afterAll(() => federation?.close());
 
@@ -72,6 +76,10 @@ describe('when a device crashes at each step of an enrolment', () => {
     expect(died).toEqual(expect.arrayContaining([...wanted]));
     return died;
   };
+  const untilReady = (id: string) =>
+    waitFor('the claim to find the backup', async () =>
+      (await claimStatus(claim.device)).backups.some(({ backupId, status }) => backupId === id && status !== 'waiting'),
+    );
   const recovered = async (backup: string): Promise<string> => {
     const { secrets } = await recover(claim.device, { memorable, backup, afterwards: 'nothing' });
     return textOf(secrets);
@@ -119,11 +127,7 @@ describe('when a device crashes at each step of an enrolment', () => {
         joinAndEnrol(context, federation.plainInvite(), secretOf(old), identity, memorable),
       );
       if (older === null) throw new Error('nothing is enrolled');
-      await waitFor('the claim to find the backup', async () =>
-        (await claimStatus(claim.device)).backups.some(
-          ({ backupId, status }) => backupId === older.backupId && status !== 'waiting',
-        ),
-      );
+      await untilReady(older.backupId);
       const request = { backupId: older.backupId, identity, memorable, secrets: [secretOf(fresh)] };
       const device = await CrashingDevice.start(folder, death);
       const newer = await runUntilCrash(device, (context) => rotate(context, request));
@@ -137,6 +141,9 @@ describe('when a device crashes at each step of an enrolment', () => {
       const { backups: health } = await checkUp(context);
       expect([death, health]).toMatchObject([death, [{ backupVersion: 2, healthy: 3 }]]);
       await again.cleanUp();
+      // A claim opens nothing that the owner commits after a release to it.
+      await claimAgain();
+      await untilReady(older.backupId);
       await expect(recovered(older.manifestId)).rejects.toThrow('no such backup');
       expect(await recovered(older.backupId)).toBe(fresh);
       return device.steps.at(-1) ?? '';

@@ -98,7 +98,7 @@ describe('when an owner vetoes', () => {
     await recover(claim.device, { ...person, afterwards: 'nothing' });
     await veto(person.device, { claimId: claim.claimId, backupId: person.backupId });
     const again = recover(claim.device, { ...person, afterwards: 'install' });
-    expect(await failureOf(again)).toBe('RefusedError CLAIM_VETOED');
+    await expect(again).rejects.toMatchObject({ code: 'CLAIM_CLOSED', status: 'vetoed' });
   });
 
   it("applies a veto only to the signer's backup, so a planted one cannot block the real one", async () => {
