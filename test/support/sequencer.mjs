@@ -2,9 +2,11 @@ import { statSync } from 'node:fs';
 
 /** Short files that take minutes. Started last, one of them would keep a run waiting with an idle core. */
 const SLOW =
-  /\/(git-install|fresh-clone|upgrade|released|surface|\w+-lives|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
+  /\/(git-install|fresh-clone|upgrade|released|surface|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
 
-const weightOf = ({ path }) => statSync(path).size + (SLOW.test(path) ? 1e6 : 0);
+const SLOWEST = /\/(\w+-lives|every-operation|long-histories)\./;
+
+const weightOf = ({ path }) => statSync(path).size + (SLOWEST.test(path) ? 2e6 : SLOW.test(path) ? 1e6 : 0);
 
 /** Orders test files: the known slow ones first, then by size. */
 export default class SlowFirst {
