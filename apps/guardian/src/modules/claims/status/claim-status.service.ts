@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   ballotsOf,
   deriveClaim,
@@ -6,6 +7,7 @@ import {
   lineageOf,
   parseGuardianIndex,
   type ClaimRecord,
+  type ReleaseRecord,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together, MemoizedReads } from '../../../platform/database/index.js';
@@ -20,6 +22,18 @@ import { ClaimFactsService } from './claim-facts.service.js';
 import type { ClaimSnapshot, KnownFacts, ClaimContext } from './claim-snapshot.js';
 import { ownerActOf, releaseRecordOf } from './item-records.js';
 import { OwnerRecordService } from './owner-record.service.js';
+
+/** Claims that are derived together, so that they read and parse the records of an identity once. */
+interface Batch {
+  readonly claimIds: readonly string[];
+  readonly identities: Map<string, StoredIdentity>;
+}
+
+interface StoredIdentity extends Awaited<ReturnType<OwnerRecordService['read']>> {
+  readonly releases: readonly ReleaseRecord[];
+  /** Ids of the claims and backups whose records are incomplete. */
+  readonly locked: ReadonlySet<string>;
+}
 
 /**
  * Loads a claim's records and calls the protocol's `deriveClaim`. It needs only a few small reads, so it can run inside
@@ -89,11 +103,12 @@ export class ClaimStatusService {
     const claimIds = claims.map((claim) => claim.claim_id);
     const factsOf = await this.facts.ofEach(reader, claimIds);
     const shared = new MemoizedReads(reader);
+    const batch: Batch = { claimIds, identities: new Map() };
     const snapshots = [];
     for (const claim of claims) {
       const facts = factsOf(claim.claim_id);
       const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-      snapshots.push(await this.#derive(shared, { membership, claim, facts, ballots }, claimIds));
+      snapshots.push(await this.#derive(shared, { membership, claim, facts, ballots }, batch));
     }
     return snapshots;
   }
@@ -143,25 +158,39 @@ export class ClaimStatusService {
     return { record, tags, rows, self };
   }
 
-  /** @param claimIds - All the claims that the caller derives, so that they share one query. */
-  async #derive(reader: Reads, context: ClaimContext, claimIds = [context.claim.claim_id]): Promise<ClaimSnapshot> {
-    const { record, tags, rows, self } = await this.readRecord(reader, context);
+  async #readIdentity(
+    reader: Reads,
+    { record, tags, rows, self }: Awaited<ReturnType<ClaimStatusService['readRecord']>>,
+    { claimIds, identities }: Batch = { claimIds: [record.claimId], identities: new Map() },
+  ): Promise<StoredIdentity> {
     const openedAt = Math.min(...lineageOf(record).map((each) => each.openedAt));
     const hasNewVersion = rows.some((row) => (row.committed_at ?? 0) >= openedAt);
     // Erased backups matter only for their releases, vetoes and signs of life, so most recoveries skip them.
-    const needsFormer = hasNewVersion || record.vetoes.length > 0 || record.heirs !== undefined;
+    const formerTags = hasNewVersion || record.vetoes.length > 0 || record.heirs !== undefined ? tags : [];
+    const key = [record.kind, hasNewVersion, ...formerTags.map(encodeBase64url), ...record.covers].join();
+    const known = identities.get(key);
+    if (known !== undefined) return known;
     const subjects = [
       ...claimIds.map((id) => ({ kind: 'claim', id }) as const),
       ...backupIdsOf(rows).map((id) => ({ kind: 'backup', id }) as const),
     ];
-    const [{ items, damaged }, locked] = await together([
-      this.owners.read(reader, rows, record.kind, needsFormer ? tags : []),
+    const [stored, locked] = await together([
+      this.owners.read(reader, rows, record.kind, formerTags),
       rows.length === 0 ? new Set<string>() : this.pending.findLocked(reader, subjects),
     ]);
-    const releases = hasNewVersion ? await this.owners.listReleases(reader, items) : [];
+    const releases = hasNewVersion ? await this.owners.listReleases(reader, stored.items) : [];
+    const identity = { ...stored, locked, releases: releases.map((row) => releaseRecordOf(row, self)) };
+    identities.set(key, identity);
+    return identity;
+  }
+
+  async #derive(reader: Reads, context: ClaimContext, batch?: Batch): Promise<ClaimSnapshot> {
+    const read = await this.readRecord(reader, context);
+    const { record, rows, self } = read;
+    const { items, damaged, locked, releases } = await this.#readIdentity(reader, read, batch);
     const { versions, ...derived } = deriveClaim(
       { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
-      { items, releases: releases.map((row) => releaseRecordOf(row, self)) },
+      { items, releases },
       { membership: context.membership, self, now: this.clock.now() },
     );
     const byId = new Map(versions.map((version) => [version.manifestId, version]));
