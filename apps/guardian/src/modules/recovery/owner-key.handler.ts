@@ -14,7 +14,7 @@ import { ClaimSettlementService } from '../claims/status/claim-settlement.servic
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
-import { findPath } from '../claims/status/stored-backup.js';
+import { findPath } from '../backups/storage/stored-backup.js';
 import { requireReleasable } from '../release/release-decision.js';
 import {
   HandlesStatement,

@@ -4,7 +4,7 @@ import { Database } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
-import { findHeader, isRowIntact } from '../claims/status/stored-backup.js';
+import { findHeader, isRowIntact } from '../backups/storage/stored-backup.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 /** Finds the policy that claimants and owners are given. They sign it again, and a version's row may hold a void one. */

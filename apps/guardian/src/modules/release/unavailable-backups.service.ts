@@ -9,7 +9,7 @@ import { Database, together } from '../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
 import { ClaimKindRegistry } from '../claims/claim-kind.registry.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
-import { findHeader } from '../claims/status/stored-backup.js';
+import { findHeader } from '../backups/storage/stored-backup.js';
 
 /** Finds the backups that a claim cannot open, including erased and quarantined ones, which its snapshot omits. */
 @Injectable()

@@ -5,7 +5,7 @@ import { memoizeAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import type { KnownFacts } from './claim-snapshot.js';
-import { RELEASE_TYPES } from './item-records.js';
+import { RELEASE_TYPES } from '../../backups/storage/item-records.js';
 
 const MAX_VOTES = 20_000;
 const MAX_OTHERS = 1000;

@@ -20,7 +20,7 @@ import { claimProblem } from '../claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import type { ClaimSnapshot, KnownFacts, ClaimContext } from './claim-snapshot.js';
-import { ownerActOf, releaseRecordOf } from './item-records.js';
+import { ownerActOf, releaseRecordOf } from '../../backups/storage/item-records.js';
 import { OwnerRecordService } from './owner-record.service.js';
 
 /** Claims that are derived together, so that they read and parse the records of an identity once. */

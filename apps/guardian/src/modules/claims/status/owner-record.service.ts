@@ -5,8 +5,8 @@ import { type Reads, together } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
-import { isUnreadable, itemRecordOf, RELEASE_TYPES } from './item-records.js';
-import { groupByBackup, isRowIntact } from './stored-backup.js';
+import { isUnreadable, itemRecordOf, RELEASE_TYPES } from '../../backups/storage/item-records.js';
+import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
 
 const ACTS = ['commit', 'policy', 'deletion', 'owner-key'] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */

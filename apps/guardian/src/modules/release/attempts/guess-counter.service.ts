@@ -19,7 +19,7 @@ import {
 import { type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import type { BackupSnapshot } from '../../claims/status/claim-snapshot.js';
-import { findPath } from '../../claims/status/stored-backup.js';
+import { findPath } from '../../backups/storage/stored-backup.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { memoizeAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository } from '../../statements/statement.repository.js';

@@ -4,7 +4,7 @@ import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { claimProblem } from '../../claims/claim-problems.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
-import { findClaimedPath } from '../../claims/status/stored-backup.js';
+import { findClaimedPath } from '../../backups/storage/stored-backup.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
 import { GuessCounterRepository } from '../attempts/guess-counter.repository.js';

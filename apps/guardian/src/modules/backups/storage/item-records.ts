@@ -7,9 +7,9 @@ import {
   type ReleaseRecord,
   type VersionRecord,
 } from '@wardkeep/protocol/internal';
-import type { OverrideRow } from '../../backups/policies/owner-key-override.repository.js';
-import type { BackupRow } from '../../backups/storage/backup-rows.js';
-import { commitFactsOf, stagedPolicyOf } from '../../backups/storage/commit-facts.js';
+import type { OverrideRow } from '../policies/owner-key-override.repository.js';
+import type { BackupRow } from './backup-rows.js';
+import { commitFactsOf, stagedPolicyOf } from './commit-facts.js';
 import { notBeforeOf } from '../../statements/accepted-statements.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
 import { findBody, findHeader, isIntact } from './stored-backup.js';

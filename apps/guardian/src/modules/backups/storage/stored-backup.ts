@@ -11,7 +11,7 @@ import {
   type PathHeader,
   type AnyBody,
 } from '@wardkeep/protocol/internal';
-import type { BackupRow } from '../../backups/storage/backup.repository.js';
+import type { BackupRow } from './backup.repository.js';
 
 const MAX_BACKUPS = 500;
 
