@@ -34,7 +34,8 @@ const IDENTITY_OPTION = {
 } as const;
 const BACKUP_OPTION = { '--backup <id>': 'backup id; required if there are several' } as const;
 const OVERRIDE_HELP = `The override takes effect ${formatDuration(LIMITS.overrideSeconds)} after an approval quorum has signed it, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} after for an inheritance claim.
-From then on, only statements that the key signed before --since can delay the heirs.`;
+From then on, only statements that the key signed before --since can delay the heirs.
+It also covers the owner's other backups in the case that the same key holds or has vetoed.`;
 const methodField = oneOf(VOTE_METHODS);
 const documentsField = z.array(z.string()).min(1);
 

@@ -3,7 +3,6 @@ import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol/inter
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useFederation } from '../../api/queries.js';
 import { Fact } from '../../shell/facts.js';
 import { backupsWithTask, hasReleaseDate, isGuessed, isUnderWay, noonOf } from './case-state.js';
 import { OverrideForm } from './override-form.js';
@@ -76,17 +75,12 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
   const [opened, setOpened] = useState<'unlock' | 'override' | null>(null);
   const { guesses, enrolledAt } = backup;
   const why = backup.unclaimable ?? 'replaced';
-  const self = useFederation().data?.self;
-  const overrides = one.overrides.filter(({ backupId }) => backupId === backup.backupId);
-  // A quorum has signed, but another of the owner's keys has vetoed too.
-  const isStillBlocked = backup.overriddenAt === null && overrides.length >= one.approvalsNeeded;
-  const isOverridden = overrides.some(({ guardian }) => guardian === self) && !isStillBlocked;
   const now = useNow(60_000);
   // A task's form is at the top of the page already.
   const isAsked = (kind: 'unlock' | 'override'): boolean => backupsWithTask(one, kind).includes(backup);
   const mayUnlock = one.approvedAt !== null && guesses.limit < LIMITS.guessLimitMaximum && !isAsked('unlock');
   const mayOverride =
-    backup.status !== 'released' && one.ownDecision === 'approve' && !isOverridden && !isAsked('override');
+    backup.status !== 'released' && one.ownDecision === 'approve' && backup.toOverride !== null && !isAsked('override');
   const close = (): void => setOpened(null);
   return (
     <li className="admin-row">

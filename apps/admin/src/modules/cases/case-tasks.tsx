@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseView, progressOfCase, type CaseBackup } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { backupsWithTask } from './case-state.js';
@@ -31,17 +31,22 @@ export function CosignForms(props: {
   const { t } = useTranslation();
   const { one, kind } = props;
   const SignForm = kind === 'unlock' ? UnlockForm : OverrideForm;
+  const asked = backupsWithTask(one, kind);
+  const isCoveredAbove = ({ backupId }: CaseBackup, at: number): boolean =>
+    kind === 'override' && asked.slice(0, at).some(({ toOverride }) => toOverride?.backupIds.includes(backupId));
   return (
     <>
-      {backupsWithTask(one, kind).map((backup) => (
-        <SectionCard
-          key={backup.manifestId}
-          title={t(kind === 'unlock' ? 'unlock.open' : 'override.open')}
-          text={t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
-        >
-          <SignForm one={one} backup={backup} />
-        </SectionCard>
-      ))}
+      {asked
+        .filter((backup, at) => !isCoveredAbove(backup, at))
+        .map((backup) => (
+          <SectionCard
+            key={backup.manifestId}
+            title={t(kind === 'unlock' ? 'unlock.open' : 'override.open')}
+            text={t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
+          >
+            <SignForm one={one} backup={backup} />
+          </SectionCard>
+        ))}
     </>
   );
 }

@@ -42,6 +42,27 @@ interface Props {
   readonly onClose?: () => void;
 }
 
+/** The owner's other backups that the override covers, each with the changes that it may void. */
+function OtherBackups({ one, backup }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const newestFirst = one.backups.toSorted((a, b) => b.backupVersion - a.backupVersion);
+  const others = (backup.toOverride?.backupIds ?? [])
+    .filter((id) => id !== backup.backupId)
+    .flatMap((id) => newestFirst.find(({ backupId }) => backupId === id) ?? []);
+  return (
+    <>
+      {others.map((other) => (
+        <Stack key={other.backupId} gap="xs">
+          <Text size="sm" fw={600}>
+            {t('override.also', { id: other.backupId.slice(0, 8) })}
+          </Text>
+          <OwnerChanges backup={other} />
+        </Stack>
+      ))}
+    </>
+  );
+}
+
 /** After a second meeting with the claimant, declares the owner key compromised so that its veto no longer counts. */
 export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element {
   const { t } = useTranslation();
@@ -76,6 +97,7 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
     <Stack gap="sm">
       <Text size="sm">{t('override.text', { time: format.duration(seconds * 1000) })}</Text>
       <OwnerChanges backup={backup} />
+      <OtherBackups one={one} backup={backup} />
       <IdentityFields value={identity} onChange={setIdentity} />
       <CheckFields value={check} onChange={setCheck} />
       {isOfHeirs ? <SinceField value={since} diedOn={diedOn} onChange={setSince} /> : null}

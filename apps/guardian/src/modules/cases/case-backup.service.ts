@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, guessesLeft } from '@wardkeep/protocol/internal';
+import { type CaseView, guessesLeft, type OverrideScope } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { planOverride } from '../claims/voting/own-overrides.js';
+import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { contactOf } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
@@ -13,6 +15,7 @@ import { InheritanceCaseService, type People } from './inheritance-case.service.
 export class CaseBackupService {
   constructor(
     private readonly db: Database,
+    private readonly federation: FederationService,
     private readonly parts: BackupPartRepository,
     private readonly counters: GuessCounterService,
     private readonly plans: PlanService,
@@ -48,9 +51,17 @@ export class CaseBackupService {
       releasableAt: state.releasableAt,
       isVetoed: state.status === 'vetoed',
       overriddenAt: backup.overriddenAt,
+      toOverride: this.findOverride(backup, snapshot),
       guesses: { spent, limit: counter.limit, left: guessesLeft(counter.limit, spent) },
       heirs: await this.heirs.describeBackup(backup, snapshot, people),
     };
+  }
+
+  private findOverride(backup: BackupSnapshot, snapshot: ClaimSnapshot): OverrideScope | null {
+    const self = this.federation.findSelf(snapshot.membership.current);
+    if (self === null) return null;
+    const { signed, ...scope } = planOverride(snapshot, backup, self.index);
+    return signed.some(({ backupId }) => backupId === backup.backupId) ? null : scope;
   }
 
   /**

@@ -146,6 +146,8 @@ const caseBackup = z.object({
   releasableAt: timestampField.nullable(),
   isVetoed: z.boolean(),
   overriddenAt: timestampField.nullable(),
+  /** The key and backups that an override of this backup would cover; null once this guardian has signed it. */
+  toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullish(),
   /** All three exclude successful attempts. */
   guesses: z.object({ spent: z.int(), limit: z.int(), left: z.int() }),
   /** Inheritance claims only: the owner's conditions for heirs and instructions for guardians. */

@@ -156,6 +156,31 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await codeOf(() => node.overrides.override(id, { ...PAPERS, backupId: idOf(other) }, OPERATOR))).toBe('ok');
   });
 
+  it('overrides a key on all her items in one action, which voids a thief’s conditions on each', async () => {
+    const [other, planted] = [await addItem(), await addItem('stranger')];
+    const built = await approvedClaim();
+    const { id: claimId } = built.claim;
+    await node.votes.vote(claimId, { decision: 'approve', ...PAPERS }, OPERATOR);
+    const override = () => node.overrides.override(claimId, { ...PAPERS, backupId: idOf(first) }, OPERATOR);
+    expect(await codeOf(override)).toBe('NOTHING_TO_OVERRIDE');
+    const paths = { recovery: { delaySeconds: 300 * 86_400 } };
+    await node.sayAs('ada', 'policy', { backupId: idOf(other), number: 2, paths, plan: null, parcelDigests: [] });
+    const offered = async (sealed: SealedBackup) =>
+      (await node.cases.get(claimId)).backups.find(({ backupId }) => backupId === idOf(sealed))?.toOverride;
+    const backupIds = [idOf(first), idOf(other)];
+    expect(await offered(first)).toEqual({ ownerKey: textOf(keyOf('ada')), backupIds });
+    await override();
+    await override();
+    const { overrides } = await node.cases.get(claimId);
+    expect(overrides.map(({ backupId }) => backupId)).toEqual(backupIds);
+    expect([await offered(other), await offered(planted)]).toMatchObject([null, { backupIds: [idOf(planted)] }]);
+    for (const { backupId, ownerKey } of overrides)
+      for (const index of node.fewer) await node.takeAs(index, 'override', { claimId, backupId, ownerKey });
+    expect(await release(built, other)).toBe('DELAY_NOT_OVER');
+    node.clock.time += 7 * DAY;
+    expect(await release(built, other)).toBe('ok');
+  });
+
   it('opens no later version to a claim that has had a release, and makes other claims wait again', async () => {
     const [leaked, rival] = [await approvedClaim(), await approvedClaim()];
     expect(await release(leaked, first)).toBe('ok');

@@ -1,5 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { verifyOverride, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
+import {
+  verifyOverride,
+  type GuardianStatement,
+  type ParsedStatement,
+  OVERRIDES_PER_CLAIM,
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -17,7 +22,7 @@ import { ClaimScopeService } from './claim-scope.service.js';
   ...URGENT_CLAIM_TRAITS,
   backupScope: 'to every claim',
   bounds: [
-    { per: 'claim', max: 64 },
+    { per: 'claim', max: OVERRIDES_PER_CLAIM },
     { per: 'backup', max: 64 },
   ],
 })

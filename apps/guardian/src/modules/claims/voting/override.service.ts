@@ -5,7 +5,8 @@ import {
   type StatementId,
   type OverrideRequest,
   signingKeyField,
-  keyToOverride,
+  backupIdField,
+  type OverrideScope,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads } from '../../../platform/database/index.js';
@@ -21,6 +22,7 @@ import { DocumentCheckService } from '../identity/document-check.service.js';
 import { findApproval, type ClaimSnapshot, requireDecidable, type BackupSnapshot } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
+import { planOverride } from './own-overrides.js';
 
 /** Signs this guardian's overrides of owner keys. The protocol's `overrideDecision` decides what may be overridden. */
 @Injectable()
@@ -38,68 +40,67 @@ export class OverrideService {
   ) {}
 
   /**
-   * Overrides an owner key that blocks a claim, after this guardian has verified the claimant again.
+   * Overrides an owner key that blocks a claim, on all the owner's items, after this guardian has verified the claimant again.
    *
    * @param request - The backup, and the identity typed anew from the claimant's documents.
    * @throws ProblemError NOT_APPROVED_HERE, NOTHING_TO_OVERRIDE, BACKUP_NOT_FOUND, SINCE_INVALID, and as
    *   `VoteService.vote`
    */
-  async override(claimId: StatementId, request: OverrideRequest, operator: OperatorCaller): Promise<string> {
+  async override(claimId: StatementId, request: OverrideRequest, operator: OperatorCaller): Promise<void> {
     await this.readiness.ensure();
     await this.documents.requireIdentity(await this.claimStatus.getClaim(claimId), request);
-    const { backupId } = request;
     const issuedAt = this.clock.now();
-    return this.db.write(async (tx) => {
+    await this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);
-      const { membership, facts } = snapshot;
+      const { membership, backups } = snapshot;
       requireDecidable(snapshot.claim, issuedAt);
       const { index } = this.federation.self(membership);
       const approval = findApproval(snapshot, index);
       if (approval === undefined)
         throw claimProblem('NOT_APPROVED_HERE', 'approve the claim before overriding an owner key');
       const dated = this.kinds.get(snapshot.claim.kind).overrideFields?.(request, approval, issuedAt) ?? {};
-      const ownerKey = signingKeyField.parse(await this.keyOf(tx, snapshot, backupId));
-      const known = facts.overrides.find(
-        (each) =>
-          membership.countsNow(each.by) &&
-          each.guardian === index &&
-          each.backupId === backupId &&
-          each.ownerKey === ownerKey &&
-          each.statement.body.since === dated.since,
-      );
-      if (known !== undefined) return known.statement.id;
-      const statement = await this.federation.sign('override', { claimId, backupId, ownerKey, ...dated });
-      await this.decisions.record(tx, statement, operator, 'case.override', `${claimId} ${backupId}`);
-      return statement.id;
+      const chosen = backups.find(({ backupId }) => backupId === request.backupId);
+      if (chosen === undefined) throw claimProblem('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
+      const { signed, ...scope } = planOverride(snapshot, chosen, index);
+      requireAllowed(overrideDecision(await this.actsOf(tx, snapshot, scope, dated.since)), claimProblem);
+      const ownerKey = signingKeyField.parse(scope.ownerKey);
+      for (const backupId of scope.backupIds.map((id) => backupIdField.parse(id))) {
+        if (signed.some((each) => each.backupId === backupId && each.statement.body.since === dated.since)) continue;
+        const statement = await this.federation.sign('override', { claimId, backupId, ownerKey, ...dated });
+        await this.decisions.record(tx, statement, operator, 'case.override', `${claimId} ${backupId}`);
+      }
     });
   }
 
-  /**
-   * @returns The owner key that has done something that an override would undo.
-   * @throws ProblemError BACKUP_NOT_FOUND, NOTHING_TO_OVERRIDE
-   */
-  private async keyOf(reader: Reads, snapshot: ClaimSnapshot, backupId: string): Promise<string> {
-    const backup = snapshot.backups.find(({ row }) => row.backup_id === backupId);
-    const acts = backup === undefined ? null : await this.actsOf(reader, backup);
-    return requireAllowed(overrideDecision(acts), claimProblem).ownerKey;
-  }
-
+  /** Includes the key's statements about items outside the claim, because they are signs of life. */
   private async actsOf(
     reader: Reads,
-    { row, backupId, backupVersion: version, vetoedBy }: BackupSnapshot,
+    { backups }: ClaimSnapshot,
+    { ownerKey, backupIds }: OverrideScope,
+    since = Infinity,
   ): Promise<OwnerActions> {
-    const ownerKey = keyToOverride(row.owner_key, vetoedBy);
-    // What the key signs for its other backups counts too, as a sign of life.
+    const versions = backups.filter(({ backupId }) => backupIds.includes(backupId));
     const about = { signer_key: ownerKey };
-    const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
+    // An enrolment after the owner's death delays her heirs, so its policy counts as an action.
+    const enrolments = listCommits(await this.statements.list(reader, about, 'commit')).filter(
+      ({ committedAt }) => committedAt <= since,
+    );
     return {
       ownerKey,
-      vetoedBy,
+      vetoedBy: versions.flatMap(({ vetoedBy }) => vetoedBy),
       acts: await this.statements.list(reader, about, ['policy', 'check-in', 'deletion', 'veto'], {
-        limit: commits.length + 1,
+        limit: enrolments.length + 1,
       }),
-      enrolledPolicies: new Set<string>(commits.map(({ policyId }) => policyId)),
-      isReplaced: commits.some(({ backupVersion }) => backupVersion > version),
+      enrolledPolicies: new Set<string>(enrolments.map(({ policyId }) => policyId)),
+      isReplaced: await this.isAnyReplaced(reader, versions),
     };
+  }
+
+  private async isAnyReplaced(reader: Reads, versions: readonly BackupSnapshot[]): Promise<boolean> {
+    for (const { backupId, backupVersion } of versions) {
+      const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
+      if (commits.some((commit) => commit.backupVersion > backupVersion)) return true;
+    }
+    return false;
   }
 }

@@ -1,0 +1,38 @@
+/** Selects the items for which a guardian signs an override. A statement names one item, but it is a key that is stolen. */
+import { keyToOverride } from '../backups/owner-rights.js';
+
+/** Overrides that nodes accept from one guardian under one claim. */
+export const OVERRIDES_PER_CLAIM = 64;
+
+/** One version under the claim. */
+interface Candidate {
+  readonly backupId: string;
+  /** Equal for versions under the same name. Heirs can claim several names. */
+  readonly identity: string;
+  /** The owner key in force. */
+  readonly ownerKey: string;
+  readonly vetoedBy: readonly string[];
+  readonly enrolledAt: number;
+}
+
+export interface OverrideScope {
+  readonly ownerKey: string;
+  /** The chosen item, then the others, oldest first. */
+  readonly backupIds: string[];
+}
+
+/**
+ * Extends an override to the owner's other items that the same key holds or has vetoed. It uses at most half of the
+ * guardian's allowance for them, so that a thief cannot exhaust it by enrolling items.
+ *
+ * @param signed - the number of this guardian's overrides under the claim
+ */
+export function overrideScope(chosen: Candidate, versions: readonly Candidate[], signed: number): OverrideScope {
+  const ownerKey = keyToOverride(chosen.ownerKey, chosen.vetoedBy);
+  const others = versions
+    .filter(({ identity }) => identity === chosen.identity)
+    .filter((each) => each.ownerKey === ownerKey || each.vetoedBy.includes(ownerKey))
+    .toSorted((a, b) => a.enrolledAt - b.enrolledAt);
+  const backupIds = [...new Set([chosen, ...others].map(({ backupId }) => backupId))];
+  return { ownerKey, backupIds: backupIds.slice(0, Math.max(1, OVERRIDES_PER_CLAIM / 2 - signed)) };
+}
