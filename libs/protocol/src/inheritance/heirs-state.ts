@@ -25,16 +25,19 @@ export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, 
  * its votes and matches remain effective.
  */
 export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly heirs: HeirsProgress } {
-  const { ballots, terms, now } = facts;
+  const { claimId, backupId, ballots, terms, now } = facts;
   const matches = effectiveMatches(facts.matches);
-  const tried = ballots.map((ballot) => ({ ballot, verdict: heirsCertificate({ ...facts, ballot, matches }) }));
+  const tried = ballots.map((ballot) => ({
+    ballot,
+    verdict: heirsCertificate({ claimId, backupId, terms, ballot, matches }),
+  }));
   const found = tried.find(({ verdict }) => verdict.allowed) ?? tried.at(-1);
   if (found === undefined) throw new Error('membership has no current config');
   const { ballot, verdict } = found;
   const approvalsNeeded = approvalsForHeirs(terms, ballot.config).needed;
   if (!verdict.allowed) {
     const missing = facts.vetoed ? vetoed() : now > facts.decidedBy ? expired() : verdict;
-    const heirs = { ...NO_CERTIFICATE, refusal: missing };
+    const heirs = { refusal: missing, ...NO_CERTIFICATE };
     return { status: statusOf(facts, false), approvalsNeeded, certificate: null, releasableAt: null, heirs };
   }
   const { certificate, hasStandIn, heir } = verdict;

@@ -68,13 +68,18 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     const own = [...openings.filter((opening) => isOfOwner(owner, opening)), ...unplaced];
     return versionsUnder(claim, owner, own, viewpoint);
   });
+  const { claimId, kind, openedAt, admittedAt, ballots } = claim;
   const state = claimState({
-    ...claim,
+    claimId,
+    kind,
+    openedAt,
+    admittedAt,
+    ballots,
     decidedBy: deadlineOf(claim, membership),
     // A claim is also withdrawn, without a statement, when a later claim continues it.
     isWithdrawn: claim.isWithdrawn || claim.stored.status === 'withdrawn',
     backups: versions.filter(isAtStake).map((version) => version.state),
-    defaultDelaySeconds: defaultsSince(membership, claim.openedAt).policies[claimRules(claim.kind).delay],
+    defaultDelaySeconds: defaultsSince(membership, openedAt).policies[claimRules(kind).delay],
     now,
   });
   return { state: withStoredEnd(state, claim, now), ...decisiveBallot(claim), versions };
@@ -139,7 +144,7 @@ function versionsUnder(
       // Guardians can match an item to heirs only once it exists.
       const existsFrom = Math.max(claim.heirs === undefined ? item.enrolledAt : 0, revivedAt(item, version));
       const waitsFrom = isBarred ? 0 : before.length > 0 ? version.committedAt : existsFrom;
-      return describe({ item, version, ...found, released, waitsFrom }, refusal, claim, viewpoint) ?? [];
+      return describe({ item, version, released, waitsFrom, ...found }, refusal, claim, viewpoint) ?? [];
     }),
   );
 }
@@ -177,8 +182,17 @@ function describe(
   const isDeleted = isDeletionEffective({ deletedAt, claimedSince, now: viewpoint.now }, version);
   const unclaimable = refusal ?? (isDeleted ? 'deleted' : null);
   return {
-    ...{ manifestId, backupVersion, policies, lacksPolicy, deletedAt, on, path, vetoedBy, unclaimable },
-    ...found,
+    manifestId,
+    backupVersion,
+    policies,
+    lacksPolicy,
+    deletedAt,
+    on,
+    path,
+    vetoedBy,
+    unclaimable,
+    state: found.state,
+    terms: found.terms,
     backupId: item.record.backupId,
     enrolledAt: item.enrolledAt,
     overriddenAt: overrideFor(item, claim),

@@ -64,8 +64,15 @@ export function heirsVersionState(
   if (terms === null || heirs === undefined) return null;
   const signs = item.signsOfLife();
   const state = heirsBackupState({
-    ...{ claimId, backupId, ballots, openedAt, terms, released, waitsFrom, self, now },
-    ...warningOf(heirs, backupId),
+    claimId,
+    backupId,
+    ballots,
+    openedAt,
+    terms,
+    released,
+    waitsFrom,
+    self,
+    now,
     matches: heirs.matches,
     matchedAt: heirs.matchedAt,
     certified: heirs.certified.filter(({ body }) => body.backupId === backupId),
@@ -78,6 +85,7 @@ export function heirsVersionState(
     decidedBy: deadlineOf(claim, membership),
     vetoed: item.standing(claim.vetoes).length > 0,
     overriddenAt: overrideFor(item, claim),
+    ...warningOf(heirs, backupId),
   });
   return { state, terms };
 }

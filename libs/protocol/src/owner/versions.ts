@@ -28,8 +28,13 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
   const enrolledAt = enrolmentTimes(item);
   return item.versions.map((version) => {
     const own = enrolledPolicyId(item, version);
+    const { manifestId, backupVersion, madeBy, paths, source } = version;
     return {
-      ...version,
+      manifestId,
+      backupVersion,
+      madeBy,
+      paths,
+      source,
       committedAt: Math.min(version.committedAt, commitOf(item, version)?.receivedAt ?? Infinity),
       isCurrent: current.has(version.manifestId),
       isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),

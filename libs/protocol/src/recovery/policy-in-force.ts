@@ -26,7 +26,11 @@ export function policyInForce(
   rules: Pick<Membership, 'policies'>,
   claimOpenedAt: number,
 ): PolicyInForce {
-  const known = policies.map((policy) => ({ ...policy, asks: conditionsOf(policy, rules) }));
+  const known = policies.map((policy) => ({
+    body: policy.body,
+    receivedAt: policy.receivedAt,
+    asks: conditionsOf(policy, rules),
+  }));
   const loosening = {
     seconds: LIMITS.ownerChangeSeconds,
     isLooser: (later: PolicyWithConditions, earlier: PolicyWithConditions) =>
