@@ -1,14 +1,17 @@
-/** Every short history of one owner and one claim, with what the promises expect of it (docs/promises.md). Times are days. */
+/** A history of one owner and a claim on her, with what the promises expect of it (docs/promises.md). Times are days. */
 import type { ClaimKind } from '../claims/claim-rules.js';
 import { DAY, QUORUM, START, Story, willFor, type Claim } from './story.fixture.js';
 
 /** The time between two events. A power of two, so that sums are exact. */
 const TICK = 1 / 64;
-const SILENCE = 30;
+/** The silence that an item requires. The second item's outlasts even a doubled waiting period. */
+const silenceOf = (item: string): number => (item === 'b' ? 75 : 30);
 const DAYS = {
-  recovery: { period: 1, wait: 8, override: 7, undecided: 30, ready: 30 },
-  inheritance: { period: 30, wait: 36, override: 90, undecided: 180, ready: 90 },
+  recovery: { period: 1, shorter: 0, loosening: 7, wait: 8, override: 7, undecided: 30, ready: 30 },
+  inheritance: { period: 30, shorter: 7, loosening: 30, wait: 36, override: 90, undecided: 180, ready: 90 },
 };
+
+export type Outlook = ReturnType<Claim['outlook']>;
 
 interface Act {
   readonly key: string;
@@ -18,8 +21,8 @@ interface Act {
 /** What people did. The expectations read only these fields, and never the records. */
 export class History {
   readonly story = new Story();
-  readonly claim: Claim;
-  readonly days;
+  claim: Claim;
+  days;
   readonly isHeirs: boolean;
   key = 'phone';
   approvers: number[] = [];
@@ -33,7 +36,9 @@ export class History {
   readonly matchedAt = new Map<string, number>();
   readonly warnedAt = new Map<string, number>();
   openedAt = Infinity;
+  /** When any other claim first opened an item. */
   recoveredAt = Infinity;
+  shortenedAt = Infinity;
 
   constructor(kind: ClaimKind, events: readonly string[] = []) {
     this.days = DAYS[kind];
@@ -69,11 +74,11 @@ export class History {
   commit(item: string): void {
     const number = this.versions.filter((each) => each.item === item).length + 1;
     if (number > 1) this.story.renew(item);
-    else this.story.enrol(item, this.key, willFor('notary', { silenceSeconds: SILENCE * 86_400 }));
-    this.versions.push({ ...this.sign(), item, name: `${item}${number}` });
+    else this.story.enrol(item, this.key, willFor('notary', { silenceSeconds: silenceOf(item) * 86_400 }));
+    this.versions.push({ item, name: `${item}${number}`, ...this.sign() });
   }
 
-  /** For heirs, the owner died when the claim opened. */
+  /** For heirs, the owner died when the first claim opened. */
   stands = ({ key, at }: Act): boolean => !this.overridden.has(key) || (this.isHeirs && at <= TICK);
 
   /** The day on which a version opens, or null if it does not. `isOptional` if guardians may also refuse it. */
@@ -96,14 +101,13 @@ export class History {
     const warnedAt = this.isHeirs ? (this.warnedAt.get(version.item) ?? Infinity) : start;
     const end = Math.max(start + period, Math.min(start + 2 * period, warnedAt + period));
     // Promise 5
-    const silentAt = this.isHeirs ? Math.max(...this.signs.filter(this.stands).map(({ at }) => at)) + SILENCE : 0;
+    const silentAt = this.isHeirs ? this.signs.findLast(this.stands)!.at + silenceOf(version.item) : 0;
     const mayHaveExpired = certifiedAt > this.askedAt + undecided || this.today > certifiedAt + period + ready;
     return { day: Math.max(end, silentAt), isOptional: mayHaveExpired };
   }
 
   /** Describes each version that the derived state treats otherwise than promised. */
-  violations(): string[] {
-    const outlook = this.claim.outlook();
+  violations(outlook: Outlook): string[] {
     return this.versions.flatMap((version) => {
       const [got, wanted] = [outlook[version.name], this.expected(version)];
       const isKept =
@@ -122,8 +126,8 @@ export class History {
   }
 }
 
-/** `can` excludes events that guardians refuse, and repetitions that store nothing new. */
-const EVENTS: Record<string, { can(h: History): boolean; play(h: History): unknown }> = {
+/** `can` excludes events that guardians refuse, and repetitions that add nothing. */
+export const EVENTS: Record<string, { can(h: History): boolean; play(h: History): unknown }> = {
   approve: {
     can: (h) => h.approvedAt === null,
     play(h) {
@@ -151,6 +155,13 @@ const EVENTS: Record<string, { can(h: History): boolean; play(h: History): unkno
     play(h) {
       for (const item of h.items) h.matchedAt.set(item, h.matchedAt.get(item) ?? h.today);
       h.claim.match(h.approvers);
+    },
+  },
+  'match before the approvals arrive': {
+    can: (h) => h.isHeirs && h.approvers.length === 0,
+    play(h) {
+      h.approvers = QUORUM;
+      EVENTS.match!.play(h);
     },
   },
   warn: {
@@ -190,14 +201,17 @@ const EVENTS: Record<string, { can(h: History): boolean; play(h: History): unkno
     can: (h) => h.approvedAt !== null && (h.canSign || h.vetoes.some(h.stands)),
     play(h) {
       const { key } = h.vetoes.find(h.stands) ?? h;
-      for (const item of h.items) h.story.override(item, key, h.isHeirs ? h.claim.openedAt : null, h.days.override);
+      for (const item of h.items) h.story.override(item, key, h.isHeirs ? START + TICK * DAY : null, h.days.override);
       h.overridden.set(key, h.today);
       h.story.wait(h.days.override);
     },
   },
   'change terms': {
     can: (h) => h.story.membership.policies.recoveryDelaySeconds > 0,
-    play: (h) => h.story.changeTerms({ recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 7 * 86_400 }),
+    play(h) {
+      h.shortenedAt = h.today;
+      h.story.changeTerms({ recoveryDelaySeconds: 0, inheritanceWaitingSeconds: 7 * 86_400 });
+    },
   },
   reshare: { can: () => true, play: (h) => h.story.reshare() },
   'reshare for theft': {
@@ -207,32 +221,16 @@ const EVENTS: Record<string, { can(h: History): boolean; play(h: History): unkno
       h.story.reshare({ afterTheft: true });
     },
   },
+  'claim again': {
+    can: (h) => h.story.claimCount === 1,
+    play(h) {
+      h.claim = h.story.claim(h.claim.kind);
+      h.recoveredAt = Math.min(h.recoveredAt, h.openedAt);
+      Object.assign(h, { approvers: [], vetoes: [], matchedAt: new Map(), warnedAt: new Map() });
+      [h.askedAt, h.openedAt] = [h.today, Infinity];
+      if (h.today >= h.shortenedAt + h.days.loosening) h.days = { ...h.days, period: h.days.shorter };
+      for (const event of h.isHeirs ? ['approve', 'match', 'warn'] : ['approve']) EVENTS[event]!.play(h);
+    },
+  },
   wait: { can: () => true, play: (h) => h.story.wait(h.days.wait) },
 };
-
-/** Yields the history of `events`, and that of every continuation by up to `depth` more. Callers may modify them. */
-export function* historiesOf(kind: ClaimKind, events: readonly string[], depth: number): Generator<[string, History]> {
-  const history = new History(kind, events);
-  const possible = depth === 0 ? [] : Object.keys(EVENTS).filter((event) => EVENTS[event]!.can(history));
-  yield [events.join(', '), history];
-  for (const event of possible) yield* historiesOf(kind, [...events, event], depth - 1);
-}
-
-/** Runs a check on each history, and returns their number with the first few failures. */
-export function checkAll(histories: Iterable<[string, History]>, check = (history: History) => history.violations()) {
-  const result = { count: 0, failures: [] as string[] };
-  for (const [name, history] of histories) {
-    result.count++;
-    if (result.failures.push(...check(history).map((failure) => `${name} → ${failure}`)) > 5) break;
-  }
-  return result;
-}
-
-/** Where histories begin: at a new claim, a waiting one, and one that is ready. */
-export const BEGINNINGS: [ClaimKind, string[]][] = [
-  ['recovery', []],
-  ['inheritance', []],
-  ['recovery', ['add an item', 'approve by four', 'wait']],
-  ['inheritance', ['approve by four', 'match']],
-  ['inheritance', ['add an item', 'approve', 'match', 'warn', 'wait']],
-];

@@ -17,8 +17,13 @@ export const QUORUM = [1, 2, 3];
 export const willFor = (executor = 'notary', more: object = {}) => ({
   recovery: {},
   inheritance: {
-    ...{ executors: [{ digest: executor }], together: 1, standIn: false, papers: [], notBefore: null },
-    ...{ silenceSeconds: 0, ...more },
+    executors: [{ digest: executor }],
+    together: 1,
+    standIn: false,
+    papers: [],
+    notBefore: null,
+    silenceSeconds: 0,
+    ...more,
   },
 });
 
@@ -45,7 +50,9 @@ export class Story {
   readonly items = new Map<string, Writable<ItemRecord>>();
   readonly releases: ReleaseRecord[] = [];
   readonly bouncedAt = new Map<string, number>();
-  readonly #terms: Unsigned[] = [];
+  /** Histories that branch from this story repeat its reshares, whose certificates are slow to parse. */
+  readonly #configs = new Map<string, Unsigned>();
+  readonly termsVotes: Unsigned[] = [];
 
   wait(days: number): this {
     this.now += Math.round(days * DAY);
@@ -69,7 +76,7 @@ export class Story {
   stage(id: string, paths: object, isChange = false): this {
     const { policies } = this.item(id);
     const body: Unsigned = { number: policies.length + 1, paths, plan: null };
-    policies.push({ ...this.act(id), id: `${id} policy ${body.number}`, body, isChange });
+    policies.push({ id: `${id} policy ${body.number}`, body, isChange, ...this.act(id) });
     return this;
   }
 
@@ -81,9 +88,9 @@ export class Story {
     const { id: policyId, body }: Unsigned = policies.at(-1);
     const backupVersion = commits.length + 1;
     const version = { manifestId: `${id}${backupVersion}`, backupVersion, committedAt: this.now };
-    commits.push({ ...this.act(id), ...version, policyId, stagedBy: this.now, deletableFrom: this.now });
+    commits.push({ policyId, stagedBy: this.now, deletableFrom: this.now, ...this.act(id), ...version });
     const paths = Object.fromEntries(Object.keys(body.paths).map((path) => [path, { unlock: 'phrase' }]));
-    versions.push({ ...version, madeBy, paths, source: { policyId } });
+    versions.push({ madeBy, paths, source: { policyId }, ...version });
     return this;
   }
 
@@ -109,7 +116,7 @@ export class Story {
     const item = this.item(id);
     const { manifestId } = item.versions.at(-1)!;
     this.releases.push({ claimId, manifestId, by: 'self', notBefore: this.now });
-    item.takeOvers.push({ ...this.act(id, key), claimId, manifestId });
+    item.takeOvers.push({ claimId, manifestId, ...this.act(id, key) });
     item.ownerKey = key;
     return this;
   }
@@ -129,8 +136,8 @@ export class Story {
   changeTerms(changes: object, guardians = QUORUM, number = (this.membership.terms?.number ?? 0) + 1): this {
     const policies = { ...this.membership.policies, ...changes };
     const body: Unsigned = { configId: this.membership.current.id, number, name: '', policies };
-    this.#terms.push(...guardians.map((index) => ({ vote: { by: this.by(index), body }, knownAt: this.now })));
-    const isAgreed = this.#terms.filter(({ vote }) => vote.body.number === number).length >= QUORUM.length;
+    this.termsVotes.push(...guardians.map((index) => ({ vote: { by: this.by(index), body }, knownAt: this.now })));
+    const isAgreed = this.termsVotes.filter(({ vote }) => vote.body.number === number).length >= QUORUM.length;
     return this.#enter(isAgreed ? this.membership.with({ terms: body }) : this.membership);
   }
 
@@ -144,18 +151,20 @@ export class Story {
       policies: { ...this.membership.policies, ...policies },
     };
     const certificate: Unsigned = { proof: [2 * START, 1, this.now].map(statementAt) };
-    return this.#enter(new Membership({ chain: [...chain, { config, certificate }] }));
+    const key = JSON.stringify([epoch, this.now, afterTheft, config.policies]);
+    if (!this.#configs.has(key)) this.#configs.set(key, { config, certificate });
+    return this.#enter(new Membership({ chain: [...chain, this.#configs.get(key)] }));
   }
 
   #enter(membership: Membership): this {
-    const formerPolicies = formerPoliciesOf(membership, this.#terms.toReversed());
+    const formerPolicies = formerPoliciesOf(membership, this.termsVotes.toReversed());
     this.membership = membership.with({ own: { ...membership.own, formerPolicies } });
     return this;
   }
 
-  #claims = 0;
+  claimCount = 0;
   claim(kind: ClaimKind = 'recovery', continues: Claim | null = null): Claim {
-    return new Claim(this, `claim ${++this.#claims}`, kind, continues);
+    return new Claim(this, `claim ${++this.claimCount}`, kind, continues);
   }
 
   /** An inheritance claim with a certificate for every item, of which the owner was warned. */
@@ -244,7 +253,13 @@ export class Claim {
     const continues = this.continues && { claim: this.continues.record, isSamePerson: true };
     const heirs = { matches, matchedAt, certified, holds, warnedAt, bouncedAt: story.bouncedAt, continues };
     return {
-      ...{ claimId, kind, openedAt, votes, vetoes, admittedAt: openedAt, isWithdrawn: false },
+      claimId,
+      kind,
+      openedAt,
+      votes,
+      vetoes,
+      admittedAt: openedAt,
+      isWithdrawn: false,
       stored: { status: 'open', expiresAt: 0 },
       ballots: ballotsOf(votes, [], story.membership),
       releases: story.releases.filter((each) => each.claimId === claimId),
@@ -266,9 +281,12 @@ export class Claim {
   outlook(): Record<string, number | string> {
     const { record } = this;
     const { state, versions } = this.derive(record);
+    const { claimId, kind, ballots, stored } = record;
+    const { status } = stored;
     const outlookOf = ({ state: backup, isClaimable, vetoedBy }: ClaimedVersion) => {
-      const facts = { ...record, isPractice: false, status: record.stored.status, state, backup, isClaimable };
-      const verdict = releaseDecision({ ...facts, isVetoed: vetoedBy.length > 0 }, this.story.now);
+      const isVetoed = vetoedBy.length > 0;
+      const facts = { claimId, kind, ballots, isPractice: false, status, state, backup, isClaimable, isVetoed };
+      const verdict = releaseDecision(facts, this.story.now);
       if (!verdict.allowed && !['DELAY_NOT_OVER', 'OWNER_NOT_SILENT', 'HELD'].includes(verdict.code))
         return verdict.code;
       if (verdict.allowed !== this.story.now >= backup.releasableAt!) throw new Error('the date shown is not enforced');
