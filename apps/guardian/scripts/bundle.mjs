@@ -72,6 +72,17 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
     },
     logLevel: 'warning',
   });
-  for (const name of await readdir(outdir)) await escapeComments(join(outdir, name));
+  for (const name of await readdir(outdir)) {
+    await escapeComments(join(outdir, name));
+    await skipArrowNames(join(outdir, name));
+  }
   await chmod(join(outdir, `${program}.js`), 0o755);
+}
+
+/** `keepNames` also names each arrow function whenever it is created, which took 2 % of a node's time. */
+async function skipArrowNames(file) {
+  const helper = 'var __name = (target, value) => ';
+  const text = await readFile(file, 'utf8');
+  if (text.includes(helper))
+    await writeFile(file, text.replace(helper, `${helper}!("prototype" in target) ? target : `));
 }
