@@ -46,13 +46,14 @@ export class FanOutService {
     const notified = await this.notifications.listRecipients(this.database, subjectId);
     const isClaim = kind === 'recovery' || kind === 'inheritance';
     const asked = { kind: isClaim ? kind : 'inheritance', opened_at: since } as const;
-    const concerned = (await this.people.list(asked, backups)).filter(({ place, recipient }) =>
+    const concerned = (await this.people.list(asked, backups, topic.derived)).filter(({ place, recipient }) =>
       mayReceive(kind, event, place.role, notified.has(recipient)),
     );
     const browsers = mayReceive(kind, event, 'owner', false) ? await this.listBrowsers(backups) : [];
     // Only claim events go to the webhook: operators must not learn whether a person reported dead has a backup.
     const hasWebhook = isClaim && reminder === null && (await this.webhook.find()) !== null;
     const reached = event === 'opened' ? await this.withinDailyLimit(concerned) : concerned;
+    if (reached.length === 0 && browsers.length === 0 && !hasWebhook) return;
     await this.database.write(async (tx) => {
       for (const { backupIds, ...person } of reached)
         await this.enqueue(tx, 'notice', { subjectId, event, backupIds, reminder, ...person });

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
-import { findOwnerMail, policiesForHeirs, type Plan } from '@wardkeep/protocol/internal';
+import { findOwnerMail, policiesForHeirs, type Plan, type ClaimedVersion } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
@@ -45,12 +45,18 @@ export class RecipientsService {
   ) {}
 
   /** Lists everyone with an address in these backups' plans, recently replaced ones included, for `asked`. */
-  async list(asked: Pick<ClaimRow, 'kind' | 'opened_at'>, rows: readonly BackupRow[]): Promise<readonly Recipient[]> {
-    const items = await this.owners.derive(this.db, rows, asked.kind);
+  async list(
+    asked: Pick<ClaimRow, 'kind' | 'opened_at'>,
+    rows: readonly BackupRow[],
+    derived: readonly ClaimedVersion[] = [],
+  ): Promise<readonly Recipient[]> {
+    const missing = rows.filter((row) => derived.every(({ manifestId }) => manifestId !== row.manifest_id));
+    const items = await this.owners.derive(this.db, missing, asked.kind);
+    const versions = [...derived, ...[...items.values()].flatMap((item) => item.versions)];
     const found = new Map<string, Recipient>();
     for (const row of rows) {
       const { backup_id: backupId } = row;
-      const { policies = [] } = items.get(backupId)?.versions.find((each) => each.manifestId === row.manifest_id) ?? {};
+      const { policies = [] } = versions.find((each) => each.manifestId === row.manifest_id) ?? {};
       for (const { id } of policiesForHeirs(policies, asked.opened_at).toReversed()) {
         for (const { place, mail } of peopleIn(id, await this.plans.find(id))) {
           const tag = this.keystore.lookupHmac(utf8(`notice/${place.role}/${mail.toLowerCase()}`));

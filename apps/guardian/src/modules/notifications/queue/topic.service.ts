@@ -3,6 +3,7 @@ import { type ClaimKind, LIMITS, type Membership, itemsAtStake } from '@wardkeep
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
+import type { ClaimSnapshot } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
@@ -19,6 +20,8 @@ export interface Topic {
   readonly since: number;
   /** The backups whose owners and named people are notified. */
   readonly backups: readonly BackupRow[];
+  /** Versions that were derived on the way. */
+  readonly derived?: ClaimSnapshot['backups'];
   /** The release time or the owner's deadline, in milliseconds since 1970; null if not yet known. */
   readonly date: number | null;
   readonly membership: Membership;
@@ -71,12 +74,18 @@ export class TopicService {
     return {
       kind: claim.kind,
       since: claim.opened_at,
-      backups: (await this.standing.listNamed(standing))
-        .map(({ row }) => row)
-        .filter((row) => isAbout(notification, row.backup_id)),
+      backups: (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id)),
+      derived: standing.backups,
       date: dates.length === 0 ? null : Math.min(...dates),
       membership,
     };
+  }
+
+  /** A snapshot lacks damaged versions, and those under names that guardians have not confirmed. */
+  private async listWarned(snapshot: ClaimSnapshot): Promise<BackupRow[]> {
+    const isWhole = snapshot.claim.kind === 'recovery' && snapshot.damaged.length === 0;
+    const named = isWhole ? snapshot.backups : await this.standing.listNamed(snapshot);
+    return [...new Map(named.map(({ row }) => [row.backup_id, row])).values()];
   }
 
   private async findDeath(notification: Notification): Promise<Topic | null> {

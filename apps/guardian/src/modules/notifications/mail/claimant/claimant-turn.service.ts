@@ -74,6 +74,7 @@ export class ClaimantTurnService {
 
   /** @returns Null if there is nothing to report, or this guardian cannot mail the claimant; `behind` while it is catching up. */
   async find(claimId: string, signal: AbortSignal): Promise<ClaimantTurn | 'behind' | null> {
+    if (!(await this.queues.hasServer())) return null;
     const snapshot = await this.status.getForClaimant(claimId);
     const sender = await this.#findSender(snapshot);
     if (sender === null) return null;
