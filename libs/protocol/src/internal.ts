@@ -24,6 +24,7 @@ export {
 export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
 export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
+export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './owner/erasure.js';
 export { formerPoliciesOf } from './owner/federation-history.js';
 export { findOverrideQuorum, type KnownOverride, type OverrideTarget } from './owner/override-quorum.js';
 export { deriveOwners, type ItemState } from './owner/owner-state.js';
@@ -36,7 +37,7 @@ export type {
   ReleaseRecord,
   VersionRecord,
 } from './owner/records.js';
-export type { StandingPolicy } from './owner/versions.js';
+export { isCoveredBy, newestPolicyOf, type StandingPolicy } from './owner/versions.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
 export { OVERRIDES_PER_CLAIM, overrideScope, type OverrideScope } from './recovery/override-scope.js';

@@ -43,7 +43,7 @@ export function versionDecision(known: readonly number[], version: number): Verd
 
 type PolicyRejectionCode = 'POLICY_STALE' | 'POLICY_TOO_HIGH';
 
-interface NumberedPolicy {
+export interface NumberedPolicy {
   readonly id: string;
   readonly number: number;
 }

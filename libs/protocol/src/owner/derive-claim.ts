@@ -53,12 +53,14 @@ export interface IdentityRecord {
   readonly items: readonly ItemRecord[];
   /** Releases of these items to any claim. They matter only if a version was committed after the claim opened. */
   readonly releases: readonly ReleaseRecord[];
+  /** `deriveOwners` of the items at the viewpoint's time, if several claims share it. */
+  readonly owners?: readonly OwnerState[];
 }
 
 /** Derives everything that releases, claim queries, check-ups, cases and notifications say about a claim. */
 export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): DerivedClaim {
   const { membership, now } = viewpoint;
-  const owners = deriveOwners(identity.items, now);
+  const owners = identity.owners ?? deriveOwners(identity.items, now);
   const takeOvers = identity.items.flatMap(takeOversOf).map((each) => ({ ...each, by: 'claimant' as const }));
   const releases = [...lineageOf(claim).flatMap((each) => each.releases), ...identity.releases, ...takeOvers];
   const openings = openingsOf(releases, membership);

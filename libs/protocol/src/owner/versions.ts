@@ -1,10 +1,11 @@
 /** Which versions of an item stand, and under which policies and deletions. Times are milliseconds since 1970. */
 import type { KnownPolicy } from '../backups/applicable-policies.js';
 import { deletionCovers } from '../backups/backup-history.js';
+import type { NumberedPolicy } from '../backups/version-rules.js';
 import { isVoidedByOverride } from '../recovery/veto.js';
 import { claimableVersions } from '../release/claimable-versions.js';
 import { PATHS } from '../statements/fields.js';
-import type { CommitAct, ItemRecord, VersionRecord } from './records.js';
+import type { CommitAct, ItemRecord, VersionRecord, OwnerAct } from './records.js';
 
 export interface StandingPolicy extends KnownPolicy {
   readonly id: string;
@@ -100,12 +101,34 @@ function policiesOf(
   });
 }
 
+/**
+ * The policy with the highest number among a version's own and the owner's changes, void or not.
+ *
+ * @param assumed - stands in for the version's own policy if that is unknown, or if the version is only staged
+ */
+export function newestPolicyOf(item: ItemRecord, version: VersionRecord | undefined, assumed: NumberedPolicy) {
+  const policies = item.policies.map(({ id, body, isChange }) => ({ id, number: body.number, isChange }));
+  const own = version && policies.find(({ id }) => id === enrolledPolicyId(item, version));
+  return policies
+    .filter(({ isChange }) => isChange)
+    .reduce<NumberedPolicy>((newest, next) => (next.number > newest.number ? next : newest), own ?? assumed);
+}
+
+/** Whether a deletion is about this version, and not only about earlier ones. */
+export const isCoveredBy = (
+  item: ItemRecord,
+  version: VersionRecord,
+  deletion: Pick<OwnerAct, 'issuedAt' | 'receivedAt'>,
+): boolean => deletionCovers(deletion, commitOf(item, version) ?? { deletableFrom: Infinity }, version.committedAt);
+
+/** The deletions of a version by the owner key in force, void or not. */
+export const deletionsOf = (item: ItemRecord, version: VersionRecord): OwnerAct[] =>
+  item.deletions.filter((deletion) => deletion.by === item.ownerKey && isCoveredBy(item, version, deletion));
+
 function deletionOf(item: ItemRecord, version: VersionRecord, now: number): number | null {
-  const { source, committedAt } = version;
-  const commit = commitOf(item, version) ?? { deletableFrom: 0 };
-  const times = item.deletions
-    .filter(({ by, notBefore }) => by === item.ownerKey && !isVoid(item, by, notBefore, now))
-    .filter((deletion) => deletionCovers(deletion, commit, committedAt))
+  const { source } = version;
+  const times = deletionsOf(item, version)
+    .filter(({ by, notBefore }) => !isVoid(item, by, notBefore, now))
     // The arrival time of a deletion from before this node joined is unknown, so assume the earliest possible one.
     .map(({ issuedAt, receivedAt }) =>
       'copiedAt' in source && receivedAt <= source.copiedAt ? Math.min(issuedAt, receivedAt) : receivedAt,

@@ -19,7 +19,24 @@ const lacksVoteBy = (signingKeys: readonly string[]) => (eb: Claim) => {
 
 export const claimIds = kysely.selectFrom('claims').select('claim_id');
 
+const unended = (now: number) =>
+  claimIds.where((eb) => eb.or([eb('status', 'in', LIVE), eb('status', '=', 'released').and('expires_at', '>', now)]));
+
 export const queries = {
+  unended,
+  recoveries: precompile((lookupTag: Uint8Array, now: number) =>
+    unended(now)
+      .where('kind', '=', 'recovery')
+      .where((eb) => eb.or([eb('lookup_tag', '=', lookupTag), eb('identity_status', '=', 'pending')])),
+  ),
+  naming: precompile((lookupTag: Uint8Array, now: number) =>
+    unended(now).where(
+      'claim_id',
+      'in',
+      kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', '=', lookupTag),
+    ),
+  ),
+
   toVouchOn: (guardian: number, signingKey: string, decision: 'reject' | null) =>
     claimIds
       .where('status', 'in', LIVE)

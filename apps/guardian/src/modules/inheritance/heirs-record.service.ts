@@ -41,12 +41,12 @@ export class HeirsRecordService {
     return { ...inheritanceFactsOf(facts), matchedAt, warnedAt, bouncedAt, continues };
   }
 
-  async #readEarlier(reader: Reads, { claim, membership }: ClaimContext): Promise<HeirsRecord['continues']> {
+  async #readEarlier(reader: Reads, { claim, membership, focus }: ClaimContext): Promise<HeirsRecord['continues']> {
     const before = claim.continues_id === null ? null : await this.claims.find(reader, claim.continues_id);
     if (before === null || !claimRules(before.kind).isForHeirs) return null;
     const facts = await this.facts.of(reader, before.claim_id);
     const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-    const { record } = await this.claimStatus.readRecord(reader, { claim: before, membership, facts, ballots });
+    const { record } = await this.claimStatus.readRecord(reader, { claim: before, membership, facts, ballots, focus });
     return { claim: record, isSamePerson: this.identities.haveSameClaimant(before, claim) };
   }
 }

@@ -1,21 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { parseEnvelopeOf, statementOf } from '@wardkeep/protocol/internal';
+import { statementOf } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import type { PlanKeyRow } from '../backups/policies/plan-key.repository.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
-import { DeletionService } from '../backups/retention/deletion.service.js';
 import { RetirementService } from '../backups/retention/retirement.service.js';
 import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
 import { findCommitFacts, isStagedAsCommitted } from '../backups/storage/commit-facts.js';
+import { VersionColumnsService, ERASURE_GRACE_MS } from '../backups/storage/version-columns.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupEntryService } from './backup-entry.service.js';
 import type { CheckedEntry, CheckedRecord } from './record-entry.service.js';
-
-/** The shortest time between a transfer and an erasure that it schedules: a claim that blocks it must have been matched first. */
-const ERASURE_GRACE_MS = 86_400_000;
 
 /** How complete a record is on this node. */
 export interface RecordOutcome {
@@ -49,7 +46,7 @@ export class BackupRecordService {
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
     private readonly planKeys: PlanKeyService,
-    private readonly deletions: DeletionService,
+    private readonly columns: VersionColumnsService,
     private readonly retirement: RetirementService,
     private readonly backupEntries: BackupEntryService,
   ) {}
@@ -69,7 +66,7 @@ export class BackupRecordService {
     const rest = await this.backupEntries.save(tx, record, newest, versions, now);
     const lacksPolicy = await this.#deriveVersions(tx, backupId, versions);
     await this.#keepPlanKeys(tx, record);
-    await this.deletions.reschedule(tx, backupId, now + ERASURE_GRACE_MS);
+    await this.columns.refresh(tx, backupId, now + ERASURE_GRACE_MS);
     await this.#followErasures(tx, record, now);
     const isDisputed = record.ownerKey === null && record.reportedKeys.some((key) => key !== newest.owner_key);
     const isLocked = lacksPolicy || (isNew && isDisputed);
@@ -118,14 +115,9 @@ export class BackupRecordService {
         await this.retirement.erase(tx, row, now);
   }
 
-  /** Gives each version its commit's status and time, and its policy. True if the newest lacks its own policy. */
+  /** Gives each version its commit's status and time. True if the newest lacks its own policy. */
   async #deriveVersions(tx: Tx, backupId: string, versions: readonly VersionRow[]): Promise<boolean> {
-    const stored = await this.statements.listWhole(tx, { backup_id: backupId }, ['commit', 'policy']);
-    const policies = stored
-      .filter(({ type }) => type === 'policy')
-      .map((row) => ({ ...row, number: parseEnvelopeOf(row.text, 'policy').body.number }));
-    // Only policy changes are shared. An unshared policy came with a version.
-    const changes = policies.filter(({ shared }) => shared === 1);
+    const stored = await this.statements.list(tx, { backup_id: backupId }, ['commit', 'policy']);
     let lacksPolicy: boolean | undefined;
     for (const { manifest_id: manifestId, status, receipt, committed_at: committedAt } of versions) {
       const commit = findCommitFacts(stored, manifestId);
@@ -137,12 +129,9 @@ export class BackupRecordService {
         if (isOvertaken || !(await this.backups.transition(tx, manifestId, 'staged', 'committed', acceptedAt)))
           continue;
       }
-      const own = policies.find(({ id }) => id === commit.policyId);
-      lacksPolicy ??= own === undefined;
-      const policy = own && changes.reduce((a, b) => (b.number > a.number ? b : a), own);
+      lacksPolicy ??= stored.every(({ id }) => id !== commit.policyId);
       await this.backups.amend(tx, manifestId, {
         committed_at: Math.min(committedAt ?? Infinity, receipt === null ? commit.committedAt : acceptedAt),
-        ...(policy && { policy: policy.text, policy_id: policy.id, policy_number: policy.number }),
       });
     }
     return lacksPolicy ?? false;

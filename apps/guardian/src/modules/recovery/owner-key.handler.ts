@@ -9,6 +9,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
 import { OwnerRepository } from '../backups/storage/owner.repository.js';
+import { VersionColumnsService } from '../backups/storage/version-columns.service.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
@@ -46,6 +47,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     private readonly statements: StatementRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly settlement: ClaimSettlementService,
+    private readonly columns: VersionColumnsService,
   ) {}
 
   async verify(
@@ -53,7 +55,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     { origin }: AcceptContext,
   ): Promise<VerifiedStatement<'owner-key'>> {
     const { claimId, manifestId } = statement.body;
-    const snapshot = await this.claimStatus.get(this.db, claimId);
+    const snapshot = await this.claimStatus.get(this.db, claimId, manifestId);
     const { membership, claim } = snapshot;
     if (claim.kind !== 'recovery')
       throw claimProblem('EXECUTOR_NOT_OWNER', 'an inheritance claim cannot take over ownership of a backup');
@@ -81,6 +83,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     }
     if (!(await this.backups.replaceOwner(tx, backupId, row.owner_key, newOwnerKey)))
       throw new Error('owner key changed during the transaction');
+    await this.columns.refresh(tx, backupId, context.receivedAt);
     await this.quotas.inherit(tx, row.owner_key, newOwnerKey);
     await this.settlement.settle(tx, claimId);
   }

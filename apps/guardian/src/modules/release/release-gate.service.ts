@@ -41,7 +41,10 @@ export class ReleaseGateService {
   async decide(tx: Tx, wanted: Wanted, configId: string): Promise<{ snapshot: ClaimSnapshot; backup: Releasable }> {
     const last = this.#last(keyOf(wanted));
     last.allowed = undefined;
-    const [, snapshot] = await together([this.freeze.requireNotFrozen(tx), this.claimStatus.get(tx, wanted.claimId)]);
+    const [, snapshot] = await together([
+      this.freeze.requireNotFrozen(tx),
+      this.claimStatus.get(tx, wanted.claimId, wanted.manifestId),
+    ]);
     await fromInput(() => snapshot.membership.requireCurrent(configId));
     const backup = requireReleasable(snapshot, wanted.manifestId, this.clock.now());
     last.allowed = { claim: snapshot.claim, backup, at: performance.now() };
@@ -57,7 +60,7 @@ export class ReleaseGateService {
   async precheck(wanted: Wanted): Promise<Allowed> {
     const { allowed } = this.#last(keyOf(wanted));
     if (allowed !== undefined && performance.now() - allowed.at < REMEMBER_MS) return allowed;
-    const snapshot = await this.claimStatus.get(this.db, wanted.claimId);
+    const snapshot = await this.claimStatus.get(this.db, wanted.claimId, wanted.manifestId);
     return { claim: snapshot.claim, backup: requireReleasable(snapshot, wanted.manifestId, this.clock.now()) };
   }
 }

@@ -6,6 +6,7 @@ import { RecordsModule } from '../records/records.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { ReshareModule } from '../reshare/reshare.module.js';
 import { AntiEntropyWorker } from './anti-entropy.worker.js';
+import { ColumnCheckService } from './column-check.service.js';
 import { DamageCheckService } from './damage-check.service.js';
 import { DamageRepairWorker } from './damage-repair.worker.js';
 import { HealthAdminController } from './health-admin.controller.js';
@@ -24,7 +25,14 @@ import { ScrubWorker } from './scrub.worker.js';
 import { SharedIdRepository } from './shared-id.repository.js';
 import { StatementReconciliationService } from './statement-reconciliation.service.js';
 
-const SCRUB = [DamageCheckService, DamageRepairWorker, RecordRepairService, ReplicaRepairService, ScrubWorker];
+const SCRUB = [
+  ColumnCheckService,
+  DamageCheckService,
+  DamageRepairWorker,
+  RecordRepairService,
+  ReplicaRepairService,
+  ScrubWorker,
+];
 const ANTI_ENTROPY = [
   AntiEntropyWorker,
   HolderCensusService,

@@ -6,6 +6,7 @@ import { Pacer } from '../../platform/tasks/pacer.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { DamageMarkService, type MarkKind } from '../backups/storage/damage-mark.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
+import { ColumnCheckService } from './column-check.service.js';
 import { DamageCheckService } from './damage-check.service.js';
 import { DamageRepairWorker } from './damage-repair.worker.js';
 import { HealthStateRepository, type Stored } from './health-state.repository.js';
@@ -35,6 +36,7 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
     private readonly clock: Clock,
     private readonly state: HealthStateRepository,
     private readonly checks: DamageCheckService,
+    private readonly columns: ColumnCheckService,
     private readonly marks: DamageMarkService,
     private readonly repair: DamageRepairWorker,
     private readonly lease: ReplicationLeaseService,
@@ -107,6 +109,7 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
   async #advance(scrub: Scrub, signal?: AbortSignal): Promise<Scrub> {
     if (scrub.phase === 'repair') {
       await this.repair.run(signal);
+      await this.columns.checkClaims();
       return { ...scrub, total: scrub.checked, finishedAt: this.clock.now() };
     }
     const kind: MarkKind = scrub.phase === 'versions' ? 'version' : 'evidence';
@@ -120,7 +123,7 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
       if (finding.damage.length > 0) {
         found += 1;
         await this.marks.mark(kind, id, finding.damage);
-      }
+      } else if (kind === 'version') await this.columns.checkBackup(id);
       [checked, after, bytes] = [checked + 1, id, bytes + finding.bytes];
       if (bytes >= SLICE_BYTES || signal?.aborted === true) break;
       if (checked % YIELD_ITEMS === 0 || finding.bytes > YIELD_BYTES) await pacer.giveWay();

@@ -105,7 +105,7 @@ describe('when guardians join a federation whose nodes send copies in format 1',
     const scheduleErasure = () =>
       node.get(Database).write((tx) => {
         const due = { delete_at: life.clock.now() + DAY };
-        return node.get(BackupRepository).amend(tx, undeleted.sealed.manifest.id, due);
+        return node.get(BackupRepository).setDerived(tx, undeleted.sealed.manifest.id, due);
       });
     await catchUp();
     expect(await node.get(PendingRecordService).page('backup', '', 1)).toEqual([]);

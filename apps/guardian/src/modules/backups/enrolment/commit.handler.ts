@@ -23,6 +23,7 @@ import {
   isFromPeer,
   type StatementHandler,
 } from '../../statements/statement-handler.js';
+import { VersionColumnsService } from '../storage/version-columns.service.js';
 
 /**
  * Handles the owner's commit, which makes a staged version current (docs/protocol/backups.md). A commit of any epoch is
@@ -49,6 +50,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     private readonly epochParts: EpochPartRepository,
     private readonly rights: OwnerRightsService,
     private readonly retirement: RetirementService,
+    private readonly columns: VersionColumnsService,
   ) {}
 
   /** @param context - Omitted for a commit that is already stored. */
@@ -95,7 +97,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     }
     // Erasure is delayed. Otherwise a stolen owner key could destroy the backup by committing another over it.
     if (older.some(({ status }) => status === 'committed' || status === 'quarantined')) {
-      await this.backups.scheduleDrop(tx, backupId, own.backup_version, receivedAt);
+      await this.columns.refresh(tx, backupId, receivedAt);
     }
   }
 

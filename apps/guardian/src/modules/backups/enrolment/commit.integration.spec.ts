@@ -2,18 +2,8 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
-import { insertRow, listRows } from '../../../testing/tables.js';
-import {
-  backupIdOf,
-  commitOf,
-  keyOf,
-  NOW,
-  ownerStatement,
-  sealFor,
-  stageOf,
-  textOf,
-  EPOCHS,
-} from './enrolment.fixture.js';
+import { listRows } from '../../../testing/tables.js';
+import { backupIdOf, commitOf, NOW, ownerStatement, sealFor, stageOf, EPOCHS } from './enrolment.fixture.js';
 import { buildNode, type EnrolmentNode } from './enrolment-node.fixture.js';
 
 const DAY = 86_400_000;
@@ -101,28 +91,6 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect(owner).toEqual({ used_bytes: second.payload.length + 177 });
         await expect(node.staging.stage(stageOf(first.sealed))).rejects.toMatchObject({ code: 'VERSION_TAKEN' });
       });
-      it.each(['open', 'approved', 'vetoed', 'released'])(
-        'keeps the older version longer while a claim on it is %s',
-        async (status) => {
-          const first = await stageAndCommit('ada');
-          await stageAndCommit('ada', 2);
-          const { lookup_tag } = (await node.find(first.sealed))!;
-          const claim = {
-            claim_id: 'c',
-            kind: 'recovery',
-            path: 'recovery',
-            status,
-            session_key: 's',
-            sealing_key: 's',
-          };
-          const identity = { identity_digest: 'd', origin: 'client', identity_status: 'matches', lookup_tag };
-          const times = { opened_at: NOW, expires_at: NOW + 30 * DAY };
-          await node.db.write((tx) => insertRow(tx, 'claims', { ...claim, ...identity, ...times }));
-          expect(await node.retirement.sweep(NOW + 29 * DAY)).toBe(0);
-          await node.db.write((tx) => tx.execute("UPDATE claims SET status = 'rejected'"));
-          expect(await node.retirement.sweep(NOW + 29 * DAY)).toBe(1);
-        },
-      );
       it('throws BACKUP_SUPERSEDED for a commit below the committed version', async () => {
         const first = await sealFor(node.federation, 'ada');
         const own = await node.staging.stage(stageOf(first));
@@ -206,14 +174,6 @@ describeOnBothEngines('when versions are committed', (databases) => {
         await expect(accept(text)).rejects.toMatchObject({ code: 'CLOCK_SKEW' });
         expect((await node.statements.accept({ text }, 'peer/2')).outcome).toBe('new');
         expect(await node.find(ada.sealed)).toMatchObject({ status: 'committed', delete_at: null });
-      });
-      it('ignores a deletion by an owner key that guardians have overridden', async () => {
-        const ada = await stageAndCommit('ada');
-        await submitAsOwner('deletion', { nonce: NONCE });
-        const row = { backup_id: backupId, owner_key: textOf(keyOf('ada')), effective_at: NOW + 6 * DAY };
-        await node.db.write((tx) => insertRow(tx, 'owner_key_overrides', row));
-        await node.retirement.sweep(NOW + 30 * DAY);
-        expect(await statusOf(ada.sealed)).toBe('committed');
       });
     });
 

@@ -123,7 +123,6 @@ export class StagingService {
       this.admission.admit(tx, prepared, versions, rights, now),
     ]);
     await together([this.content.insert(tx, prepared, now), this.record(tx, prepared, rights)]);
-    if (rights.kind === 'delivered') await this.backups.takeNewestPolicy(tx, header.backupId);
     return prepared.receipt.text;
   }
 

@@ -18,6 +18,7 @@ import {
 } from '../../statements/statement-handler.js';
 import { BackupRepository } from '../storage/backup.repository.js';
 import { backupProblem } from '../storage/backup-problems.js';
+import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { OwnerRightsService } from './owner-rights.service.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { QuotaService } from '../storage/quota.service.js';
@@ -52,6 +53,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     private readonly rights: OwnerRightsService,
     private readonly quotas: QuotaService,
     private readonly pending: PendingRecordService,
+    private readonly columns: VersionColumnsService,
   ) {}
 
   async verify(
@@ -80,9 +82,9 @@ export class PolicyHandler implements StatementHandler<'policy'> {
   }
 
   async apply(tx: Tx, policy: VerifiedStatement<'policy'>): Promise<void> {
-    const { id, text, body } = policy;
+    const { text, body } = policy;
     await this.quotas.reserveForStatement(tx, body.signer.key, text.length);
-    await this.backups.setPolicy(tx, body.backupId, { policy: text, policy_id: id, policy_number: body.number });
+    await this.columns.refresh(tx, body.backupId, this.clock.now());
     if (body.plan !== null) await this.pending.addIfUnreadable(tx, { kind: 'backup', id: body.backupId }, policy);
   }
 }

@@ -2,16 +2,16 @@ import { Module } from '@nestjs/common';
 import { PoliciesModule } from '../policies/policies.module.js';
 import { BackupStorageModule } from '../storage/backup-storage.module.js';
 import { DeletionHandler } from './deletion.handler.js';
-import { DeletionService } from './deletion.service.js';
 import { DroppedVersionService } from './dropped-version.service.js';
 import { DueVersionsRepository } from './due-versions.repository.js';
+import { DueVersionsService } from './due-versions.service.js';
 import { HoldingsController } from './holdings.controller.js';
 import { HoldingsService } from './holdings.service.js';
 import { RetirementService } from './retirement.service.js';
 import { RetirementWorker } from './retirement.worker.js';
 import { VersionDroppedHandler } from './version-dropped.handler.js';
 
-const EXPORTED = [DeletionService, DroppedVersionService, RetirementService, RetirementWorker];
+const EXPORTED = [DroppedVersionService, DueVersionsService, RetirementService, RetirementWorker];
 
 /** Schedules and performs the erasure of abandoned, superseded and deleted versions. */
 @Module({

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type ParsedStatement, ProtocolError, type VerifiedStatement } from '@wardkeep/protocol/internal';
+import { type ParsedStatement, ProtocolError, type VerifiedStatement, isCoveredBy } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import {
   type AcceptContext,
@@ -8,7 +8,7 @@ import {
   isFromPeer,
   type StatementHandler,
 } from '../../statements/statement-handler.js';
-import { DeletionService } from './deletion.service.js';
+import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { OwnerStatementService } from '../policies/owner-statement.service.js';
 
 /** Handles an owner's deletion. Erasure is delayed, so that a stolen owner key cannot destroy the backup. */
@@ -26,7 +26,7 @@ export class DeletionHandler implements StatementHandler<'deletion'> {
   constructor(
     private readonly db: Database,
     private readonly ownerStatements: OwnerStatementService,
-    private readonly deletions: DeletionService,
+    private readonly columns: VersionColumnsService,
   ) {}
 
   /**
@@ -39,13 +39,16 @@ export class DeletionHandler implements StatementHandler<'deletion'> {
   ): Promise<VerifiedStatement<'deletion'>> {
     const verified = await this.ownerStatements.verify(deletion);
     const { backupId, issuedAt } = deletion.body;
-    if (!isFromPeer(origin) && (await this.deletions.missesNewest(this.db, backupId, { issuedAt, receivedAt })))
+    if (isFromPeer(origin)) return verified;
+    const { item } = await this.columns.read(this.db, backupId);
+    const [newest] = item.versions;
+    if (newest !== undefined && !isCoveredBy(item, newest, { issuedAt, receivedAt }))
       throw new ProtocolError('CLOCK_SKEW', 'deletion is dated before the newest version of the backup');
     return verified;
   }
 
   async apply(tx: Tx, deletion: VerifiedStatement<'deletion'>, { receivedAt }: ApplyContext): Promise<void> {
     await this.ownerStatements.charge(tx, deletion);
-    await this.deletions.schedule(tx, deletion.body.backupId, receivedAt);
+    await this.columns.refresh(tx, deletion.body.backupId, receivedAt);
   }
 }

@@ -8,7 +8,7 @@ import { StatementService } from '../../statements/statement.service.js';
 import { isLive } from '../storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { EpochPartRepository } from '../storage/epoch-part.repository.js';
-import { DeletionService } from './deletion.service.js';
+import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { RetirementService } from './retirement.service.js';
 
 /** Restores a version whose successor's commit surfaced only after its shares were gone (docs/protocol/backups.md). */
@@ -22,7 +22,7 @@ export class DroppedVersionService {
     private readonly statements: StatementRepository,
     private readonly backups: BackupRepository,
     private readonly epochParts: EpochPartRepository,
-    private readonly deletions: DeletionService,
+    private readonly columns: VersionColumnsService,
     private readonly retirement: RetirementService,
   ) {}
 
@@ -39,8 +39,7 @@ export class DroppedVersionService {
         (await this.retirement.retire(tx, manifestId, own.status, 'superseded', now));
       if (detached === 0 && !wasHeld) continue;
       if (own !== undefined) await this.backups.amend(tx, manifestId, { committed_at: null });
-      for (const row of versions.filter(isLive)) await this.backups.amend(tx, row.manifest_id, { delete_at: null });
-      await this.deletions.reschedule(tx, backupId, now);
+      await this.columns.refresh(tx, backupId, now);
     }
   }
 

@@ -11,8 +11,8 @@ import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { BackupContentService } from '../storage/backup-content.service.js';
 import { BackupRepository, type DueRow } from '../storage/backup.repository.js';
-import { DeletionService } from './deletion.service.js';
 import { DueVersionsRepository } from './due-versions.repository.js';
+import { DueVersionsService } from './due-versions.service.js';
 import { HoldingsService } from './holdings.service.js';
 import { OwnerRepository } from '../storage/owner.repository.js';
 import { PlanKeyRepository } from '../policies/plan-key.repository.js';
@@ -33,7 +33,7 @@ export class RetirementService {
     private readonly owners: OwnerRepository,
     private readonly statements: StatementRepository,
     private readonly planKeys: PlanKeyRepository,
-    private readonly deletions: DeletionService,
+    private readonly decisions: DueVersionsService,
     private readonly federation: FederationService,
     private readonly holdings: HoldingsService,
   ) {}
@@ -75,14 +75,15 @@ export class RetirementService {
       const rows = await list(this.db, kept);
       if (rows.length === 0) break;
       const dispensable = await this.selectDispensable(rows, now, signal);
-      // The list is read again, because a claim or a commit may have arrived while the peers were asked.
+      // It is decided again, because a claim or a commit may have arrived while the peers were asked.
       if (dispensable.size > 0)
         retired += await this.db.write(async (tx) => {
           let erased = 0;
           for (const row of await list(tx, kept)) {
-            if (!dispensable.has(row.manifest_id)) continue;
-            const isUnfounded = row.status !== 'staged' && (await this.deletions.cancelUnfounded(tx, row));
-            if (!isUnfounded && (await this.erase(tx, row, now))) erased += 1;
+            const asked = dispensable.get(row.manifest_id);
+            if (asked === undefined || (await this.decisions.findQuestion(tx, row, now))?.join() !== asked.join())
+              continue;
+            if (await this.erase(tx, row, now)) erased += 1;
           }
           return erased;
         });
@@ -93,13 +94,11 @@ export class RetirementService {
   }
 
   /** Keeps staged shares that an absent guardian may have committed, and a version whose successor cannot be opened. */
-  private async selectDispensable(rows: readonly DueRow[], now: number, signal?: AbortSignal): Promise<Set<string>> {
-    const questions: { row: DueRow; about: string[] }[] = [];
+  private async selectDispensable(rows: readonly DueRow[], now: number, signal?: AbortSignal) {
+    const questions: { row: DueRow; about: readonly string[] }[] = [];
     for (const row of rows) {
-      const receipted = row.status === 'staged' && row.receipt !== null ? [row.manifest_id] : [];
-      const about =
-        row.status === 'committed' ? await this.deletions.listNeededSuccessors(this.db, row, now) : receipted;
-      questions.push({ row, about });
+      const about = await this.decisions.findQuestion(this.db, row, now);
+      if (about !== null) questions.push({ row, about });
     }
     const { current } = await this.federation.current();
     const holdings = await this.holdings.askAll([...new Set(questions.flatMap(({ about }) => about))], current, signal);
@@ -109,7 +108,7 @@ export class RetirementService {
         ? isCommittedNowhere(row.manifest_id, holdings, current.size)
         : isSuccessorHeld(about, holdings, current.size);
     });
-    return new Set(dispensable.map(({ row }) => row.manifest_id));
+    return new Map(dispensable.map(({ row, about }) => [row.manifest_id, about]));
   }
 
   private async finalStatusOf(tx: Tx, row: DueRow): Promise<BackupStatus> {

@@ -1,8 +1,8 @@
 // The precompiled and the long queries of `BackupRepository`.
 import { sql, type Updateable } from 'kysely';
 import { columnsOf, kysely, precompile, selectRows } from '../../../platform/database/index.js';
-import type { NewRow, RowOf, Tables } from '../../../platform/database/index.js';
-import { BACKUP, ENDING, POLICY, VERSION, LIVE_STATUSES } from './backup-rows.js';
+import type { NewRow, Tables } from '../../../platform/database/index.js';
+import { BACKUP, VERSION, LIVE_STATUSES } from './backup-rows.js';
 
 type Changes = Updateable<Tables['backups']>;
 
@@ -26,11 +26,8 @@ export const queries = {
       .where('backup_id', '<>', backupId)
       .where('status', 'in', LIVE_STATUSES),
   ),
-  policies: precompile((backupId: string) =>
-    liveVersions(backupId).where('status', '<>', 'staged').select(columnsOf(POLICY)).orderBy('policy_number', 'desc'),
-  ),
-  retirable: precompile((backupId: string) =>
-    selectRows('backups', ENDING).where('backup_id', '=', backupId).where('status', 'in', ['committed', 'quarantined']),
+  live: precompile((backupId: string) =>
+    liveVersions(backupId).select(columnsOf(BACKUP)).orderBy('backup_version', 'desc'),
   ),
   insert: precompile((row: NewRow<'backups'>) => kysely.insertInto('backups').values(row)),
   update: precompile((manifestId: string, changes: Changes) =>
@@ -38,14 +35,6 @@ export const queries = {
   ),
   transition: precompile((manifestId: string, from: string, changes: Changes) =>
     kysely.updateTable('backups').set(changes).where('manifest_id', '=', manifestId).where('status', '=', from),
-  ),
-  setPolicy: precompile((backupId: string, to: RowOf<typeof POLICY>) =>
-    kysely
-      .updateTable('backups')
-      .set(to)
-      .where('backup_id', '=', backupId)
-      .where('policy_number', '<', to.policy_number)
-      .where('status', 'in', LIVE_STATUSES),
   ),
 
   owned: precompile((ownerKey: string, limit: number) => {
@@ -71,16 +60,37 @@ export const queries = {
       .limit(limit);
   }),
 
-  filed: precompile((backupIds: readonly string[]) =>
-    kysely
-      .selectFrom('backups')
-      .select(['manifest_id', 'backup_id', 'backup_version', 'status', 'lookup_tag'])
+  others: precompile((backupIds: readonly string[], known: readonly string[], lookupTag: Uint8Array) =>
+    selectRows('backups', BACKUP)
       .where('backup_id', 'in', backupIds)
+      .where('manifest_id', 'not in', known)
       .where('committed_at', 'is not', null)
+      .where((eb) => eb.or([eb(UNINDEXED_STATUS, '=', 'committed'), eb('lookup_tag', '<>', lookupTag)]))
       .orderBy('backup_version'),
   ),
 
-  former: precompile((lookupTag: Uint8Array, limit: number) => {
+  handOvers: precompile((lookupTags: readonly Uint8Array[]) =>
+    kysely
+      .selectFrom('backups as b')
+      .innerJoin('statements as s', 's.backup_id', 'b.backup_id')
+      .select(['b.owner_key', 's.signer_key', 's.text'])
+      .distinct()
+      .where('b.lookup_tag', 'in', lookupTags)
+      .where('s.type', 'in', ['commit', 'owner-key'])
+      .whereRef('s.signer_key', '<>', 'b.owner_key'),
+  ),
+
+  releasedKeys: precompile((lookupTags: readonly Uint8Array[]) =>
+    kysely
+      .selectFrom('backups as b')
+      .innerJoin('statements as s', 's.manifest_id', 'b.manifest_id')
+      .select('b.owner_key')
+      .distinct()
+      .where('b.lookup_tag', 'in', lookupTags)
+      .where('s.type', '=', 'release'),
+  ),
+
+  former: precompile((lookupTag: Uint8Array, ownerKeys: readonly string[] | null, limit: number) => {
     const since = kysely.fn.min('committed_at');
     return kysely
       .selectFrom('backups')
@@ -88,6 +98,7 @@ export const queries = {
       .where('lookup_tag', '=', lookupTag)
       .where(UNINDEXED_STATUS, '<>', 'committed')
       .where('committed_at', 'is not', null)
+      .$if(ownerKeys !== null, (query) => query.where('owner_key', 'in', ownerKeys ?? []))
       .groupBy(['backup_id', 'owner_key'])
       .orderBy((eb) => eb.fn.agg('row_number').over((over) => over.partitionBy('owner_key').orderBy(since, 'desc')))
       .orderBy(since)
@@ -114,7 +125,11 @@ export const queries = {
       .limit(limit),
   ),
 
-  byIdentity: precompile((lookupTag: Uint8Array, limit: number) => {
+  unranked: precompile((lookupTag: Uint8Array, limit: number) =>
+    selectRows('backups', BACKUP).where('lookup_tag', '=', lookupTag).where('status', '=', 'committed').limit(limit),
+  ),
+
+  byIdentity: precompile((lookupTag: Uint8Array, ownerKeys: readonly string[] | null, limit: number) => {
     const ranked = kysely
       .selectFrom('backups as b')
       .leftJoin('owners as o', 'o.owner_key', 'b.owner_key')
@@ -127,7 +142,8 @@ export const queries = {
           .as('turn'),
       )
       .where('b.lookup_tag', '=', lookupTag)
-      .where('b.status', '=', 'committed');
+      .where('b.status', '=', 'committed')
+      .$if(ownerKeys !== null, (query) => query.where('b.owner_key', 'in', ownerKeys ?? []));
     return kysely
       .selectFrom(ranked.as('ranked'))
       .select(columnsOf(BACKUP))

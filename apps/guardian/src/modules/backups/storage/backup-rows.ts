@@ -47,19 +47,8 @@ export const LOOKUP = { manifest_id: 'text', lookup_sealed: 'blob', lookup_epoch
 /** An encrypted lookup id and the epoch of its storage key. */
 export type LookupRow = RowOf<typeof LOOKUP>;
 
-export const ENDING = {
-  staged_at: 'integer',
-  committed_at: 'integer?',
-  manifest: 'text',
-  manifest_id: 'text',
-  backup_version: 'integer',
-  delete_at: 'integer?',
-} as const satisfies Shape;
-/** A live version with its scheduled erasure time, if any. */
-export type EndingRow = RowOf<typeof ENDING>;
-export const POLICY = { policy: 'text', policy_id: 'text', policy_number: 'integer' } as const satisfies Shape;
-/** Columns derived from a version's statements. */
-export type Derived = 'receipt' | keyof typeof POLICY | 'manifest' | 'committed_at' | 'delete_at';
+/** The columns that index a version's statements. */
+export type DerivedColumns = Pick<BackupRow, 'policy' | 'policy_id' | 'policy_number' | 'delete_at'>;
 
 /** Statuses in which a version's content is still stored. */
 export const LIVE_STATUSES = ['staged', 'committed', 'quarantined'] as const satisfies readonly BackupStatus[];

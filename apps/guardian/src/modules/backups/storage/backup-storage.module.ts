@@ -13,6 +13,7 @@ import { PayloadRepository } from './payload.repository.js';
 import { PendingRecordService } from './pending-record.service.js';
 import { QuotaService } from './quota.service.js';
 import { StoredVersionRepository } from './stored-version.repository.js';
+import { VersionColumnsService } from './version-columns.service.js';
 import { VersionIntegrityService } from './version-integrity.service.js';
 
 const EXPORTED = [
@@ -28,6 +29,7 @@ const EXPORTED = [
   PendingRecordService,
   QuotaService,
   StoredVersionRepository,
+  VersionColumnsService,
   VersionIntegrityService,
 ];
 

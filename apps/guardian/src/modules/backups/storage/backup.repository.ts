@@ -1,28 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type BackupStatus,
-  isBackupTransition,
-  LIMITS,
-  parseEnvelopeOf,
-  retirementDueAt,
-  type StatementId,
-} from '@wardkeep/protocol/internal';
-import { columnsOf, countRows, kysely, precompile, selectRows } from '../../../platform/database/index.js';
+import { type BackupStatus, isBackupTransition, LIMITS, type StatementId } from '@wardkeep/protocol/internal';
+import { columnsOf, countRows, kysely, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 import { liveVersions, queries, UNINDEXED_STATUS } from './backup-queries.js';
 import {
   BACKUP,
   type BackupRow,
-  type Derived,
-  ENDING,
-  type EndingRow,
   LOOKUP,
   type LookupRow,
-  POLICY,
   SEALED,
   VERSION,
   type VersionRow,
   LIVE_STATUSES,
+  type DerivedColumns,
 } from './backup-rows.js';
 
 export type { BackupRow, DueRow, VersionRow } from './backup-rows.js';
@@ -32,11 +22,17 @@ type StagedRow = Omit<NewRow<'backups'>, 'status' | 'committed_at' | 'delete_at'
 /** Maximum number of versions in an owner's list. */
 const MAX_OWNED = 64;
 const IDS_PER_PAGE = 2000;
+/** Up to this many rows under one identity, loading them all is cheaper than selecting among them. */
+const FEW = 8;
+const OWNER_KEY = { owner_key: 'text' } as const;
+const HAND_OVER = { ...OWNER_KEY, signer_key: 'text', text: 'text' } as const;
+
+/** Gives the owner keys to which a long list is restricted. */
+export interface OwnerFilter {
+  listKeys(): Promise<readonly string[]>;
+}
 
 const committed = kysely.selectFrom('backups').where('status', '=', 'committed');
-const selectCommitted = precompile((backupIds: readonly string[]) =>
-  committed.select(columnsOf(BACKUP)).where('backup_id', 'in', backupIds),
-);
 const committedByKey = kysely.selectFrom('backups').where(UNINDEXED_STATUS, '=', 'committed');
 
 /** Backup versions with their statements and status. A row outlives its content, so that no version number is reused. */
@@ -56,8 +52,9 @@ export class BackupRepository {
     return reader.all(queries.owned(ownerKey, MAX_OWNED), BACKUP);
   }
 
-  listLive(reader: Reads, backupId: string): Promise<EndingRow[]> {
-    return reader.all(liveVersions(backupId).select(columnsOf(ENDING)));
+  /** Newest first. */
+  listLive(reader: Reads, backupId: string): Promise<BackupRow[]> {
+    return reader.all(queries.live(backupId), BACKUP);
   }
 
   /** A page of the owner keys that have a committed backup. */
@@ -75,8 +72,13 @@ export class BackupRepository {
    * place before any gets a second: first keys that enrolled with an invite, then the oldest. An attacker who plants
    * backups under a victim's name therefore displaces only their own.
    */
-  async listByIdentity(reader: Reads, lookupTag: Uint8Array): Promise<BackupRow[]> {
-    const rows = await reader.all(queries.byIdentity(lookupTag, LIMITS.backupsPerClaim), BACKUP);
+  async listByIdentity(reader: Reads, lookupTag: Uint8Array, filter?: OwnerFilter): Promise<BackupRow[]> {
+    let rows = await reader.all(queries.unranked(lookupTag, FEW + 1), BACKUP);
+    if (rows.length > FEW)
+      rows = await reader.all(
+        queries.byIdentity(lookupTag, (await filter?.listKeys()) ?? null, LIMITS.backupsPerClaim),
+        BACKUP,
+      );
     return rows.sort(
       (a, b) => (a.committed_at ?? 0) - (b.committed_at ?? 0) || (a.manifest_id < b.manifest_id ? -1 : 1),
     );
@@ -92,19 +94,31 @@ export class BackupRepository {
     return reader.exists(liveVersions(backupId).select('manifest_id').where('lookup_tag', '=', lookupTag));
   }
 
-  /** Committed versions of some backups, under any identity. */
-  listCommitted(reader: Reads, backupIds: readonly string[]): Promise<BackupRow[]> {
-    return reader.all(selectCommitted(backupIds), BACKUP);
-  }
-
-  /** The lookup tag of each version of some backups that was ever committed, oldest first. */
-  listFiled(reader: Reads, backupIds: readonly string[]) {
-    return reader.all(queries.filed(backupIds));
+  /** Further versions of some backups, oldest first: committed ones, and erased ones that had another identity. */
+  listOthers(
+    reader: Reads,
+    backupIds: readonly string[],
+    known: readonly string[],
+    lookupTag: Uint8Array,
+  ): Promise<BackupRow[]> {
+    return reader.all(queries.others(backupIds, known, lookupTag), BACKUP);
   }
 
   /** Backups with a version under an identity that was erased or left behind. Owner keys take turns, oldest first. */
-  listFormer(reader: Reads, lookupTag: Uint8Array): Promise<Pick<BackupRow, 'backup_id' | 'owner_key'>[]> {
-    return reader.all(queries.former(lookupTag, LIMITS.backupsPerClaim));
+  async listFormer(reader: Reads, lookupTag: Uint8Array, filter?: OwnerFilter) {
+    const rows = await reader.all(queries.former(lookupTag, null, FEW + 1));
+    if (rows.length <= FEW) return rows;
+    return reader.all(queries.former(lookupTag, (await filter?.listKeys()) ?? null, LIMITS.backupsPerClaim));
+  }
+
+  /** The commits by former keys, and the take-overs, of the backups under some identities. */
+  listHandOvers(reader: Reads, lookupTags: readonly Uint8Array[]): Promise<RowOf<typeof HAND_OVER>[]> {
+    return reader.all(queries.handOvers(lookupTags), HAND_OVER);
+  }
+
+  /** The owner keys of the versions under some identities that any guardian has released. */
+  async listReleasedKeys(reader: Reads, lookupTags: readonly Uint8Array[]): Promise<string[]> {
+    return (await reader.all(queries.releasedKeys(lookupTags), OWNER_KEY)).map((row) => row.owner_key);
   }
 
   /** Sorted ids of all committed versions. Paged, because a row costs several times the memory of its id. */
@@ -149,21 +163,18 @@ export class BackupRepository {
     await tx.run(queries.insert({ ...row, status: 'staged' }));
   }
 
-  /** Applies the newest policy of a backup's committed versions to all its live ones. */
-  async takeNewestPolicy(tx: Tx, backupId: string): Promise<void> {
-    const newest = await tx.first(queries.policies(backupId));
-    if (newest !== null) await this.setPolicy(tx, backupId, newest);
+  /** Only for `VersionColumnsService`. */
+  async setDerived(tx: Tx, manifestId: string, columns: Partial<DerivedColumns>): Promise<void> {
+    await tx.run(queries.update(manifestId, columns));
   }
 
-  /** Applies a policy to the live versions of a backup that have an older one. */
-  async setPolicy(tx: Tx, backupId: string, to: RowOf<typeof POLICY>): Promise<void> {
-    const { policy, policy_id, policy_number } = to;
-    await tx.run(queries.setPolicy(backupId, { policy, policy_id, policy_number }));
-  }
-
-  /** Corrects columns that are derived from a version's statements. */
-  async amend(tx: Tx, manifestId: string, derived: Partial<Pick<BackupRow, Derived>>): Promise<void> {
-    await tx.run(queries.update(manifestId, derived));
+  /** Restores a damaged text, or corrects how and when a version arrived. */
+  async amend(
+    tx: Tx,
+    manifestId: string,
+    columns: Partial<Pick<BackupRow, 'receipt' | 'policy' | 'manifest' | 'committed_at'>>,
+  ): Promise<void> {
+    await tx.run(queries.update(manifestId, columns));
   }
 
   /** A page of the ids of backups with a committed version that this node copied in a reshare. */
@@ -183,21 +194,6 @@ export class BackupRepository {
     return (await tx.run(queries.transition(manifestId, from, changes))) === 1;
   }
 
-  /**
-   * Schedules the deletion of committed versions. An earlier deadline is kept.
-   *
-   * @param below - Only versions with a lower number.
-   * @param receivedAt - When this node accepted the owner's statement, in Unix milliseconds.
-   * @param earliest - Lower bound for the deadline.
-   */
-  async scheduleDrop(tx: Tx, backupId: string, below: number, receivedAt: number, earliest = 0): Promise<void> {
-    for (const row of await tx.all(queries.retirable(backupId))) {
-      const at = Math.max(retirementDueAt(receivedAt, parseEnvelopeOf(row.manifest, 'manifest').body.header), earliest);
-      if (row.backup_version >= below || (row.delete_at ?? Infinity) <= at) continue;
-      await tx.run(queries.update(row.manifest_id, { delete_at: at }));
-    }
-  }
-
   /** Lookup ids that are encrypted under the key of an earlier epoch. */
   listLookupsBefore(reader: Reads, epoch: number, limit: number): Promise<LookupRow[]> {
     return reader.all(selectRows('backups', LOOKUP).where('lookup_epoch', '<', epoch).limit(limit));
@@ -212,9 +208,9 @@ export class BackupRepository {
     await tx.run(queries.update(manifestId, lookup));
   }
 
-  /** Moves a backup to another key and cancels deletions by the former, possibly stolen one. False if not its owner. */
+  /** Moves a backup to another key. False if `from` is not its owner. */
   async replaceOwner(tx: Tx, backupId: string, from: string, to: string): Promise<boolean> {
-    const query = kysely.updateTable('backups').set({ owner_key: to, delete_at: null });
+    const query = kysely.updateTable('backups').set({ owner_key: to });
     return (await tx.run(query.where('backup_id', '=', backupId).where('owner_key', '=', from))) > 0;
   }
 

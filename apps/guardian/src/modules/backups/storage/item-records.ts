@@ -1,5 +1,4 @@
 // Parses stored rows into the inputs of the protocol's `deriveOwners` and `deriveClaim`.
-import { memoize } from '@wardkeep/crypto/internal';
 import {
   parseGuardianIndex,
   type ItemRecord,
@@ -7,17 +6,14 @@ import {
   type ReleaseRecord,
   type VersionRecord,
 } from '@wardkeep/protocol/internal';
-import type { OverrideRow } from '../policies/owner-key-override.repository.js';
+import type { Row } from '../../../platform/database/index.js';
 import type { BackupRow } from './backup-rows.js';
-import { commitFactsOf, stagedPolicyOf } from './commit-facts.js';
+import { commitFactsOf } from './commit-facts.js';
 import { notBeforeOf } from '../../statements/accepted-statements.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
 import { findBody, findHeader, isIntact } from './stored-backup.js';
 
 export const RELEASE_TYPES = ['release', 'release-request'] as const;
-
-const MAX_RECEIPTS = 10_000;
-const readReceipt = memoize((receipt) => ({ policyId: stagedPolicyOf(receipt) }), MAX_RECEIPTS);
 
 /** The rows of one backup. */
 interface ItemRows {
@@ -26,7 +22,7 @@ interface ItemRows {
   readonly versions: readonly BackupRow[];
   readonly renamedAfter: number;
   readonly statements: readonly StatementRow[];
-  readonly overrides: readonly OverrideRow[];
+  readonly overrides: readonly Row<'owner_key_overrides'>[];
 }
 
 /** A damaged text leaves the columns, so that a veto or a deletion still counts. */
@@ -71,6 +67,8 @@ export function itemRecordOf({ versions, statements, overrides, ...item }: ItemR
 
 function versionRecordOf(row: BackupRow, statements: readonly StatementRow[]): VersionRecord {
   const header = findHeader(row);
+  // Without a readable receipt, the commit names the version's policy.
+  const receipt = row.receipt === null ? null : findBody(row.receipt);
   const commit = statements.find(({ type, manifest_id: id }) => type === 'commit' && id === row.manifest_id);
   return {
     manifestId: row.manifest_id,
@@ -78,7 +76,7 @@ function versionRecordOf(row: BackupRow, statements: readonly StatementRow[]): V
     madeBy: header?.ownerKey ?? commit?.signer_key ?? '',
     committedAt: row.committed_at ?? 0,
     paths: header?.paths ?? {},
-    source: row.receipt === null ? { copiedAt: row.staged_at } : readReceipt(row.receipt),
+    source: receipt?.type === 'receipt' ? { policyId: receipt.policyId } : { copiedAt: row.staged_at },
   };
 }
 

@@ -13,9 +13,6 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { BackupRow } from './backup.repository.js';
 
-const MAX_BACKUPS = 500;
-
-const headerOf = memoize((manifest) => parseEnvelopeOf(manifest, 'manifest').body.header, MAX_BACKUPS);
 /** More than the statement bounds allow for the backups of one identity. */
 const MAX_STATEMENTS = 10_000;
 const identify = memoize((text): { readonly id: string | null; readonly body: AnyBody | null } => {
@@ -45,6 +42,12 @@ export function findHeader(row: Pick<BackupRow, 'manifest_id' | 'manifest'>): Ma
 export const isRowIntact = (row: BackupRow): boolean =>
   findHeader(row) !== null && isIntact({ id: row.policy_id, text: row.policy });
 
+/** @throws ProtocolError if the manifest does not parse. */
+function headerOf(manifest: string): ManifestHeader {
+  const body = findBody(manifest);
+  return (body?.type === 'manifest' ? body : parseEnvelopeOf(manifest, 'manifest').body).header;
+}
+
 /** Returns the public parameters of a path, or null if the backup lacks that path. */
 export function findPath(manifest: string, path: Path): PathHeader | null {
   return headerOf(manifest).paths[path] ?? null;
@@ -61,11 +64,6 @@ export function findClaimedPath(manifest: string, kind: ClaimKind): ClaimedPath 
   const on = claimedPath(kind, headerOf(manifest).paths);
   const path = on === null ? null : findPath(manifest, on);
   return on === null || path === null ? null : { on, path };
-}
-
-/** Returns the owner key that created a version, which may no longer own the backup. */
-export function ownerKeyOf(manifest: string): string {
-  return headerOf(manifest).ownerKey;
 }
 
 /** Groups rows by backup id, preserving their order. */

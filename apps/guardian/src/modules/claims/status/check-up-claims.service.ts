@@ -11,7 +11,7 @@ import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import type { ClaimSnapshot } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 
-/** Claims considered per identity. Each is evaluated in full, however many backups were planted under it. */
+/** Claims considered per identity. */
 const MAX_CLAIMS = 32;
 /** Capacity of a check-up response. */
 const MAX_LISTED = 256;
@@ -42,7 +42,7 @@ export class CheckUpClaimsService implements OnModuleInit {
       const claims = await this.listClaims(tag);
       if (claims.length === 0) continue;
       const texts = await this.statements.list(this.db, { id: claims.map((claim) => claim.claim_id) });
-      for (const snapshot of await this.claimStatus.snapshotsOf(this.db, claims)) {
+      for (const snapshot of await this.claimStatus.snapshotsOf(this.db, claims, under[0]?.manifest_id)) {
         const text = texts.find(({ id }) => id === snapshot.claim.claim_id)?.text;
         if (text !== undefined) found.push(...(await this.describe(snapshot, text, under)));
       }

@@ -31,11 +31,17 @@ export class ClaimSettlementService implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.agreedClock.register(DEFERRED, ({ destination }) => this.db.write((tx) => this.settle(tx, destination)));
+    this.agreedClock.register(DEFERRED, async ({ destination }) => {
+      await this.db.write((tx) => this.settle(tx, destination));
+    });
   }
 
-  /** Evaluates the claim and stores the result. Re-evaluates only after an override or a statement signed here. */
-  async settle(tx: Tx, claimId: string): Promise<void> {
+  /**
+   * Evaluates the claim and stores the result. Re-evaluates only after an override or a statement signed here.
+   *
+   * @returns Whether the stored status or dates changed.
+   */
+  async settle(tx: Tx, claimId: string): Promise<boolean> {
     const wasAgreed = (await this.agreedClock.find()) !== null;
     let snapshot = await this.claimStatus.get(tx, claimId);
     if (await this.overrideQuorums.settle(tx, snapshot)) snapshot = await this.claimStatus.get(tx, claimId);
@@ -47,15 +53,18 @@ export class ClaimSettlementService implements OnModuleInit {
       await this.claims.admit(tx, claim.claim_id, facts.admittedAt);
     // An expiry is final and each notification is sent once, so both need an agreed time around the evaluation.
     const isAgreed = wasAgreed && (await this.agreedClock.find()) !== null;
-    if ((isAgreed || state.status !== 'expired') && !isExpiryUnknown(snapshot)) await this.move(tx, claim, state);
+    const isKnown = (isAgreed || state.status !== 'expired') && !isExpiryUnknown(snapshot);
+    const hasMoved = isKnown && (await this.move(tx, claim, state));
     await kind.afterStatusUpdate?.(tx, snapshot);
     await (isAgreed ? this.notifier.notifyDue(tx, snapshot) : this.agreedClock.defer(tx, DEFERRED, claimId));
+    return hasMoved;
   }
 
   /** Marks the claim as released, which is permanent. The snapshot must come from the same transaction. */
-  async release(tx: Tx, { claim, state }: ClaimSnapshot): Promise<void> {
-    await this.move(tx, claim, { ...state, status: 'released' });
-    await this.notifier.notifyDue(tx, await this.claimStatus.get(tx, claim.claim_id));
+  async release(tx: Tx, before: ClaimSnapshot, manifestId: string): Promise<void> {
+    const snapshot = await this.claimStatus.afterRelease(tx, before, manifestId);
+    await this.move(tx, snapshot.claim, snapshot.state);
+    await this.notifier.notifyDue(tx, { ...snapshot, claim: { ...snapshot.claim, status: 'released' } });
   }
 
   /** Returns the final status for a claim that other guardians report as closed. */
@@ -64,14 +73,14 @@ export class ClaimSettlementService implements OnModuleInit {
     return status === 'rejected' || status === 'withdrawn' ? status : 'expired';
   }
 
-  private async move(tx: Tx, claim: ClaimRow, state: ClaimState): Promise<void> {
+  private async move(tx: Tx, claim: ClaimRow, state: ClaimState): Promise<boolean> {
     const isSame =
       state.status === claim.status && state.approvedAt === claim.approved_at && state.expiresAt === claim.expires_at;
     // A released claim stays released, but its expiry moves: other backups may be waiting, and erasure must wait.
     const staysReleased = claim.status === 'released' && state.status === 'released';
-    if (isSame || (isFinalClaimStatus(claim.status) && !staysReleased)) return;
+    if (isSame || (isFinalClaimStatus(claim.status) && !staysReleased)) return false;
     // A peer delivered the claim late, and the statements that keep it alive may follow.
-    if (state.status === 'expired' && claim.approved_at === null && this.clock.now() <= claim.expires_at) return;
+    if (state.status === 'expired' && claim.approved_at === null && this.clock.now() <= claim.expires_at) return false;
     if (state.status !== claim.status) requireClaimTransition(claim.status, state.status);
     const closedAt = isFinalClaimStatus(state.status) ? (claim.closed_at ?? this.clock.now()) : null;
     if (!(await this.claims.move(tx, claim.claim_id, claim.status, state, closedAt)))
@@ -79,6 +88,7 @@ export class ClaimSettlementService implements OnModuleInit {
     // A backup that this node lacks may have a longer waiting period, so the other guardians must confirm the expiry.
     if (state.status === 'expired' && state.approvedAt !== null)
       await this.pending.add(tx, { kind: 'claim', id: claim.claim_id }, claim.claim_id);
+    return true;
   }
 }
 

@@ -48,6 +48,8 @@ export interface ClaimContext {
   readonly claim: ClaimRow;
   readonly facts: KnownFacts;
   readonly ballots: Ballots;
+  /** A manifest id, if only that version's owner matters. The items of other owners may then be left out. */
+  readonly focus?: string | undefined;
 }
 
 /** A claim's status at one moment, derived from the statements that this node knows. */

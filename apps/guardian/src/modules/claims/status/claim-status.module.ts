@@ -7,6 +7,7 @@ import { CheckUpClaimsService } from './check-up-claims.service.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
+import { KeptVersionsService } from './kept-versions.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
 import { OwnerRecordService } from './owner-record.service.js';
 import { ReleaseRepository } from './release.repository.js';
@@ -25,7 +26,7 @@ const EXPORTED = [
 /** Derives a claim's status from its statements, and keeps the stored status up to date. */
 @Module({
   imports: [BackupsModule],
-  providers: [...EXPORTED, CheckUpClaimsService, OverrideQuorumService],
+  providers: [...EXPORTED, CheckUpClaimsService, KeptVersionsService, OverrideQuorumService],
   exports: EXPORTED,
 })
 export class ClaimStatusModule {}

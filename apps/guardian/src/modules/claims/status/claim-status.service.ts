@@ -8,6 +8,7 @@ import {
   parseGuardianIndex,
   type ClaimRecord,
   type ReleaseRecord,
+  deriveOwners,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together, MemoizedReads } from '../../../platform/database/index.js';
@@ -31,9 +32,15 @@ interface Batch {
 
 interface StoredIdentity extends Awaited<ReturnType<OwnerRecordService['read']>> {
   readonly releases: readonly ReleaseRecord[];
+  readonly owners: ReturnType<typeof deriveOwners>;
+  /** The time for which `owners` was derived. */
+  readonly now: number;
   /** Ids of the claims and backups whose records are incomplete. */
   readonly locked: ReadonlySet<string>;
 }
+
+type OwnRecord = Awaited<ReturnType<ClaimStatusService['readRecord']>>;
+type Records = Omit<OwnRecord, 'filter'> & { readonly identity: StoredIdentity };
 
 /**
  * Loads a claim's records and calls the protocol's `deriveClaim`. It needs only a few small reads, so it can run inside
@@ -41,6 +48,9 @@ interface StoredIdentity extends Awaited<ReturnType<OwnerRecordService['read']>>
  */
 @Injectable()
 export class ClaimStatusService {
+  /** The records behind each snapshot that has all owners. */
+  readonly #records = new WeakMap<ClaimSnapshot, Records>();
+
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
@@ -55,11 +65,21 @@ export class ClaimStatusService {
 
   /**
    * @param reader - The database, or the transaction that acts on the result.
+   * @param focus - As {@link ClaimContext.focus}.
    * @throws ProblemError CLAIM_NOT_FOUND
    */
-  async get(reader: Reads, claimId: string): Promise<ClaimSnapshot> {
+  async get(reader: Reads, claimId: string, focus?: string): Promise<ClaimSnapshot> {
     const [claim, facts] = await together([this.getClaim(claimId, reader), this.facts.of(reader, claimId)]);
-    return this.snapshotOf(reader, claim, facts);
+    return this.snapshotOf(reader, claim, facts, focus);
+  }
+
+  /** The whole claim once this node has recorded a release. `before` must come from the same transaction. */
+  async afterRelease(tx: Reads, before: ClaimSnapshot, manifestId: string): Promise<ClaimSnapshot> {
+    const records = this.#records.get(before);
+    if (records === undefined) return this.get(tx, before.claim.claim_id);
+    const { record } = records;
+    const release = { claimId: record.claimId, manifestId, by: 'self', notBefore: this.clock.now() } as const;
+    return snapshotFrom(before, { ...records, record: { ...record, releases: [...record.releases, release] } });
   }
 
   /**
@@ -86,7 +106,7 @@ export class ClaimStatusService {
   }
 
   /** Like {@link get}, for a row, and optionally its facts, that the caller has already read. */
-  async snapshotOf(reader: Reads, claim: ClaimRow, known?: KnownFacts): Promise<ClaimSnapshot> {
+  async snapshotOf(reader: Reads, claim: ClaimRow, known?: KnownFacts, focus?: string): Promise<ClaimSnapshot> {
     const membership = await this.federation.current();
     const facts = known ?? (await this.facts.of(reader, claim.claim_id));
     return this.#derive(reader, {
@@ -94,11 +114,12 @@ export class ClaimStatusService {
       claim,
       facts,
       ballots: ballotsOf(facts.votes, facts.vouches, membership),
+      focus,
     });
   }
 
   /** Like {@link snapshotOf} for several claims. Recovery claims on one identity take as many queries as one does. */
-  async snapshotsOf(reader: Reads, claims: readonly ClaimRow[]): Promise<ClaimSnapshot[]> {
+  async snapshotsOf(reader: Reads, claims: readonly ClaimRow[], focus?: string): Promise<ClaimSnapshot[]> {
     const membership = await this.federation.current();
     const claimIds = claims.map((claim) => claim.claim_id);
     const factsOf = await this.facts.ofEach(reader, claimIds);
@@ -108,7 +129,7 @@ export class ClaimStatusService {
     for (const claim of claims) {
       const facts = factsOf(claim.claim_id);
       const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-      snapshots.push(await this.#derive(shared, { membership, claim, facts, ballots }, batch));
+      snapshots.push(await this.#derive(shared, { membership, claim, facts, ballots, focus }, batch));
     }
     return snapshots;
   }
@@ -117,13 +138,14 @@ export class ClaimStatusService {
    * Lists the backups under all of a claim's names that have a path for it. Owners are warned, and can veto, before
    * guardians have agreed on the names of a deceased.
    */
-  async listNamed({ claim, facts, membership }: ClaimContext): Promise<{ row: BackupRow; isVetoed: boolean }[]> {
+  async listNamed({ claim, facts, membership, focus }: ClaimContext): Promise<{ row: BackupRow; isVetoed: boolean }[]> {
     const { kind, opened_at: openedAt } = claim;
     const names = this.kinds.get(kind).indexesNames ? await this.names.list(this.db, claim.claim_id) : [claim];
     const tags = names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag]));
-    const rows = await this.owners.listVersions(this.db, tags);
+    const filter = focus === undefined ? undefined : this.owners.focusOn(this.db, tags, focus);
+    const rows = await this.owners.listVersions(this.db, tags, filter);
     const vetoes = facts.vetoes.map(ownerActOf);
-    const items = await this.owners.derive(this.db, rows, kind, vetoes.length > 0 ? tags : []);
+    const items = await this.owners.derive(this.db, rows, kind, vetoes.length > 0 ? tags : [], filter);
     const named = rows.flatMap((row) => {
       const item = items.get(row.backup_id);
       const version = item?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
@@ -135,10 +157,11 @@ export class ClaimStatusService {
 
   /** Loads a claim's own record, with the names and versions that it covers. */
   async readRecord(reader: Reads, context: ClaimContext) {
-    const { claim, facts, ballots, membership } = context;
+    const { claim, facts, ballots, membership, focus } = context;
     const kind = this.kinds.get(claim.kind);
     const tags = claim.lookup_tag === null ? [] : ((await kind.listTags?.(reader, context)) ?? [claim.lookup_tag]);
-    const rows = await this.owners.listVersions(reader, tags);
+    const filter = focus === undefined ? undefined : this.owners.focusOn(reader, tags, focus);
+    const rows = await this.owners.listVersions(reader, tags, filter);
     const own = this.federation.findSelf(membership.current);
     const self = own === null ? null : parseGuardianIndex(own.index);
     const record: ClaimRecord = {
@@ -155,12 +178,12 @@ export class ClaimStatusService {
       covers: new Set(rows.map((row) => row.manifest_id)),
       heirs: rows.length === 0 ? undefined : await kind.readHeirs?.(reader, context, backupIdsOf(rows)),
     };
-    return { record, tags, rows, self };
+    return { record, tags, rows, self, filter };
   }
 
   async #readIdentity(
     reader: Reads,
-    { record, tags, rows, self }: Awaited<ReturnType<ClaimStatusService['readRecord']>>,
+    { record, tags, rows, self, filter }: OwnRecord,
     { claimIds, identities }: Batch = { claimIds: [record.claimId], identities: new Map() },
   ): Promise<StoredIdentity> {
     const openedAt = Math.min(...lineageOf(record).map((each) => each.openedAt));
@@ -175,32 +198,40 @@ export class ClaimStatusService {
       ...backupIdsOf(rows).map((id) => ({ kind: 'backup', id }) as const),
     ];
     const [stored, locked] = await together([
-      this.owners.read(reader, rows, record.kind, formerTags),
+      this.owners.read(reader, rows, record.kind, formerTags, filter),
       rows.length === 0 ? new Set<string>() : this.pending.findLocked(reader, subjects),
     ]);
     const releases = hasNewVersion ? await this.owners.listReleases(reader, stored.items) : [];
-    const identity = { ...stored, locked, releases: releases.map((row) => releaseRecordOf(row, self)) };
+    const now = this.clock.now();
+    const owners = deriveOwners(stored.items, now);
+    const identity = { ...stored, locked, owners, now, releases: releases.map((row) => releaseRecordOf(row, self)) };
     identities.set(key, identity);
     return identity;
   }
 
   async #derive(reader: Reads, context: ClaimContext, batch?: Batch): Promise<ClaimSnapshot> {
     const read = await this.readRecord(reader, context);
-    const { record, rows, self } = read;
-    const { items, damaged, locked, releases } = await this.#readIdentity(reader, read, batch);
-    const { versions, ...derived } = deriveClaim(
-      { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
-      { items, releases },
-      { membership: context.membership, self, now: this.clock.now() },
-    );
-    const byId = new Map(versions.map((version) => [version.manifestId, version]));
-    const backups = rows.flatMap((row) => {
-      const version = byId.get(row.manifest_id);
-      const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
-      return version === undefined ? [] : [{ ...version, row, isIncomplete: version.lacksPolicy || isLocked }];
-    });
-    return { ...context, ...derived, backups, damaged };
+    const records = { ...read, identity: await this.#readIdentity(reader, read, batch) };
+    const snapshot = snapshotFrom(context, records);
+    if (read.filter?.wasUsed !== true) this.#records.set(snapshot, records);
+    return snapshot;
   }
+}
+
+function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: Records): ClaimSnapshot {
+  const { damaged, locked, now } = identity;
+  const { versions, ...derived } = deriveClaim(
+    { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
+    identity,
+    { membership: context.membership, self, now },
+  );
+  const byId = new Map(versions.map((version) => [version.manifestId, version]));
+  const backups = rows.flatMap((row) => {
+    const version = byId.get(row.manifest_id);
+    const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
+    return version === undefined ? [] : [{ ...version, row, isIncomplete: version.lacksPolicy || isLocked }];
+  });
+  return { ...context, ...derived, backups, damaged };
 }
 
 const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.map((row) => row.backup_id))];

@@ -3,10 +3,11 @@ import { deriveOwners, type ClaimKind, type ItemRecord, type ItemState } from '@
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
-import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
+import { BackupRepository, type BackupRow, type OwnerFilter } from '../../backups/storage/backup.repository.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { isUnreadable, itemRecordOf, RELEASE_TYPES } from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
+import { OwnerFocus } from './owner-focus.js';
 
 const ACTS = ['commit', 'policy', 'deletion', 'owner-key'] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */
@@ -30,9 +31,13 @@ export class OwnerRecordService {
     private readonly overrides: OwnerKeyOverrideRepository,
   ) {}
 
+  focusOn(reader: Reads, tags: readonly Uint8Array[], manifestId: string): OwnerFocus {
+    return new OwnerFocus(this.backups, reader, tags, manifestId);
+  }
+
   /** The committed versions under any of a person's names. */
-  async listVersions(reader: Reads, tags: readonly Uint8Array[]): Promise<BackupRow[]> {
-    const rows = await together(tags.map((tag) => this.backups.listByIdentity(reader, tag)));
+  async listVersions(reader: Reads, tags: readonly Uint8Array[], filter?: OwnerFilter): Promise<BackupRow[]> {
+    const rows = await together(tags.map((tag) => this.backups.listByIdentity(reader, tag, filter)));
     return [...new Map(rows.flat().map((row) => [row.manifest_id, row])).values()];
   }
 
@@ -46,8 +51,9 @@ export class OwnerRecordService {
     rows: readonly BackupRow[],
     kind: ClaimKind,
     formerTags: readonly Uint8Array[] = [],
+    filter?: OwnerFilter,
   ): Promise<StoredItems> {
-    const former = await together(formerTags.map((tag) => this.backups.listFormer(reader, tag)));
+    const former = await together(formerTags.map((tag) => this.backups.listFormer(reader, tag, filter)));
     const keys = new Map([...former.flat(), ...rows].map((row) => [row.backup_id, row.owner_key]));
     const ids = [...keys.keys()];
     if (ids.length === 0) return { items: [], damaged: [] };
@@ -91,38 +97,46 @@ export class OwnerRecordService {
     return new Map(owners.flatMap(({ items }) => items.map((item) => [item.record.backupId, item] as const)));
   }
 
+  /** The state of one version's item, with everything that its owner has signed about her other items. */
+  async getItem(reader: Reads, row: BackupRow, kind: ClaimKind): Promise<ItemState> {
+    const tags = [row.lookup_tag];
+    const filter = this.focusOn(reader, tags, row.manifest_id);
+    const rows = await this.listVersions(reader, tags, filter);
+    const isListed = rows.some((each) => each.backup_id === row.backup_id);
+    const item = (await this.derive(reader, isListed ? rows : [...rows, row], kind, tags, filter)).get(row.backup_id);
+    if (item === undefined) throw new Error('a version belongs to no item');
+    return item;
+  }
+
   /** The times at which the owner of each backup signed anything, for any of her backups, oldest first. */
   async listSignsOfLife(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, readonly number[]>> {
     const found = new Map<string, readonly number[]>();
     for (const backupId of backupIds) {
-      const [newest] = found.has(backupId) ? [] : await this.backups.listVersions(reader, backupId);
+      const [newest] = await this.backups.listVersions(reader, backupId);
       const row = newest === undefined ? null : await this.backups.find(reader, newest.manifest_id);
-      if (row === null) continue;
-      const tags = [row.lookup_tag];
-      for (const [id, item] of await this.derive(reader, await this.listVersions(reader, tags), 'inheritance', tags))
-        if (backupIds.includes(id)) found.set(id, item.signsOfLife());
+      if (row !== null) found.set(backupId, (await this.getItem(reader, row, 'inheritance')).signsOfLife());
     }
     return found;
   }
 
   /** A backup's other versions may be filed under another identity. */
   async #readOthers(reader: Reads, rows: readonly BackupRow[], stored: readonly StatementRow[]) {
-    const given = new Set<string | null>(rows.map((row) => row.manifest_id));
-    const commits = stored.filter((row) => row.type === 'commit' && !given.has(row.manifest_id));
+    const given = new Set(rows.map((row) => row.manifest_id));
+    const commits = stored.filter((row) => row.type === 'commit' && !given.has(row.manifest_id ?? ''));
     const ids = [...new Set(commits.flatMap((row) => row.backup_id ?? []))];
-    const filed = ids.length === 0 ? [] : await this.backups.listFiled(reader, ids);
-    const others = filed.filter((row) => !given.has(row.manifest_id));
+    const [first] = rows;
+    const others =
+      ids.length === 0 || first === undefined
+        ? []
+        : await this.backups.listOthers(reader, ids, [...given], first.lookup_tag);
     const byBackup = groupByBackup(rows);
     const renamed = others.filter(
       ({ backup_id: id, backup_version: version, lookup_tag: tag }) =>
         byBackup.get(id)?.every((row) => row.backup_version > version && Buffer.compare(row.lookup_tag, tag) !== 0) ===
         true,
     );
-    const held = others.some(({ status }) => status === 'committed')
-      ? await this.backups.listCommitted(reader, ids)
-      : [];
     return {
-      committed: held.filter((row) => !given.has(row.manifest_id)),
+      committed: others.filter(({ status }) => status === 'committed'),
       renamedAfter: new Map(renamed.map((row) => [row.backup_id, row.backup_version])),
     };
   }

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { Module } from '@nestjs/common';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
@@ -8,16 +8,20 @@ import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { DAY, heirsOn, INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
+import { BackupsModule } from '../../backups/backups.module.js';
 import { TermsHandler } from '../../federation/terms.handler.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
 import { startMailingNode, type MailingNode } from '../../notifications/mailing-node.fixture.js';
+import { ColumnCheckService } from '../../repair/column-check.service.js';
+import { ClaimStatusModule } from './claim-status.module.js';
+import { OwnerRecordService } from './owner-record.service.js';
 
 const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
 const RENEWAL = { backupVersion: 2, number: 2 };
 const idOf = ({ manifest }: SealedBackup) => manifest.body.header.backupId;
 
-@Module({ providers: [TermsHandler] })
-class TermsModule {}
+@Module({ imports: [BackupsModule, ClaimStatusModule], providers: [ColumnCheckService, TermsHandler] })
+class ExtraModule {}
 
 describeOnBothEngines('when a node derives an owner’s state from its records', (databases) => {
   let mail: MailingNode;
@@ -25,7 +29,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
   let first: SealedBackup;
   let heirs: ReturnType<typeof heirsOn>;
   beforeEach(async () => {
-    mail = await startMailingNode(await databases.open(), undefined, undefined, [TermsModule]);
+    mail = await startMailingNode(await databases.open(), undefined, undefined, [ExtraModule]);
     ({ node, sealed: first } = mail);
     heirs = heirsOn(node);
     node.clock.time += 1000;
@@ -212,6 +216,112 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     const again = await heirs.claim();
     await heirs.certify(again, will);
     expect(await daysLeft(again, will)).toBe(180);
+  });
+
+  const plant = async (from: number, to: number) => {
+    for (let at = from; at < to; at++) await node.enrol(`planter ${at}`);
+  };
+
+  it('reads no more for her release and her check-up when more backups are planted under her name', async () => {
+    await plant(0, 9);
+    const built = await approvedClaim();
+    await mail.start();
+    await mail.read();
+    const rowsRead = async () => {
+      const lists = jest.spyOn(node.get(OwnerRecordService), 'read');
+      expect(await heirs.ticket(built, first, 11, 'recovery')).toBe('PATH_LOCKED');
+      expect(await statusesShown()).toEqual(['releasable']);
+      const most = Math.max(...lists.mock.calls.map(([, rows]) => rows.length));
+      lists.mockRestore();
+      return most;
+    };
+    expect(await rowsRead()).toBe(1);
+    await plant(9, 12);
+    expect(await rowsRead()).toBe(1);
+  });
+
+  it('follows her keys through two recoveries among planted backups', async () => {
+    const left = await addItem();
+    await plant(0, 9);
+    const stopped = await approvedClaim();
+    await veto(stopped, left);
+    await recover(first, 'second phone');
+    const added = await addItem('second phone');
+    await recover(first, 'third phone');
+    const last = await addItem('third phone');
+    for (const sealed of [first, left, added, last]) expect(await release(stopped, sealed)).toBe('CLAIM_VETOED');
+  });
+
+  it('keeps owners apart among planted backups: a release to one neither bars nor shortens the claim for another', async () => {
+    await plant(0, 9);
+    const slow = await node.enrol('namesake', { delaySeconds: 30 * 86_400 });
+    const built = await approvedClaim();
+    const { expires_at } = await node.standing.getClaim(built.claim.id);
+    expect(await release(built, first)).toBe('ok');
+    expect(await node.standing.getClaim(built.claim.id)).toMatchObject({ status: 'released', expires_at });
+    node.clock.time += 40 * DAY;
+    expect(await daysLeft(built, slow)).toBeLessThan(0);
+    expect(await release(built, await node.enrol('namesake', {}, RENEWAL))).toBe('ok');
+  });
+
+  const remove = (sealed: SealedBackup) =>
+    node.sayAs('ada', 'deletion', { backupId: idOf(sealed), nonce: 'A'.repeat(43) });
+
+  it.each(['open', 'approved', 'vetoed', 'released'])(
+    'keeps a deleted backup until a recovery that is %s expires',
+    async (status) => {
+      const built = await (status === 'open' ? node.openClaim() : approvedClaim());
+      if (status === 'vetoed') await veto(built);
+      if (status === 'released') await release(built, first);
+      await remove(first);
+      const claim = await node.standing.getClaim(built.claim.id);
+      expect(claim.status).toBe(status);
+      // Only the agreed time counts, not this node's clock.
+      node.clock.time += 400 * DAY;
+      expect(await node.retirement.sweep(claim.expires_at - 1)).toBe(0);
+      expect(await node.retirement.sweep(claim.expires_at)).toBe(1);
+    },
+  );
+
+  it('keeps a backup that an overridden key deleted, also after the claim has expired', async () => {
+    await remove(first);
+    const { id: claimId } = (await approvedClaim()).claim;
+    for (const index of node.quorum)
+      await node.takeAs(index, 'override', { claimId, backupId: idOf(first), ownerKey: textOf(keyOf('ada')) });
+    node.clock.time += 400 * DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+  });
+
+  it('erases a deleted backup once she has vetoed the heirs on another item', async () => {
+    const deleted = await addItem();
+    const built = await heirs.claim();
+    await heirs.approveAs(node.others[0]!, built);
+    await remove(deleted);
+    node.clock.time += 8 * DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    await veto(built);
+    expect(await node.retirement.sweep(node.clock.now())).toBe(1);
+  });
+
+  it('erases nothing because of a wrong column, and corrects the columns of versions and claims', async () => {
+    const renewed = await node.enrol('ada', {}, RENEWAL);
+    const checks = node.get(ColumnCheckService);
+    const columns = () => node.backups.listVersions(node.db, idOf(first));
+    const right = await columns();
+    await node.db.write((tx) => tx.execute('UPDATE backups SET delete_at = 1, policy_number = 77'));
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    expect([await checks.checkBackup(renewed.manifest.id), await checks.checkBackup(first.manifest.id)]).toEqual([
+      true,
+      false,
+    ]);
+    expect(await columns()).toEqual(right);
+    const { id } = (await approvedClaim()).claim;
+    const claim = await node.standing.getClaim(id);
+    await node.db.write((tx) => tx.execute("UPDATE claims SET status = 'open', approved_at = NULL, expires_at = 1"));
+    node.clock.time += 8 * DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    expect([await checks.checkClaims(), await checks.checkClaims()]).toEqual([[id], []]);
+    expect(await node.standing.getClaim(id)).toEqual(claim);
   });
 
   it('reports a renewed backup that only other guardians released as released, and sends no reminder', async () => {

@@ -42,7 +42,7 @@ export class ReleaseRecordService {
       ),
       this.attempts.addSuccess(tx, manifestId, path, attempt),
     ]);
-    await this.settlement.release(tx, snapshot);
+    await this.settlement.release(tx, snapshot, manifestId);
     await this.log.integrateWithin(tx);
     return release.text;
   }
