@@ -29,13 +29,14 @@ export const queries = {
       .where('kind', '=', 'recovery')
       .where((eb) => eb.or([eb('lookup_tag', '=', lookupTag), eb('identity_status', '=', 'pending')])),
   ),
-  naming: precompile((lookupTag: Uint8Array, now: number) =>
-    unended(now).where(
-      'claim_id',
-      'in',
-      kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', '=', lookupTag),
-    ),
-  ),
+  naming: precompile((lookupTag: Uint8Array, now: number) => {
+    const naming = kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', '=', lookupTag);
+    return unended(now)
+      .where('kind', '=', 'inheritance')
+      .where((eb) =>
+        eb.or([eb('claim_id', 'in', naming), eb('identity_status', '=', 'pending').and('admitted_at', 'is not', null)]),
+      );
+  }),
 
   toVouchOn: (guardian: number, signingKey: string, decision: 'reject' | null) =>
     claimIds

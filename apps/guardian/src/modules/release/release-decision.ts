@@ -36,5 +36,5 @@ export function requireReleasable(snapshot: ClaimSnapshot, manifestId: string, n
   if (backup === null) throw new Error('release was allowed for a backup that is not stored');
   if (backup.isIncomplete)
     throw claimProblem('NOT_ACTING', 'this guardian is still synchronising the record of this backup or claim');
-  return { ...backup, certificate };
+  return { certificate, ...backup };
 }

@@ -5,6 +5,7 @@ import {
   type OwnerAct,
   type ReleaseRecord,
   type VersionRecord,
+  type AnyBody,
 } from '@wardkeep/protocol/internal';
 import type { Row } from '../../../platform/database/index.js';
 import type { BackupRow } from './backup-rows.js';
@@ -26,9 +27,10 @@ interface ItemRows {
 }
 
 /** A damaged text leaves the columns, so that a veto or a deletion still counts. */
-export function ownerActOf(row: StatementRow): OwnerAct {
+export const ownerActOf = (row: StatementRow): OwnerAct => actOf(row, findBody(row.text));
+
+function actOf(row: StatementRow, body: AnyBody | null): OwnerAct {
   const { backup_id: backupId, signer_key: by, received_at: receivedAt } = row;
-  const body = findBody(row.text);
   const notBefore = body === null ? (row.not_before ?? 0) : notBeforeOf(row);
   return { backupId: backupId ?? '', by, issuedAt: body?.issuedAt ?? receivedAt, notBefore, receivedAt };
 }
@@ -37,32 +39,46 @@ export function ownerActOf(row: StatementRow): OwnerAct {
 export const isUnreadable = (row: StatementRow): boolean =>
   row.type === 'policy' ? !isIntact(row) : row.type === 'commit' && findBody(row.text)?.type !== 'commit';
 
-export function itemRecordOf({ versions, statements, overrides, ...item }: ItemRows): ItemRecord {
-  const parsed = statements
-    .filter((row) => !isUnreadable(row))
-    .map((row) => ({ row, body: findBody(row.text), act: ownerActOf(row) }));
-  const actsOf = (...types: string[]) => parsed.filter(({ row }) => types.includes(row.type)).map(({ act }) => act);
+export function itemRecordOf({
+  backupId,
+  ownerKey,
+  renamedAfter,
+  versions,
+  statements,
+  overrides,
+}: ItemRows): ItemRecord {
+  const acts: ActLists = { commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [] };
+  for (const row of statements) if (!isUnreadable(row)) addAct(acts, row);
   return {
-    ...item,
+    backupId,
+    ownerKey,
+    renamedAfter,
     versions: versions.map((row) => versionRecordOf(row, statements)),
-    commits: parsed.flatMap(({ row, body, act }) =>
-      body?.type === 'commit'
-        ? { ...act, ...commitFactsOf(row.text), manifestId: body.manifestId, backupVersion: body.backupVersion }
-        : [],
-    ),
-    // Only policy changes are shared. An unshared policy came with a version.
-    policies: parsed.flatMap(({ row, body, act }) =>
-      body?.type === 'policy' ? { ...act, id: row.id, body, isChange: row.shared === 1 } : [],
-    ),
-    deletions: actsOf('deletion'),
-    takeOvers: parsed.flatMap(({ body, act }) =>
-      body?.type === 'owner-key'
-        ? { ...act, by: body.newOwnerKey, claimId: body.claimId, manifestId: body.manifestId }
-        : [],
-    ),
-    otherActs: actsOf('check-in', 'veto'),
     overrides: new Map(overrides.map((row) => [row.owner_key, { effectiveAt: row.effective_at, since: row.since }])),
+    ...acts,
   };
+}
+
+type ActLists = {
+  [List in 'commits' | 'policies' | 'deletions' | 'takeOvers' | 'otherActs']: ItemRecord[List][number][];
+};
+
+function addAct(lists: ActLists, row: StatementRow): void {
+  const body = findBody(row.text);
+  const act = actOf(row, body);
+  if (row.type === 'deletion') lists.deletions.push(act);
+  else if (row.type === 'check-in' || row.type === 'veto') lists.otherActs.push(act);
+  else if (body?.type === 'commit')
+    lists.commits.push({
+      manifestId: body.manifestId,
+      backupVersion: body.backupVersion,
+      ...act,
+      ...commitFactsOf(row.text),
+    });
+  // Only policy changes are shared. An unshared policy came with a version.
+  else if (body?.type === 'policy') lists.policies.push({ id: row.id, body, isChange: row.shared === 1, ...act });
+  else if (body?.type === 'owner-key')
+    lists.takeOvers.push({ claimId: body.claimId, manifestId: body.manifestId, ...act, by: body.newOwnerKey });
 }
 
 function versionRecordOf(row: BackupRow, statements: readonly StatementRow[]): VersionRecord {
@@ -84,6 +100,6 @@ function versionRecordOf(row: BackupRow, statements: readonly StatementRow[]): V
 export function releaseRecordOf(row: StatementRow, self: number | null): ReleaseRecord {
   const { config_id: configId, signer_index: index } = row;
   const about = { claimId: row.claim_id ?? '', manifestId: row.manifest_id ?? '', notBefore: notBeforeOf(row) };
-  if (configId === null || index === null) return { ...about, by: 'claimant' };
-  return { ...about, by: index === self ? 'self' : { configId, index: parseGuardianIndex(index) } };
+  if (configId === null || index === null) return { by: 'claimant', ...about };
+  return { by: index === self ? 'self' : { configId, index: parseGuardianIndex(index) }, ...about };
 }

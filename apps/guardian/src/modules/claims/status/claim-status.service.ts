@@ -204,14 +204,14 @@ export class ClaimStatusService {
     const releases = hasNewVersion ? await this.owners.listReleases(reader, stored.items) : [];
     const now = this.clock.now();
     const owners = deriveOwners(stored.items, now);
-    const identity = { ...stored, locked, owners, now, releases: releases.map((row) => releaseRecordOf(row, self)) };
+    const identity = { locked, owners, now, releases: releases.map((row) => releaseRecordOf(row, self)), ...stored };
     identities.set(key, identity);
     return identity;
   }
 
   async #derive(reader: Reads, context: ClaimContext, batch?: Batch): Promise<ClaimSnapshot> {
     const read = await this.readRecord(reader, context);
-    const records = { ...read, identity: await this.#readIdentity(reader, read, batch) };
+    const records = { identity: await this.#readIdentity(reader, read, batch), ...read };
     const snapshot = snapshotFrom(context, records);
     if (read.filter?.wasUsed !== true) this.#records.set(snapshot, records);
     return snapshot;
@@ -219,19 +219,22 @@ export class ClaimStatusService {
 }
 
 function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: Records): ClaimSnapshot {
+  const { membership, claim, facts, ballots, focus } = context;
   const { damaged, locked, now } = identity;
-  const { versions, ...derived } = deriveClaim(
-    { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
+  const { versions, state, ballot, tally } = deriveClaim(
+    damaged.length === 0
+      ? record
+      : { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
     identity,
-    { membership: context.membership, self, now },
+    { membership, self, now },
   );
   const byId = new Map(versions.map((version) => [version.manifestId, version]));
   const backups = rows.flatMap((row) => {
     const version = byId.get(row.manifest_id);
     const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
-    return version === undefined ? [] : [{ ...version, row, isIncomplete: version.lacksPolicy || isLocked }];
+    return version === undefined ? [] : [{ row, isIncomplete: version.lacksPolicy || isLocked, ...version }];
   });
-  return { ...context, ...derived, backups, damaged };
+  return { membership, claim, facts, ballots, focus, state, ballot, tally, backups, damaged };
 }
 
 const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.map((row) => row.backup_id))];

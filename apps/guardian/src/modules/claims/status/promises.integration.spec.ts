@@ -270,10 +270,11 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
   it.each(['open', 'approved', 'vetoed', 'released'])(
     'keeps a deleted backup until a recovery that is %s expires',
     async (status) => {
+      const backup = await addItem();
       const built = await (status === 'open' ? node.openClaim() : approvedClaim());
       if (status === 'vetoed') await veto(built);
       if (status === 'released') await release(built, first);
-      await remove(first);
+      await remove(backup);
       const claim = await node.standing.getClaim(built.claim.id);
       expect(claim.status).toBe(status);
       // Only the agreed time counts, not this node's clock.
