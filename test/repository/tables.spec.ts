@@ -20,11 +20,8 @@ const JOINS = new Map([
   ['repair/shared-id.repository.ts', ['statements']],
   ['monitoring/metrics/stored-counts.repository.ts', ['backups', 'claims', 'outbox']],
   ['monitoring/usage.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
-  ['backups/storage/backup.repository.ts', ['owners']],
-  [
-    'backups/retention/due-versions.repository.ts',
-    ['backups', 'claim_names', 'claims', 'owner_key_overrides', 'settings', 'statements'],
-  ],
+  ['backups/storage/backup.repository.ts', ['owners', 'statements']],
+  ['backups/retention/due-versions.repository.ts', ['backups']],
   ['backups/storage/epoch-part.repository.ts', ['backups']],
   ['backups/policies/plan-key.repository.ts', ['backups', 'statements']],
   ['backups/storage/stored-version.repository.ts', ['backup_parts', 'backups', 'epoch_parts', 'settings']],
