@@ -118,7 +118,7 @@ describe('when a recovery is interrupted before the secrets are saved', () => {
     const person = await enrolPerson(federation);
     const { device, claimId } = await approved(person);
     await recover(faulty(device, dropResponse('/v1/statements')), person);
-    const seed = encodeBase64url((await readState(device)).claims[0]!.takeOvers[0]!.seed.reveal());
+    const seed = encodeBase64url((await readState(device)).claims[0]!.takeOvers.at(-1)!.seed.reveal());
     expect(await finishRecovery(device, person)).toBe(false);
     await dropClaim(device, claimId);
     expect(await device.store.load()).toContain(seed);

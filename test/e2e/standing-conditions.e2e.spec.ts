@@ -13,10 +13,11 @@ import {
   resumeEnrolment,
   rotate,
   type ClientContext,
+  claimStatus,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, withOwnerContact } from '@wardkeep/protocol/internal';
-import { drop, lie, withFaults, type Fault } from '@wardkeep/testing';
+import { drop, lie, withFaults, type Fault, dropResponse } from '@wardkeep/testing';
 import { claimAs, findCase, newIdentity, SharedTime, untilApproved, untilReleasable } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
@@ -99,6 +100,43 @@ describe("when guardians have overridden a thief's policy", () => {
     await rotate(device, renewal);
     const plan = withOwnerContact(hers.plan, { contact: '+41 44' });
     expect(await readPolicy(device, backupId)).toMatchObject({ paths: hers.paths, plan });
+  });
+});
+
+describe('when a take-over fails and its claim expires', () => {
+  async function expiredAfter(fault: Fault) {
+    const owner = await enrolled();
+    const claim = await claimAs(federation, owner.identity, { device: await time.device(), approvedBy: [1, 2] });
+    await untilApproved(federation, claim, ALL, 2);
+    await time.pass(61_000);
+    await untilReleasable(claim);
+    expect((await recover(faulty(claim.device, fault), { memorable })).ownership.status).toBe('unchanged');
+    await time.pass(40 * DAY);
+    return { ...owner, device: claim.device };
+  }
+
+  it.each<[string, (device: ClientContext) => Promise<unknown>]>([
+    ['checkUp', checkUp],
+    ['claimStatus', claimStatus],
+  ])('gives the device the backup and its plan in %s, once t guardians confirm the key', async (_name, ask) => {
+    const { device, backupId, hers, renewal } = await expiredAfter(dropResponse('/v1/statements'));
+    const away = [2, 3].map((index) => `${federation.at(index).url}/v1/owner/check-up`);
+    await claimStatus(
+      faulty(
+        device,
+        drop(({ url }) => away.includes(url)),
+      ),
+    );
+    expect((await readState(device)).backups).toEqual([]);
+    await ask(device);
+    expect(await readState(device)).toMatchObject({ backups: [{ backupId }], claims: [{ takeOvers: [{ backupId }] }] });
+    await rotate(device, renewal);
+    expect(await fetchPolicy(device, backupId)).toMatchObject(hers);
+  });
+
+  it('stores no backup if guardians never got the key', async () => {
+    const { device } = await expiredAfter(drop('/v1/statements'));
+    await expect(checkUp(device)).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
   });
 });
 

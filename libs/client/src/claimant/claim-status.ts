@@ -25,6 +25,7 @@ import { isFinished } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { describeVersion, selectBackup } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
+import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 
 /** A backup under the claimed identity. Its date helps the claimant tell their own backup from a planted one. */
 export interface ClaimedBackupStatus extends ClaimableVersion {
@@ -54,7 +55,7 @@ export interface ClaimStatusReport extends ClaimSummary {
 }
 
 /**
- * Asks the guardians for the status of a claim that this device opened.
+ * Asks the guardians for the status of a claim that this device opened. Also completes a take-over whose responses were lost.
  *
  * @example
  * ```ts
@@ -71,6 +72,7 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const known = await getStoredClaim(context, claimId);
   if (isFinished(known)) return finishedReport(context, known);
   const claim = await loadClaim(context, known.claimId);
+  await confirmTakeOvers(context, claim.federation);
   const ask = async (federation: OpenedClaim['federation']) => {
     const current = { ...claim, federation };
     return { current, queried: await withProgress(context, 'query-claim', () => queryClaim(context, current)) };

@@ -18,6 +18,7 @@ import {
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
 import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
+import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   groupByAgreement,
@@ -60,7 +61,8 @@ interface OwnerKeyResponses {
 /**
  * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
  * collects the claims on them. After an epoch transition it asks the new guardians and stores the new epoch parts.
- * It also signs the standing policy again where `dropEnrolment` or `recover` could not.
+ * It also signs the standing policy again where `dropEnrolment` or `recover` could not, and completes a take-over
+ * whose responses were lost.
  *
  * @example
  * ```ts
@@ -75,6 +77,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   await cryptoReady();
   const known = await openFederation(context, federationId);
   await eraseLeftoverBlinds(context);
+  await confirmTakeOvers(context, known);
   const perOwnerKey = await acrossEpochs(
     context,
     known,

@@ -4,7 +4,7 @@
  * Earlier releases reject a device state with missing or new members, so a secret is overwritten with a public marker.
  */
 import { equalBytes, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { parseEnvelopeOf, backupIdField } from '@wardkeep/protocol/internal';
 import {
   changeState,
   readState,
@@ -29,8 +29,22 @@ export const isFinished = ({ signingSeed }: StoredClaim): boolean => isMarker(si
 
 export const isRecovery = ({ claim }: StoredClaim): boolean => parseEnvelopeOf(claim, 'claim').body.kind === 'recovery';
 
+type TakeOverEntry = StoredClaim['takeOvers'][number];
+
+/** Keeps the bundle's plan key while a take-over is unconfirmed, as a second entry with a backup id of zeros. */
+export const planKeyEntry = ({ backupId, statement }: TakeOverEntry, planKey: SecretBytes): TakeOverEntry => ({
+  backupId: backupIdField.parse('A'.repeat(backupId.length)),
+  seed: SecretBytes.from(Uint8Array.from(planKey.reveal())),
+  statement,
+});
+const isPlanKey = ({ backupId }: TakeOverEntry): boolean => /^A+$/.test(backupId);
+export const isPlanKeyFor = (entry: TakeOverEntry, ownerKey: string): boolean =>
+  isPlanKey(entry) && parseEnvelopeOf(entry.statement, 'owner-key').body.newOwnerKey === ownerKey;
+
 export const takeOversOf = ({ takeOvers }: StoredClaim) =>
-  takeOvers.map(({ seed, statement }) => ({ ...parseEnvelopeOf(statement, 'owner-key').body, seed }));
+  takeOvers
+    .filter((entry) => !isPlanKey(entry))
+    .map(({ seed, statement }) => ({ ...parseEnvelopeOf(statement, 'owner-key').body, seed }));
 
 /** The new owner keys of which a claim holds the only copy. Guardians may have accepted them. */
 export const uninstalledKeys = ({ owners }: DeviceState, claim: StoredClaim) =>
@@ -52,7 +66,7 @@ export function eraseBlinds(state: DeviceState, markerFor: (guess: StoredAttempt
 export async function eraseLeftoverBlinds(context: Pick<ClientContext, 'store'>): Promise<void> {
   const state = await readState(context);
   const hasLeftovers = (claim: StoredClaim): boolean =>
-    claim.takeOvers.length > uninstalledKeys(state, claim).length && !claim.attempts.some(isErased);
+    takeOversOf(claim).length > uninstalledKeys(state, claim).length && !claim.attempts.some(isErased);
   if (state.claims.some(hasLeftovers))
     await changeState(context, (old) => eraseBlinds(old, ({ status }) => (status === 'right' ? 'saved' : 'erased')));
 }

@@ -97,7 +97,7 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
 
   it('resends the same owner-key statement after a failure', async () => {
     await recoverThen('install', drop('/v1/statements'));
-    const [takeOver] = (await readState({ store })).claims[0]!.takeOvers;
+    const takeOver = (await readState({ store })).claims[0]!.takeOvers.at(-1);
     await recoverThen('install');
     expect(carried()[0]!.at(-1)).toBe(takeOver?.statement);
     expect((await readState({ store })).claims[0]!.takeOvers).toHaveLength(1);

@@ -6,7 +6,6 @@ import {
   parseLookupId,
   type BackupId,
   type BackupSecret,
-  type ParsedStatement,
   type SigningKeyText,
 } from '@wardkeep/protocol/internal';
 import { submitStatements } from '../../internal/submit.js';
@@ -18,29 +17,29 @@ import {
   readState,
   summarizeOutcomes,
   TooFewGuardiansError,
-  withEntry,
   type StoredBackup,
   type ClientContext,
   type DeviceState,
   type GuardianOutcome,
 } from '../../internal/index.js';
-import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
 import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
 import { openOwnBackup } from '../../owner/owner-statement.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
-import { eraseBlinds } from '../claim/erased-secrets.js';
+import { eraseBlinds, planKeyEntry } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
+import { storeTakeOver } from './store-take-over.js';
 import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
 
 /**
  * The ownership of a backup after its recovery.
  * - `rotated`: it has a new owner key, and new shards and keys, because one device has seen all the old ones.
  * - `installed`: it has a new owner key, and the old device has lost its rights.
- * - `unchanged`: no take-over was requested, or it failed with `error`. Recovering again retries it.
+ * - `unchanged`: no take-over was requested, or it failed with `error`. Recovering again retries it. If guardians
+ *   accepted it all the same, the next `claimStatus` or `checkUp` stores the backup.
  */
 export interface Ownership {
   readonly status: 'rotated' | 'installed' | 'unchanged';
@@ -173,34 +172,25 @@ async function installOwnerKey(
       [],
     );
   }
-  const { seed, statement } = await prepare(context, correct, backupId);
+  const { seed, statement } = await prepare(context, correct, backupId, planKey);
   const { outcomes } = await withProgress(context, 'install-owner-key', () =>
     submitStatements(context, federation, [...releases, statement], {
       need: ({ recoverThreshold }) => recoverThreshold,
     }),
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
-  const owner = { federationId: federation.federationId, key, seed, createdAt: context.clock.now() };
-  const kept = { membership: federation.membership, policy: policy.body, bundlePlanKey: planKey, seed };
-  const record = await buildKeyRecord({ ...kept, issuedAt: owner.createdAt }, context.rng);
-  const taken = { ...backupOf(correct, policy, key), words: [record] };
-  const erase = await blindEraser(context, correct, wanted);
-  await changeState(context, (state) =>
-    // A repeated recovery must not put the released version back in place of a later one.
-    state.owners.some((old) => old.key === key)
-      ? state
-      : {
-          ...erase(state),
-          owners: [...state.owners, owner],
-          backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
-          // A renewal by the replaced key can no longer be committed.
-          enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
-        },
+  const { manifest, epochPart, committedAt } = backup;
+  const version = { manifest: manifest.text, epochPart: epochPart.text, policy: policy.text, committedAt };
+  await storeTakeOver(
+    context,
+    federation,
+    { key, seed, planKey, version },
+    await blindEraser(context, correct, wanted),
   );
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
 }
 
-async function prepare(context: ClientContext, correct: CorrectGuess, backupId: BackupId) {
+async function prepare(context: ClientContext, correct: CorrectGuess, backupId: BackupId, planKey: SecretBytes) {
   const { claim, path, backup } = correct.guess;
   const fresh = generateSigningKeyPair(context.rng);
   const wanted = {
@@ -213,26 +203,12 @@ async function prepare(context: ClientContext, correct: CorrectGuess, backupId: 
   const signers = { session: claim.session.signing, claimKey: correct.keys.claimKey };
   const statement = buildOwnerKey(wanted, claim.federation.config, signers, context.clock.now()).text;
   const entry = { backupId, seed: fresh.seed(), statement };
+  // The owner key comes last, because that is the one which an earlier release uses after dropping the claim.
+  const entries = [planKeyEntry(entry, planKey), entry];
   const stored = await changeClaim(context, claim.claimId, (old) =>
-    old.takeOvers.some((each) => each.backupId === backupId) ? old : { ...old, takeOvers: [...old.takeOvers, entry] },
+    old.takeOvers.some((each) => each.backupId === backupId)
+      ? old
+      : { ...old, takeOvers: [...old.takeOvers, ...entries] },
   );
   return stored.takeOvers.find((each) => each.backupId === backupId) ?? entry;
-}
-
-/** The device's entry for the recovered backup. It has no receipts until it is rotated. */
-function backupOf({ guess }: CorrectGuess, policy: ParsedStatement<'policy'>, ownerKey: SigningKeyText): StoredBackup {
-  const { manifest, epochPart, committedAt } = guess.backup;
-  const { backupId, backupVersion } = manifest.body.header;
-  return {
-    federationId: guess.claim.federation.federationId,
-    backupId,
-    backupVersion,
-    ownerKey,
-    label: '',
-    manifest: manifest.text,
-    epochPart: epochPart.text,
-    policy: policy.text,
-    receipts: [],
-    committedAt,
-  };
 }

@@ -1,0 +1,64 @@
+/** Records on the device that guardians have installed its new owner key. */
+import type { SecretBytes } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf, type SigningKeyText } from '@wardkeep/protocol/internal';
+import {
+  changeState,
+  withEntry,
+  type ClientContext,
+  type DeviceState,
+  type JoinedFederation,
+  type StoredBackup,
+} from '../../internal/index.js';
+import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
+import { isPlanKeyFor } from '../claim/erased-secrets.js';
+
+interface AcceptedTakeOver {
+  readonly key: SigningKeyText;
+  readonly seed: SecretBytes;
+  /** Missing if an earlier release began the take-over. */
+  readonly planKey: SecretBytes | undefined;
+  readonly version: Pick<StoredBackup, 'manifest' | 'epochPart' | 'policy' | 'committedAt'>;
+}
+
+/**
+ * Stores the key and the backup, which has no receipts until it is rotated.
+ *
+ * @param erase - erases blinds in the same write
+ */
+export async function storeTakeOver(
+  context: ClientContext,
+  { federationId, membership }: JoinedFederation,
+  { key, seed, planKey, version }: AcceptedTakeOver,
+  erase: (state: DeviceState) => DeviceState,
+): Promise<void> {
+  const { backupId, backupVersion } = parseEnvelopeOf(version.manifest, 'manifest').body.header;
+  const owner = { federationId, key, seed, createdAt: context.clock.now() };
+  const kept = { membership, policy: parseEnvelopeOf(version.policy, 'policy').body, seed, issuedAt: owner.createdAt };
+  const words = planKey === undefined ? [] : [await buildKeyRecord({ ...kept, bundlePlanKey: planKey }, context.rng)];
+  const taken: StoredBackup = {
+    federationId,
+    backupId,
+    backupVersion,
+    ownerKey: key,
+    label: '',
+    ...version,
+    receipts: [],
+    words,
+  };
+  await changeState(context, (state) =>
+    // A repeated recovery must not put the released version back in place of a later one.
+    state.owners.some((old) => old.key === key)
+      ? state
+      : {
+          ...state,
+          claims: erase(state).claims.map((claim) => ({
+            ...claim,
+            takeOvers: claim.takeOvers.filter((entry) => !isPlanKeyFor(entry, key)),
+          })),
+          owners: [...state.owners, owner],
+          backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
+          // A renewal by the replaced key can no longer be committed.
+          enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
+        },
+  );
+}
