@@ -58,10 +58,13 @@ async function enrolled() {
 }
 
 describe("when guardians have overridden a thief's policy", () => {
-  async function overridden() {
+  async function overridden(act: 'policy' | 'version' | 'same conditions' = 'policy') {
     const owner = await enrolled();
     const { backupId, identity } = owner;
-    await changePolicy(owner.device, { backupId, ...(await conditions(owner.device, 'thief@example.org', 0)) });
+    const his = await conditions(owner.device, 'thief@example.org', 0);
+    const plan = withOwnerContact(owner.hers.plan, { mail: 'thief@example.org' });
+    if (act === 'policy') await changePolicy(owner.device, { backupId, ...his });
+    else await rotate(owner.device, { ...owner.renewal, ...(act === 'version' && { plan }) });
     const claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
     await untilApproved(federation, claim, ALL, 2);
     const override = { backupId, identity, method: 'in-person', documents: ['passport'] };
@@ -83,6 +86,25 @@ describe("when guardians have overridden a thief's policy", () => {
     const { ownership } = await recover(device, { memorable, afterwards });
     expect([ownership.status, ownership.error]).toEqual([status, undefined]);
     expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number: 3 });
+  });
+
+  async function open(device: ClientContext, version: number, isOwnVersion = false) {
+    const { manifestId } = (await claimStatus(device)).backups.find(({ backupVersion }) => backupVersion === version)!;
+    return (await recover(device, { memorable, backup: manifestId, isOwnVersion })).ownership;
+  }
+
+  it("opens the thief's version without taking it over, and then renews hers", async () => {
+    const { device, backupId, hers } = await overridden('version');
+    expect(await open(device, 2)).toMatchObject({ status: 'unchanged', error: { code: 'CONDITIONS_UNCONFIRMED' } });
+    expect(await open(device, 1)).toMatchObject({ status: 'rotated' });
+    expect(await fetchPolicy(device, backupId)).toMatchObject(hers);
+  });
+
+  it.each([
+    ['she confirms that it is hers', 'version', true],
+    ['its conditions are unchanged', 'same conditions', false],
+  ] as const)('takes over the newer version if %s', async (_name, act, isOwnVersion) => {
+    expect(await open((await overridden(act)).device, 2, isOwnVersion)).toMatchObject({ status: 'rotated' });
   });
 
   it("bases later changes on the owner's conditions if the recovery only installed the key", async () => {

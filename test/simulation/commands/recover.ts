@@ -138,6 +138,7 @@ async function fetchSecret(
   const input = {
     memorable: version.phrases[kind],
     backup: version.manifestId,
+    isOwnVersion: !version.isByThief,
     ...(!isRenewed && { afterwards: 'install' as const }),
   };
   const outcome = await life

@@ -65,6 +65,7 @@ export function addClaimCommands(program: Command, session: Session): void {
         "the owner's memorable information, or the heirs' phrase (- for stdin; prompts if omitted)",
       '--out <file>': 'new file or existing folder for the secrets; nothing is overwritten',
       '--all': 'heirs: open every releasable backup into the folder --out, with at most one wrong guess',
+      '--own-version': 'after an override: confirm that you made this version, and keep its conditions',
       '--keep-keys': "do not replace the owner key and the guardians' keys now",
     },
     schema: z.strictObject({
@@ -73,6 +74,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       backup: z.string().optional(),
       memorableFile: z.string().optional(),
       out: z.string(),
+      ownVersion: z.boolean().default(false),
       keepKeys: z.boolean().default(false),
       all: z.boolean().default(false),
     }),

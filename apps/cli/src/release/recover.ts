@@ -23,6 +23,7 @@ interface RecoverOptions {
   readonly memorableFile?: string | undefined;
   readonly out: string;
   readonly keepKeys: boolean;
+  readonly ownVersion?: boolean;
   readonly all: boolean;
 }
 
@@ -76,12 +77,13 @@ async function recoverWith(
   outputs: SecretFiles,
   call: Call<RecoverOptions>,
 ): Promise<CommandOutcome> {
-  const { state, claim, backup, keepKeys } = call.options;
+  const { state, claim, backup, keepKeys, ownVersion = false } = call.options;
   let written: readonly WrittenSecret[] = [];
   const recovered = await withDevice(call, state, (context) =>
     recover(context, {
       ...(memorable === null ? {} : { memorable }),
       afterwards: keepKeys ? 'nothing' : 'rotate',
+      isOwnVersion: ownVersion,
       onSecrets: async (secrets) => {
         written = await writeSecrets(secrets, outputs);
       },
@@ -116,5 +118,10 @@ function ownershipLines(status: Ownership['status'], code: string | null): strin
   const later = `Some guardians do not have new keys yet (${code ?? 'not requested'}). When all are online, run: wardkeep rotate --resume`;
   if (status === 'rotated') return [owner, 'Every guardian has new keys, so the keys on the lost device are useless.'];
   if (status === 'installed') return [owner, later];
+  if (code === 'CONDITIONS_UNCONFIRMED')
+    return [
+      'The backup was not renewed, because a thief may have made this version and set its conditions.',
+      'Recover the version from before the theft (--backup), or this one with --own-version if you made it.',
+    ];
   return code === null ? [] : [`The lost device's key is still valid (${code}): recover again, into another file.`];
 }

@@ -53,6 +53,9 @@ function BackupChoice({ backups, chosen, onChoose }: BackupChoiceProps): React.J
   );
 }
 
+const hasOlderVersion = (backup: ClaimedBackupStatus | undefined, backups: readonly ClaimedBackupStatus[]): boolean =>
+  backups.some(({ backupId, backupVersion }) => backupId === backup?.backupId && backupVersion < backup.backupVersion);
+
 interface GuessFormProps {
   readonly claim: DeviceOverview['claims'][number];
   readonly owned: DeviceOverview['backups'];
@@ -73,6 +76,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const [memorable, setMemorable] = useState('');
   const tries = useTries();
   const [renews, setRenews] = useState(true);
+  const [isOwnVersion, setOwnVersion] = useState(false);
   const before = openedBefore(backups, claim, owned);
   const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likelyBackup(backups);
   // True once guardians have signed receipts for a version made by this device.
@@ -85,6 +89,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     // The last error does not apply to another backup.
     task.reset();
     setChosen(manifestId);
+    setOwnVersion(false);
   };
   const guess = (): void => {
     if (backup === undefined) return;
@@ -95,6 +100,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
             claimId: claim.claimId,
             memorable,
             backup: backup.manifestId,
+            isOwnVersion,
             afterwards: renews && !isRenewed ? 'rotate' : 'nothing',
           },
           options,
@@ -102,7 +108,13 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
         if (claim.sent !== null && recovered.ownership.status !== 'unchanged')
           keepEnrolledIdentity(recovered.backupId, claim.sent.identity);
         const source = { claimId: claim.claimId, backupId: recovered.backupId, manifestId: recovered.manifestId };
-        onOpened({ source, secrets: recovered.secrets, ownership: isRenewed ? 'owned' : recovered.ownership.status });
+        const { status, error } = recovered.ownership;
+        onOpened({
+          source,
+          secrets: recovered.secrets,
+          ownership: isRenewed ? 'owned' : status,
+          ownershipError: error,
+        });
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
         if (errorCode(error) === 'WRONG_MEMORABLE') tries.noteWrong(backup.manifestId, memorable);
@@ -117,6 +129,15 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
         {backups.length < 2 || before !== undefined ? null : (
           <BackupChoice backups={backups} chosen={backup?.manifestId ?? null} onChoose={choose} />
         )}
+        {hasOlderVersion(backup, report.backups) ? (
+          <Checkbox
+            size="md"
+            label={t('guess.own')}
+            description={t('guess.ownHint')}
+            checked={isOwnVersion}
+            onChange={(event) => setOwnVersion(event.currentTarget.checked)}
+          />
+        ) : null}
         <GuessRefused error={task.error} left={left} />
         {left === 0 ? null : (
           <>

@@ -2,7 +2,7 @@ import { Alert, Button, Stack } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import type { FinishRecoveryInput, Ownership } from '@wardkeep/client/internal';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Icon, LeaveQuestion, Page } from '@wardkeep/ui';
+import { ErrorNotice, Icon, LeaveQuestion, Page, errorCode } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -16,6 +16,7 @@ export interface Opened {
   readonly secrets: readonly BackupSecret[];
   /** `owned` if this device managed the backup already, so that the recovery changed nothing. */
   readonly ownership: Ownership['status'] | 'owned';
+  readonly ownershipError: unknown;
 }
 
 /** The recovered secrets, hidden until requested. Leaving the page asks for confirmation and then wipes them. */
@@ -24,7 +25,7 @@ export function RecoveredPage(props: {
   readonly federationId: string | null;
 }): React.JSX.Element {
   const { t } = useTranslation();
-  const { source, secrets, ownership: status } = props.opened;
+  const { source, secrets, ownership: status, ownershipError } = props.opened;
   useWipeOnUnmount(secrets);
   const [taken, setTaken] = useState<ReadonlySet<number>>(new Set());
   const [kept, setKept] = useState<ReadonlySet<number>>(new Set());
@@ -49,14 +50,18 @@ export function RecoveredPage(props: {
           onKept={() => setKept((before) => new Set(before).add(at))}
         />
       ))}
-      <Alert
-        variant="light"
-        color={isSettled ? 'ward' : 'yellow'}
-        icon={<Icon name={isSettled ? 'check' : 'info'} />}
-        title={t(`recovered.ownership.${status}.title`)}
-      >
-        {t(`recovered.ownership.${status}.text`)}
-      </Alert>
+      {errorCode(ownershipError) === 'CONDITIONS_UNCONFIRMED' ? (
+        <ErrorNotice error={ownershipError} />
+      ) : (
+        <Alert
+          variant="light"
+          color={isSettled ? 'ward' : 'yellow'}
+          icon={<Icon name={isSettled ? 'check' : 'info'} />}
+          title={t(`recovered.ownership.${status}.title`)}
+        >
+          {t(`recovered.ownership.${status}.text`)}
+        </Alert>
+      )}
       <ErrorNotice error={error} />
       <StorageWarning />
       <Stack gap="sm">

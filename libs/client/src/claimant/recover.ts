@@ -49,6 +49,11 @@ export interface RecoverInput {
   readonly backup?: string;
   /** The step after recovery; see {@link Ownership}. Defaults to `rotate`. */
   readonly afterwards?: 'rotate' | 'install' | 'nothing';
+  /**
+   * The user confirms that she made this version. Without it, a version with which an overridden key changed the
+   * conditions is opened but not taken over, and `ownership.error` is `CONDITIONS_UNCONFIRMED`.
+   */
+  readonly isOwnVersion?: boolean;
   /** Called as soon as the secrets are decrypted, so that the caller can save them before the take-over starts. */
   readonly onSecrets?: (secrets: readonly BackupSecret[]) => void | Promise<void>;
 }
@@ -118,6 +123,7 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     const { memorable: typed = null } = input;
     const wanted = {
       afterwards,
+      isOwnVersion: input.isOwnVersion === true,
       releases: opened.releases,
       listed,
       secrets,

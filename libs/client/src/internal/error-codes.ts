@@ -73,6 +73,8 @@ export const CLIENT_ERROR_CODES = [
   'NOT_CLAIMED',
   /** An interrupted enrolment cannot be resumed, because the guardians have changed. */
   'ENROLMENT_OUTDATED',
+  /** A thief may have set the conditions of the recovered version. Confirm that it is your own, or recover an older one. */
+  'CONDITIONS_UNCONFIRMED',
   // Invalid arguments.
   /** An argument is invalid. */
   'INPUT_INVALID',

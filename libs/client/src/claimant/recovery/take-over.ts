@@ -27,11 +27,12 @@ import { openOwnBackup } from '../../owner/owner-statement.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
-import { eraseBlinds, planKeyEntry } from '../claim/erased-secrets.js';
+import { eraseBlinds, planKeyEntry, takeOversOf } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
 import { storeTakeOver } from './store-take-over.js';
+import { hasSuspectConditions } from './suspect-conditions.js';
 import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
 
 /**
@@ -59,6 +60,7 @@ interface InstalledOwnerKey {
 
 interface TakeOverInput {
   readonly afterwards: 'rotate' | 'install' | 'nothing';
+  readonly isOwnVersion: boolean;
   /** Release statements, as proof for guardians that did not release. */
   readonly releases: readonly string[];
   /** All backups that guardians list for the claim. */
@@ -85,6 +87,7 @@ export async function settleOwnership(
     if (claim.stored.takeOvers.some(({ backupId }) => backupId === backup.manifest.body.header.backupId))
       await changeState(context, await blindEraser(context, correct, wanted));
     if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
+    await requireOwnConditions(correct, wanted);
     installed = await installOwnerKey(context, correct, wanted);
     const { stored } = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     // Rotating again would replace what the owner has stored since with the secrets of the released version.
@@ -96,6 +99,14 @@ export async function settleOwnership(
   } catch (error) {
     return installed === undefined ? { status: 'unchanged', error } : { status: 'installed', installed, error };
   }
+}
+
+/** @throws InputError CONDITIONS_UNCONFIRMED, unless this version's take-over has already begun */
+async function requireOwnConditions({ guess: { claim, backup } }: CorrectGuess, wanted: TakeOverInput): Promise<void> {
+  if (wanted.isOwnVersion || takeOversOf(claim.stored).some(({ manifestId }) => manifestId === backup.manifest.id))
+    return;
+  if (await hasSuspectConditions(backup, wanted.listed, wanted.planKey))
+    throw new InputError('CONDITIONS_UNCONFIRMED', 'an overridden key made this version and changed its conditions');
 }
 
 /** Returns a state change that erases every blind that may be of the correct text, also where it was a wrong guess. */
