@@ -21,6 +21,7 @@ export {
   type LostBackup,
   type UnavailableBackup,
 } from './claims/unavailable-backups.js';
+export { findRestart } from './claims/notifications.js';
 export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
 export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';

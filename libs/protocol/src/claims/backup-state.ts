@@ -38,6 +38,8 @@ export interface BackupState {
   readonly certificate: QuorumCertificate | null;
   /** End of the delay, in milliseconds since 1970; null without a certificate. */
   readonly releasableAt: number | null;
+  /** Start of the delay, in milliseconds since 1970; absent before it starts. It moves when a wait starts again. */
+  readonly waitingSince?: number;
   /** Present for an inheritance claim. */
   readonly heirs?: HeirsProgress;
 }
@@ -65,7 +67,8 @@ export function backupState(facts: BackupFacts): BackupState {
   const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
   const enoughAt = certificate === null ? null : enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
-  const releasableAt = enoughAt === null ? null : Math.max(enoughAt, facts.waitsFrom ?? 0) + terms.delaySeconds * 1000;
+  const waitingSince = enoughAt === null ? null : Math.max(enoughAt, facts.waitsFrom ?? 0);
+  const releasableAt = waitingSince === null ? null : waitingSince + terms.delaySeconds * 1000;
   const status = facts.released
     ? 'released'
     : facts.vetoed
@@ -73,7 +76,7 @@ export function backupState(facts: BackupFacts): BackupState {
       : releasableAt !== null && now >= releasableAt
         ? 'releasable'
         : 'waiting';
-  return { status, approvalsNeeded, certificate, releasableAt };
+  return { status, approvalsNeeded, certificate, releasableAt, ...(waitingSince !== null && { waitingSince }) };
 }
 
 /** The oldest ballot with a certificate, since certificates survive epoch changes; otherwise the current ballot. */

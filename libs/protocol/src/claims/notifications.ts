@@ -10,7 +10,7 @@ import type { ClaimStatus } from './claim-state.js';
 export const CLAIM_NOTIFICATION_EVENTS = [
   /** A guardian has admitted an inheritance claim, or approved a recovery claim. */
   'opened',
-  /** The claim has its certificate for a backup, and the waiting time has started. */
+  /** The claim has its certificate for a backup, and the waiting time has started, or started again. */
   'certified',
   /** One week of the waiting time remains. */
   'soon',
@@ -95,7 +95,7 @@ function eventsOf(
   if (hasEnded === true) return [once('ended')];
   // An owner who vetoed and is alive must learn that the veto is being overridden.
   if (state.status === 'vetoed') return [once(overriddenAt === null ? 'ended' : 'overruled')];
-  const since = state.heirs === undefined ? approvedAt : state.heirs.certifiedAt;
+  const since = waitStart(state, approvedAt);
   const { releasableAt } = state;
   if (state.certificate === null || since === null || releasableAt === null) return [];
   if (state.heirs?.refusal?.code === 'CLAIM_EXPIRED') return [once('ended')];
@@ -104,6 +104,17 @@ function eventsOf(
   const reminder = now < releasableAt ? whileWaiting(now, since) : toFinish(now, releasableAt);
   const event = now < releasableAt ? 'certified' : 'ready';
   return [once('certified'), ...(reminder === null ? [] : [{ event, reminder } as const])];
+}
+
+const waitStart = ({ waitingSince, heirs }: BackupState, approvedAt: number | null): number | null =>
+  waitingSince ?? (heirs === undefined ? approvedAt : heirs.certifiedAt);
+
+/**
+ * Returns the start of a running wait if a warning of its end was sent before that, and so named a date that no longer
+ * holds. Otherwise null. Times are milliseconds since 1970.
+ */
+export function findRestart({ status, waitingSince = 0 }: BackupState, warnedAt: number, now: number): number | null {
+  return status === 'waiting' && warnedAt < waitingSince && waitingSince <= now ? waitingSince : null;
 }
 
 /** Weekly. */

@@ -56,16 +56,19 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
     return { ...waited, expiresAt: Math.max(waited.expiresAt, overriddenUntil) };
   };
   const { waitsFrom = 0 } = facts;
-  const plain = waitFrom(0);
   // A fresh start does not revive a claim that has expired for this backup.
-  const waiting = waitsFrom > plain.expiresAt ? plain : waitFrom(waitsFrom);
+  const restart = waitsFrom > waitFrom(0).expiresAt ? 0 : waitsFrom;
+  const waiting = waitFrom(restart);
   const rejected = rejectionOf(facts, certifiedAt, waiting);
   const since = certifiedAt === null ? null : Math.min(certifiedAt, earlier?.since ?? Infinity);
   const { expiresAt } = waiting;
   const heirs = { refusal: rejected, certifiedAt, since, earlier, heir, waiting, expiresAt };
   const status = statusOf(facts, rejected === null);
-  return { status, approvalsNeeded, certificate, releasableAt: waiting.until, heirs };
+  return { status, approvalsNeeded, certificate, releasableAt: waiting.until, ...startOf(certifiedAt, restart), heirs };
 }
+
+const startOf = (certifiedAt: number | null, restart: number): Pick<BackupState, 'waitingSince'> =>
+  certifiedAt === null ? {} : { waitingSince: Math.max(certifiedAt, restart) };
 
 const NO_CERTIFICATE = Object.freeze({
   certifiedAt: null,

@@ -56,8 +56,8 @@ export class FanOutService {
     if (reached.length === 0 && browsers.length === 0 && !hasWebhook) return;
     await this.database.write(async (tx) => {
       for (const { backupIds, ...person } of reached)
-        await this.enqueue(tx, 'notice', { subjectId, event, backupIds, reminder, ...person });
-      for (const browser of browsers) await this.enqueue(tx, 'push', { subjectId, event, reminder, ...browser });
+        await this.enqueue(tx, 'notice', { ...notification, backupIds, ...person });
+      for (const browser of browsers) await this.enqueue(tx, 'push', { ...notification, ...browser });
       if (hasWebhook) await this.enqueue(tx, 'webhook', { ...notification, recipient: WEBHOOK, at: this.clock.now() });
     });
   }
@@ -88,7 +88,7 @@ export class FanOutService {
       kind,
       destination: recipient,
       // A reminder has the same key, so it is not queued while the first message is undelivered.
-      dedupeKey: [kind, subjectId, event, recipient, ...backupIds].join('/'),
+      dedupeKey: [kind, subjectId, event, recipient, ...backupIds, message.restartedAt ?? []].flat().join('/'),
       payload: utf8(JSON.stringify(message)),
       expiresAt: now + LIFETIME_MS,
     });

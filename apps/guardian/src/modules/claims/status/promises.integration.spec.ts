@@ -1,7 +1,13 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { Module } from '@nestjs/common';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import {
+  buildOwnerKey,
+  buildReleaseRequest,
+  type BuiltClaim,
+  type SealedBackup,
+  EMPTY_PLAN,
+} from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { codeOf, DELAY, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
 import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
@@ -11,7 +17,7 @@ import { OWN_INDEX } from '../../../testing/node-under-test.js';
 import { BackupsModule } from '../../backups/backups.module.js';
 import { TermsHandler } from '../../federation/terms.handler.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
-import { startMailingNode, type MailingNode } from '../../notifications/mailing-node.fixture.js';
+import { headerOf, startMailingNode, type MailingNode } from '../../notifications/mailing-node.fixture.js';
 import { ColumnCheckService } from '../../repair/column-check.service.js';
 import { ClaimStatusModule } from './claim-status.module.js';
 import { OwnerRecordService } from './owner-record.service.js';
@@ -194,6 +200,60 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     node.clock.time += DELAY;
     for (const sealed of [first, ...later]) expect(await release(leaked, sealed)).toBe('BACKUP_SUPERSEDED');
     for (const sealed of later) expect(await release(rival, sealed)).toBe('ok');
+  });
+
+  it.each<[string, (built: BuiltClaim) => Promise<unknown>]>([
+    [
+      'a fresh start',
+      async () => {
+        await node.markReleased(await approvedClaim(), first);
+        await mail.later(1000);
+        await node.enrol('ada', {}, RENEWAL);
+      },
+    ],
+    [
+      'a reshare for theft',
+      async ({ claim }) => {
+        await node.moveTo({ afterTheft: true, now: node.clock.now() }, first);
+        await node.approve(claim.id, 0);
+      },
+    ],
+  ])('warns the owner once more when %s starts a recovery’s wait again', async (_name, restart) => {
+    const warning = 'ada@example.org: Wardkeep: Your guardians have approved a recovery';
+    await mail.start();
+    const built = await node.openClaim();
+    await node.approve(built.claim.id, 0);
+    expect(await mail.later(1000)).toContain(warning);
+    await restart(built);
+    expect(await mail.later(1000)).toEqual([warning]);
+    expect(await mail.later(1000)).toEqual([]);
+  });
+
+  it('warns the owner of the heirs’ new date when she undoes a deletion, but not after an ordinary renewal', async () => {
+    const server = await mail.start();
+    const choices = {
+      heirs: INHERITANCE_POLICY,
+      plan: { ...EMPTY_PLAN, owner: { contact: '', mail: 'ada@example.org', language: 'en' } },
+    };
+    const built = await heirs.claim();
+    await heirs.certify(built, first);
+    await mail.later(1000);
+    node.clock.time += 1000;
+    await node.enrol('ada', {}, { ...choices, ...RENEWAL });
+    expect(await mail.later(1000)).toEqual([]);
+    await node.sayAs('ada', 'deletion', { backupId: idOf(first), nonce: 'A'.repeat(43) });
+    await mail.later(31 * DAY);
+    const revived = await node.enrol('ada', {}, { ...choices, backupVersion: 3, number: 3 });
+    expect(await daysLeft(built, revived)).toBe(14);
+    await node.sweeper.sweep();
+    await mail.settle();
+    const day = new Date(node.clock.now() + 14 * DAY).getUTCDate();
+    const hers = server.mails.filter((each) => headerOf(each, 'To') === 'ada@example.org');
+    expect(hers.map((each) => each.replaceAll(/=\r?\n/g, ''))).toEqual([
+      expect.stringMatching(`claimant from \\D*${day}\\b`),
+    ]);
+    expect(await mail.read()).toContain('ada@example.org: Wardkeep: Your guardians believe that you have died');
+    expect(await mail.later(8 * DAY)).toContainEqual(expect.stringContaining('Less than a week is left'));
   });
 
   it('refuses a recovery the version that it rotated to, and still serves the one that it opened', async () => {

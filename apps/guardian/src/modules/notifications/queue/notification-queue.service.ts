@@ -7,6 +7,7 @@ import {
   reminderSender,
   itemsAtStake,
   itemStatusOf,
+  findRestart,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
@@ -42,6 +43,33 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
   });
 }
 
+/** Selects the due notifications that are new or must be repeated, and joins those that differ only in the backup. */
+function groupUnsent(
+  due: readonly ClaimNotification[],
+  known: Awaited<ReturnType<NotificationRepository['listEvents']>>,
+  { claim, backups }: ClaimSnapshot,
+  now: number,
+): Iterable<Notification> {
+  const states = new Map(itemsAtStake(backups).map(({ backupId, state }) => [backupId, state]));
+  const grouped = new Map<string, Notification>();
+  const add = (backupId: string, fields: Omit<Notification, 'subjectId' | 'backupIds'>): void => {
+    const key = [fields.event, fields.reminder?.number, fields.restartedAt].join('/');
+    const backupIds = new Set([...(grouped.get(key)?.backupIds ?? []), backupId]);
+    grouped.set(key, { subjectId: claim.claim_id, backupIds: [...backupIds], ...fields });
+  };
+  for (const { event, backupId: about, reminder } of due) {
+    const backupId = about ?? '';
+    const sentAt = known.find((row) => row.event === event && row.backup_id === backupId)?.created_at;
+    const state = states.get(backupId);
+    if (sentAt === undefined || sentAt < (reminder?.dueAt ?? 0)) add(backupId, { event, reminder });
+    else if (state !== undefined && event !== 'ended') {
+      const restartedAt = findRestart(state, sentAt, now);
+      if (restartedAt !== null) add(backupId, { event, reminder, restartedAt });
+    }
+  }
+  return grouped.values();
+}
+
 /**
  * Queues notifications in the transaction that causes them. Recipients are resolved later, so that the response time
  * does not tell a claimant whether a backup exists.
@@ -56,7 +84,7 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
     private readonly claimant: ClaimantQueueService,
   ) {}
 
-  /** Queues each event of a claim once, however often the claim is evaluated. */
+  /** Queues each event of a claim once per waiting period, however often the claim is evaluated. */
   async notifyDue(tx: Tx, snapshot: ClaimSnapshot): Promise<void> {
     await this.claimant.notifyDue(tx, snapshot);
     const { claim_id: subjectId } = snapshot.claim;
@@ -67,16 +95,7 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
     );
     if (due.length === 0) return;
     const known = await this.notifications.listEvents(tx, subjectId);
-    const grouped = new Map<string, Notification>();
-    for (const { event, backupId: about, reminder } of due) {
-      const backupId = about ?? '';
-      const since = reminder?.dueAt ?? 0;
-      if (known.some((row) => row.event === event && row.backup_id === backupId && row.created_at >= since)) continue;
-      const key = `${event}/${String(reminder?.number)}`;
-      const backupIds = new Set([...(grouped.get(key)?.backupIds ?? []), backupId]);
-      grouped.set(key, { subjectId, event, backupIds: [...backupIds], reminder });
-    }
-    for (const each of grouped.values()) await this.notify(tx, each);
+    for (const each of groupUnsent(due, known, snapshot, this.clock.now())) await this.notify(tx, each);
   }
 
   /** Records and queues a notification, unless it is already recorded. */
@@ -87,7 +106,9 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
   /** Queues a notification for every recipient who has not had it. */
   async enqueue(tx: Tx, notification: Notification): Promise<void> {
     const now = this.clock.now();
-    const key = [notification.subjectId, notification.event, ...notification.backupIds].join('/');
+    const key = [notification.subjectId, notification.event, ...notification.backupIds, notification.restartedAt ?? []]
+      .flat()
+      .join('/');
     const payload = utf8(JSON.stringify(notification));
     const message = { kind: 'news', destination: notification.subjectId, dedupeKey: `news/${key}`, payload };
     await this.outbox.enqueue(tx, { ...message, expiresAt: now + LIFETIME_MS });

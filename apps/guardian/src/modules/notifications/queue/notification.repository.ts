@@ -25,6 +25,8 @@ export interface Notification {
   readonly backupIds: readonly string[];
   /** Null for the first notification. */
   readonly reminder: Reminder | null;
+  /** Set if the first notification is repeated, because the waiting period started again at this time. */
+  readonly restartedAt?: number | undefined;
 }
 
 /** Mail that an earlier release gave up on. A permanent rejection is stored with the SMTP command as its prefix. */
@@ -58,20 +60,21 @@ export class NotificationRepository {
     return new Set(rows.map(({ recipient }) => recipient).filter((recipient) => recipient !== ''));
   }
 
-  /** @returns Whether the notification is new for any backup, or its reminder is due. */
+  /** @returns Whether the notification is new for any backup, or its repeat is due. */
   async insert(tx: Tx, notification: Notification, recipient: string, now: number): Promise<boolean> {
-    const { subjectId, event, backupIds, reminder } = notification;
+    const { subjectId, event, backupIds, reminder, restartedAt } = notification;
+    const dueAt = reminder?.dueAt ?? restartedAt;
     let added = 0;
     for (const backupId of backupIds) {
       const row = { subject_id: subjectId, event, backup_id: backupId, recipient, created_at: now };
       const isNew = (await tx.run(insertIfAbsent('notices', row))) === 1;
-      if (isNew || (reminder !== null && (await this.renew(tx, row, reminder)))) added += 1;
+      if (isNew || (dueAt !== undefined && (await this.renew(tx, row, dueAt)))) added += 1;
     }
     return added > 0;
   }
 
-  /** @returns Whether the last notification was before the reminder's due time. */
-  private async renew(tx: Tx, row: NewRow<'notices'>, { dueAt }: Reminder): Promise<boolean> {
+  /** @returns Whether the last notification was before the repeat's due time. */
+  private async renew(tx: Tx, row: NewRow<'notices'>, dueAt: number): Promise<boolean> {
     const changes = { created_at: row.created_at, sent_at: null, refusal: null };
     const query = updateNotices(row.subject_id, row.event, row.recipient).set(changes);
     return (await tx.run(query.where('backup_id', '=', row.backup_id).where('created_at', '<', dueAt))) === 1;

@@ -14,6 +14,7 @@ const notificationSchema = z.object({
   event: z.enum(NOTIFICATION_EVENTS),
   backupIds: z.array(z.string()).readonly(),
   reminder: z.object({ number: z.int(), dueAt: z.number() }).nullable(),
+  restartedAt: z.number().optional(),
 });
 const addressedSchema = notificationSchema.extend({ recipient: z.string() });
 export const parseNotification = parserOf(notificationSchema);
