@@ -454,7 +454,6 @@ export {
   overrideOf,
   verifyOverride,
   verifyVeto,
-  vetoHolds,
   type OverriddenKey,
   type Override,
 } from './recovery/veto.js';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
+import { vetoHolds } from '../deprecated.js';
 import { EPOCHS, FIRST, guardianStatement, SECOND } from '../membership/members.fixture.js';
 import { parseGuardianIndex } from '../membership/federation-size.js';
 import { LIMITS } from '../limits.js';
@@ -15,7 +16,7 @@ import {
 import { CLAIM_ID, codeOf, keyOf, NOW, OTHER_CLAIM_ID, textOf, voteOf } from './claims.fixture.js';
 import { ballotsOf, verifyVouch } from './vote.js';
 import { overrideEffectiveAt } from './claim-rules.js';
-import { hasOverrideQuorum, vetoHolds, verifyOverride, verifyVeto } from '../recovery/veto.js';
+import { hasOverrideQuorum, verifyOverride, verifyVeto } from '../recovery/veto.js';
 
 const HOUR = 3_600_000;
 const MONTH = LIMITS.claimLifetimeSeconds * 1000;

@@ -1,10 +1,11 @@
-/** Functions of the early format that nothing in Wardkeep uses any more. */
+/** Functions of earlier releases that nothing in Wardkeep uses any more. */
 import { findQuorumCertificate, type QuorumCertificate } from '../claims/certificate.js';
 import { verifyParsedClaim } from '../claims/claim.js';
 import type { Vote } from '../claims/vote.js';
 import { ProtocolError } from '../errors.js';
 import { verifyFoundingConfig, type SealedConfig } from '../membership/config.js';
 import type { FederationSize } from '../membership/federation-size.js';
+import { isVoidedByOverride, type OverriddenKey } from '../recovery/veto.js';
 import { conflictKey } from '../statements/conflict.js';
 import { isSignedBy, parseEnvelopeOf, type ParsedStatement, type VerifiedStatement } from '../statements/envelope.js';
 import type { FederationId, SigningKeyText, StatementId } from '../statements/fields.js';
@@ -81,4 +82,20 @@ export function verifyEquivocation(a: ParsedStatement, b: ParsedStatement): Equi
   if (!isSignedBy(a, signerKey) || !isSignedBy(b, signerKey))
     throw new ProtocolError('SIGNATURE_INVALID', 'a statement is not signed by the key that it names');
   return { conflictKey: key, signerKey, ids: [a.id, b.id].sort() } as unknown as Equivocation;
+}
+
+/** Input to {@link vetoHolds}. Times are milliseconds since 1970. */
+interface VetoFacts {
+  /** The owner keys that vetoed the claim on this backup, and when this node accepted each veto. */
+  readonly vetoes: readonly { readonly by: string; readonly takenAt: number }[];
+  /** Owner key in force on this backup. */
+  readonly ownerKey: string;
+  /** The override of that key; null without one. */
+  readonly override: OverriddenKey | null;
+  readonly now: number;
+}
+
+/** @deprecated Counts only the key in force, unlike guardians. Read the status from `claimStatus` or `checkUp`. */
+export function vetoHolds({ vetoes, ownerKey, override, now }: VetoFacts): boolean {
+  return vetoes.some(({ by, takenAt }) => by === ownerKey && !isVoidedByOverride(override, takenAt, now));
 }

@@ -8,7 +8,7 @@ import type { verifyPolicy } from '../backups/verify-policy.js';
 import type { BackupFacts } from '../claims/backup-state.js';
 import type { claimState } from '../claims/claim-state.js';
 import type { buildClaim, verifyParsedClaim } from '../claims/claim.js';
-import type { verifyVeto, vetoHolds } from '../recovery/veto.js';
+import type { verifyVeto } from '../recovery/veto.js';
 import type { Approval, Vote } from '../claims/vote.js';
 import type { manifestMac } from '../encryption/header.js';
 import type { readCanonicalIdentity } from '../encryption/identity/canonical-identity.js';
@@ -36,6 +36,7 @@ import type { decideTicket } from '../release/ticket.js';
 import type { RecoveryPolicy } from '../statements/backups.js';
 import type { ParsedStatement } from '../statements/envelope.js';
 import type { verifyParsed } from '../statements/verify.js';
+import type { vetoHolds } from './functions.js';
 
 /** @deprecated Use `Parameters<typeof pagePolicy>[0]`. */
 export type PageRights = Parameters<typeof pagePolicy>[0];

@@ -50,22 +50,6 @@ export function isVoidedByOverride(override: OverriddenKey | null, takenAt: numb
   return override.since === null || takenAt > override.since;
 }
 
-/** Input to {@link vetoHolds}. Times are milliseconds since 1970. */
-interface VetoFacts {
-  /** The owner keys that vetoed the claim on this backup, and when this node accepted each veto. */
-  readonly vetoes: readonly { readonly by: string; readonly takenAt: number }[];
-  /** Owner key in force on this backup. */
-  readonly ownerKey: string;
-  /** The override of that key; null without one. */
-  readonly override: OverriddenKey | null;
-  readonly now: number;
-}
-
-/** Whether the owner key in force has a veto that no override has voided. Guardians also count the owner's other keys. */
-export function vetoHolds({ vetoes, ownerKey, override, now }: VetoFacts): boolean {
-  return vetoes.some(({ by, takenAt }) => by === ownerKey && !isVoidedByOverride(override, takenAt, now));
-}
-
 declare const verifiedOverride: unique symbol;
 /** One guardian's declaration that an owner key is compromised. Only {@link verifyOverride} creates one. */
 export interface Override {

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, guessesLeft, type OverrideScope } from '@wardkeep/protocol/internal';
+import { type CaseView, guessesLeft, type OverrideScope, findCarriedPolicy } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { findHeader } from '../claims/status/stored-backup.js';
 import { planOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
@@ -68,10 +69,10 @@ export class CaseBackupService {
    * Withholds the owner's contact until a guardian has approved. Anyone can enrol a backup under any name with their
    * own contact, and must not learn of the claim or influence it before a guardian has met the claimant.
    */
-  private async contactOf({ policies }: BackupSnapshot, { tally }: ClaimSnapshot): Promise<string | null> {
+  private async contactOf({ row, policies }: BackupSnapshot, { tally }: ClaimSnapshot): Promise<string | null> {
     if (tally.approvals.size === 0) return null;
-    const newest = policies.toSorted((a, b) => a.body.number - b.body.number).at(-1);
-    const plan = newest === undefined ? null : await this.plans.find(newest.id);
+    const policy = findCarriedPolicy(policies, findHeader(row)?.paths ?? {});
+    const plan = policy === null ? null : await this.plans.find(policy.id);
     const contact = plan === null ? '' : contactOf(plan.owner);
     return contact === '' ? null : contact;
   }

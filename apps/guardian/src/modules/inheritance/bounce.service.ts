@@ -7,7 +7,7 @@ import type { OperatorCaller } from '../../platform/http/index.js';
 import { claimProblem } from '../claims/claim-problems.js';
 import type { ClaimRow } from '../claims/claim.repository.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
-import { type BackupSnapshot, requireLive } from '../claims/status/claim-snapshot.js';
+import { type BackupSnapshot, requireDecidable } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
 
@@ -36,8 +36,7 @@ export class BounceService {
       const { claim, backups } = await this.claimStatus.get(tx, claimId);
       if (claim.kind !== 'inheritance')
         throw claimProblem('CLAIM_NOT_JOINED', 'a bounce affects only the wait of an inheritance claim');
-      // After one backup is released, others may still be waiting.
-      if (claim.status !== 'released') requireLive(claim);
+      requireDecidable(claim, this.clock.now());
       const versions = backups.filter(({ row }) => row.backup_id === backupId);
       if (versions.length === 0) throw claimProblem('BACKUP_NOT_CLAIMED', 'the claim does not cover this backup');
       if (versions.some(({ state }) => state.status === 'released'))

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { HoldRequest, MatchRequest, StatementId } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { claimProblem } from '../claims/claim-problems.js';
-import { type ClaimSnapshot, findApproval, requireLive } from '../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, findApproval, requireDecidable } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { DecisionService } from '../claims/voting/decision.service.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -15,6 +16,7 @@ import { inheritanceFactsOf } from './inheritance-facts.js';
 export class MatchService {
   constructor(
     private readonly db: Database,
+    private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly readiness: ReadinessGuardService,
     private readonly claimStatus: ClaimStatusService,
@@ -60,10 +62,9 @@ export class MatchService {
 
   private async getLive(tx: Tx, claimId: string): Promise<ClaimSnapshot> {
     const snapshot = await this.claimStatus.get(tx, claimId);
-    const { kind, status } = snapshot.claim;
-    if (kind !== 'inheritance')
+    if (snapshot.claim.kind !== 'inheritance')
       throw claimProblem('CLAIM_NOT_JOINED', 'only an inheritance claim can be matched or held');
-    if (status !== 'released') requireLive(snapshot.claim);
+    requireDecidable(snapshot.claim, this.clock.now());
     return snapshot;
   }
 
