@@ -2,7 +2,6 @@
 import { encodeBase64url, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
-  parseEnvelopeOf,
   signCommit,
   verifyEpochPart,
   verifyReceipt,
@@ -16,69 +15,19 @@ import {
   reshare,
   signAsClaimant,
   signAsGuardian,
-  signAsOwner,
   type GuardianType,
   type TestFederation,
 } from '@wardkeep/testing';
-import { pino } from 'pino';
 import type { Database } from '../platform/database/index.js';
 import { AuthenticationService } from '../platform/http/authentication.service.js';
+import { claimModulesWith, claimServicesOf } from './claim-services.fixture.js';
+import { ownerActionsOn } from './owner-actions.fixture.js';
 import { findRow } from './tables.js';
-import { BackupsModule } from '../modules/backups/backups.module.js';
-import { CheckUpService } from '../modules/backups/enrolment/check-up.service.js';
 import { CommitService } from '../modules/backups/enrolment/commit.service.js';
-import { NoOwnerChannelsModule } from '../modules/backups/enrolment/enrolment-node.fixture.js';
-import { StagingService } from '../modules/backups/enrolment/staging.service.js';
-import { RetirementService } from '../modules/backups/retention/retirement.service.js';
 import { BackupPartRepository } from '../modules/backups/storage/backup-part.repository.js';
-import { BackupRepository } from '../modules/backups/storage/backup.repository.js';
 import { EpochPartRepository } from '../modules/backups/storage/epoch-part.repository.js';
 import { encryptParts } from '../modules/backups/storage/parts-at-rest.js';
-import { CaseNotesService } from '../modules/cases/case-notes.service.js';
-import { CasesModule } from '../modules/cases/cases.module.js';
-import { CasesService } from '../modules/cases/cases.service.js';
-import { DeathNoticeViewService } from '../modules/cases/death-notice-view.service.js';
-import { ClaimKindRegistry } from '../modules/claims/claim-kind.registry.js';
-import { ClaimNameRepository } from '../modules/claims/claim-name.repository.js';
-import { ClaimRepository } from '../modules/claims/claim.repository.js';
-import { ClaimsModule } from '../modules/claims/claims.module.js';
-import { EvidenceUploadService } from '../modules/claims/evidence/evidence-upload.service.js';
-import { EvidenceService } from '../modules/claims/evidence/evidence.service.js';
-import { ClaimIdentityService } from '../modules/claims/identity/claim-identity.service.js';
-import { IdentityCheckWorker } from '../modules/claims/identity/identity-check.worker.js';
-import { ClaimAdmissionService } from '../modules/claims/intake/claim-admission.service.js';
-import { ClaimIntakeService } from '../modules/claims/intake/claim-intake.service.js';
-import { IntakeLimitService } from '../modules/claims/intake/intake-limit.service.js';
-import { ClaimExpiryWorker } from '../modules/claims/retention/claim-expiry.worker.js';
 import { ClaimSettlementService } from '../modules/claims/status/claim-settlement.service.js';
-import { ClaimStatusService } from '../modules/claims/status/claim-status.service.js';
-import { OverrideService } from '../modules/claims/voting/override.service.js';
-import { VoteService } from '../modules/claims/voting/vote.service.js';
-import { VouchWorker } from '../modules/claims/voting/vouch.worker.js';
-import { DeathNoticeService } from '../modules/inheritance/death-notices/death-notice.service.js';
-import { InheritanceModule } from '../modules/inheritance/inheritance.module.js';
-import { MatchService } from '../modules/inheritance/match.service.js';
-import { OwnerNotificationRepository } from '../modules/inheritance/owner-notification.repository.js';
-import { EpochTransitionService } from '../modules/membership/epoch-transition.service.js';
-import { FederationService } from '../modules/membership/federation.service.js';
-import { NotificationsModule } from '../modules/notifications/notifications.module.js';
-import { NotificationQueueModule } from '../modules/notifications/queue/notification-queue.module.js';
-import { RecoveryModule } from '../modules/recovery/recovery.module.js';
-import { EvaluationService } from '../modules/release/attempts/evaluation.service.js';
-import { GuessCounterService } from '../modules/release/attempts/guess-counter.service.js';
-import { TicketService } from '../modules/release/attempts/ticket.service.js';
-import { UnlockService } from '../modules/release/attempts/unlock.service.js';
-import { ClaimQueryService } from '../modules/release/claim-query.service.js';
-import { HeldPartsService } from '../modules/release/held-parts.service.js';
-import { ReleaseModule } from '../modules/release/release.module.js';
-import { ReleaseService } from '../modules/release/shares/release.service.js';
-import { ParkedStatementService } from '../modules/replication/parked-statement.service.js';
-import { RelayModule } from '../modules/relay/relay.module.js';
-import { SharedStatementService } from '../modules/replication/shared-statement.service.js';
-import { StatementIntakeService } from '../modules/replication/statement-intake.service.js';
-import { StatementStoreService } from '../modules/statements/statement-store.service.js';
-import { StatementRepository } from '../modules/statements/statement.repository.js';
-import { StatementService } from '../modules/statements/statement.service.js';
 import {
   claimKeyOf,
   claimOf,
@@ -87,15 +36,11 @@ import {
   IDENTITY,
   keyOf,
   operatorOf,
-  sealFor,
   START,
   type VersionChoices,
 } from './claimants.fixture.js';
 import { FakeClock } from './fake-clock.js';
-import { heldPayload } from './held-payload.js';
 import { foundNode, type NodeChoices, OWN_INDEX, startNodeUnderTest } from './node-under-test.js';
-
-type OwnerSays = 'veto' | 'policy' | 'check-in' | 'deletion';
 
 /** The recovery flow of one node, guardian 1, over a real database; the other guardians are only keys. */
 export type RecoveryNode = Awaited<ReturnType<typeof buildRecoveryNode>>;
@@ -114,22 +59,11 @@ export async function buildRecoveryNode(
   const clock = new FakeClock(START);
   const gate = { isOpen: true };
   await foundNode(db, federation);
-  const imports = [
-    BackupsModule,
-    ClaimsModule,
-    RecoveryModule,
-    InheritanceModule,
-    ReleaseModule,
-    CasesModule,
-    NotificationQueueModule,
-    RelayModule,
-    ...(more.includes(NotificationsModule) ? [] : [NoOwnerChannelsModule]),
-    ...more,
-  ];
-  const { get, keystore, disk, peers, listen, keepKeys, stop } = await startNodeUnderTest(db, clock, { imports, gate });
+  const { get, keystore, disk, peers, listen, keepKeys, stop } = await startNodeUnderTest(db, clock, {
+    imports: claimModulesWith(more),
+    gate,
+  });
   get(AuthenticationService).registerOperators(operatorOf);
-  const service = get(FederationService);
-  const identities = get(ClaimIdentityService);
 
   return {
     db,
@@ -139,57 +73,8 @@ export async function buildRecoveryNode(
     keystore,
     disk,
     peers,
-    statements: get(StatementService),
-    intake: get(StatementIntakeService),
-    parked: get(ParkedStatementService),
-    statementRows: get(StatementRepository),
-    shared: get(SharedStatementService),
-    store: get(StatementStoreService),
-    standing: get(ClaimStatusService),
-    identities,
-    admission: get(IntakeLimitService),
-    admissions: get(ClaimAdmissionService),
-    counters: get(GuessCounterService),
-    claims: get(ClaimIntakeService),
-    queries: get(ClaimQueryService),
-    claimRows: get(ClaimRepository),
-    ownerNotices: get(OwnerNotificationRepository),
-    votes: get(VoteService),
-    overrides: get(OverrideService),
-    matches: get(MatchService),
-    deaths: get(DeathNoticeService),
-    deathViews: get(DeathNoticeViewService),
-    unlocks: get(UnlockService),
-    evidence: get(EvidenceService),
-    intakeOfEvidence: get(EvidenceUploadService),
-    cases: get(CasesService),
-    notes: get(CaseNotesService),
-    sweeper: get(ClaimExpiryWorker),
-    tickets: get(TicketService),
-    evaluations: get(EvaluationService),
-    releases: get(ReleaseService),
-    parts: get(HeldPartsService),
-    retirement: get(RetirementService),
-    backups: get(BackupRepository),
-    identityCheck: get(IdentityCheckWorker),
-    moves: get(EpochTransitionService),
-    vouching: get(VouchWorker),
-    federationService: service,
-
-    /** As after a restart. */
-    reviveIdentityCheck: () =>
-      new IdentityCheckWorker(
-        db,
-        keystore,
-        pino({ level: 'silent' }),
-        service,
-        get(ClaimRepository),
-        identities,
-        get(ClaimSettlementService),
-        get(ClaimNameRepository),
-        get(StatementStoreService),
-        get(ClaimKindRegistry),
-      ),
+    ...claimServicesOf(db, { get, keystore }),
+    ...ownerActionsOn({ get }, clock, () => federation),
 
     get federation() {
       return federation;
@@ -219,19 +104,6 @@ export async function buildRecoveryNode(
 
     listen,
     stop,
-
-    /** The first half of {@link enrol}. Returns this node's receipt as `own`. */
-    async stage(owner: string, policy: object | undefined, choices: VersionChoices) {
-      const sealed = await sealFor(federation, owner, policy, choices);
-      const head = {
-        manifest: sealed.manifest.text,
-        epochPart: sealed.epochPart.text,
-        policy: sealed.policy.text,
-        policyParcels: [...sealed.policyParcels],
-        parcel: sealed.parcels.get(OWN_INDEX) ?? '',
-      };
-      return { sealed, own: await get(StagingService).stage(head, heldPayload(sealed.payload)) };
-    },
 
     /** A committed backup, of the person of {@link IDENTITY} unless it says otherwise. */
     async enrol(owner = 'ada', policy?: object, choices: VersionChoices = {}): Promise<SealedBackup> {
@@ -317,37 +189,6 @@ export async function buildRecoveryNode(
       this.meanwhile(async () => {
         for (const index of this.closing) await this.voteAs(index, claimId, 'reject');
       });
-    },
-
-    /** A statement of an owner who is known by name. */
-    signAsOwner(owner: string, type: OwnerSays, fields: object): string {
-      return signAsOwner(federation, keyOf(owner), type, { issuedAt: clock.now(), ...fields } as never).text;
-    },
-
-    /** Takes in what an owner says. */
-    sayAs(owner: string, type: OwnerSays, fields: object) {
-      return this.statements.accept({ text: this.signAsOwner(owner, type, fields) }, 'client');
-    },
-
-    /** What an owner is told in a check-up. */
-    checkUpOf(owner: string) {
-      const nonce = encodeBase64url(systemRng.bytes(32));
-      const { text } = signAsOwner(federation, keyOf(owner), 'check-up-request', {
-        issuedAt: clock.now(),
-        guardianIndex: OWN_INDEX,
-        nonce,
-      });
-      return get(CheckUpService).respond(text);
-    },
-
-    /** What an owner is told of claims in a check-up. */
-    async claimsShownTo(owner: string) {
-      const { claims } = await this.checkUpOf(owner);
-      return claims.map(({ claim, backupId, approvals }) => ({
-        claimId: parseEnvelopeOf(claim, 'claim').id,
-        backupId,
-        approvals,
-      }));
     },
 
     /** A statement of the claimant. */
