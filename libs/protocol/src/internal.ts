@@ -41,7 +41,7 @@ export type {
 export { isCoveredBy, newestPolicyOf, type StandingPolicy } from './owner/versions.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
-export { OVERRIDES_PER_CLAIM, overrideScope, type OverrideScope } from './recovery/override-scope.js';
+export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
 export { committedPartId } from './backups/backup-history.js';
 export { successorSize, successorThresholds } from './membership/federation-size.js';
 export {

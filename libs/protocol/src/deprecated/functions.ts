@@ -85,7 +85,7 @@ export function verifyEquivocation(a: ParsedStatement, b: ParsedStatement): Equi
 }
 
 /** Input to {@link vetoHolds}. Times are milliseconds since 1970. */
-interface VetoFacts {
+interface VetoInput {
   /** The owner keys that vetoed the claim on this backup, and when this node accepted each veto. */
   readonly vetoes: readonly { readonly by: string; readonly takenAt: number }[];
   /** Owner key in force on this backup. */
@@ -96,6 +96,9 @@ interface VetoFacts {
 }
 
 /** @deprecated Counts only the key in force, unlike guardians. Read the status from `claimStatus` or `checkUp`. */
-export function vetoHolds({ vetoes, ownerKey, override, now }: VetoFacts): boolean {
+export function vetoHolds({ vetoes, ownerKey, override, now }: VetoInput): boolean {
   return vetoes.some(({ by, takenAt }) => by === ownerKey && !isVoidedByOverride(override, takenAt, now));
 }
+
+/** @deprecated See `vetoHolds`. */
+export type VetoFacts = VetoInput;

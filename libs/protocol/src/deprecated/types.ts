@@ -36,7 +36,6 @@ import type { decideTicket } from '../release/ticket.js';
 import type { RecoveryPolicy } from '../statements/backups.js';
 import type { ParsedStatement } from '../statements/envelope.js';
 import type { verifyParsed } from '../statements/verify.js';
-import type { vetoHolds } from './functions.js';
 
 /** @deprecated Use `Parameters<typeof pagePolicy>[0]`. */
 export type PageRights = Parameters<typeof pagePolicy>[0];
@@ -96,8 +95,6 @@ export type ReleaseTerms = BackupFacts['terms'];
 export type ClaimFacts = Parameters<typeof claimState>[0];
 /** @deprecated Use `ReturnType<typeof verifyVeto>`. */
 export type Veto = ReturnType<typeof verifyVeto>;
-/** @deprecated Use `Parameters<typeof vetoHolds>[0]`. */
-export type VetoFacts = Parameters<typeof vetoHolds>[0];
 /** @deprecated Use `ReturnType<typeof verifyAttemptRequest>`. */
 export type AttemptRequest = ReturnType<typeof verifyAttemptRequest>;
 /** @deprecated Use `ReturnType<typeof decideTicket>`. */

@@ -1,9 +1,6 @@
 /** Selects the items for which a guardian signs an override. A statement names one item, but it is a key that is stolen. */
 import { keyToOverride } from '../backups/owner-rights.js';
 
-/** Overrides that nodes accept from one guardian under one claim. */
-export const OVERRIDES_PER_CLAIM = 64;
-
 /** One version under the claim. */
 interface Candidate {
   readonly backupId: string;
@@ -22,17 +19,16 @@ export interface OverrideScope {
 }
 
 /**
- * Extends an override to the owner's other items that the same key holds or has vetoed. It uses at most half of the
- * guardian's allowance for them, so that a thief cannot exhaust it by enrolling items.
+ * Extends an override to the owner's other items that the same key holds or has vetoed.
  *
- * @param signed - the number of this guardian's overrides under the claim
+ * @param room - the most items to cover; the chosen one always is
  */
-export function overrideScope(chosen: Candidate, versions: readonly Candidate[], signed: number): OverrideScope {
+export function overrideScope(chosen: Candidate, versions: readonly Candidate[], room: number): OverrideScope {
   const ownerKey = keyToOverride(chosen.ownerKey, chosen.vetoedBy);
   const others = versions
     .filter(({ identity }) => identity === chosen.identity)
     .filter((each) => each.ownerKey === ownerKey || each.vetoedBy.includes(ownerKey))
     .toSorted((a, b) => a.enrolledAt - b.enrolledAt);
   const backupIds = [...new Set([chosen, ...others].map(({ backupId }) => backupId))];
-  return { ownerKey, backupIds: backupIds.slice(0, Math.max(1, OVERRIDES_PER_CLAIM / 2 - signed)) };
+  return { ownerKey, backupIds: backupIds.slice(0, Math.max(1, room)) };
 }

@@ -3,8 +3,8 @@ import { type CaseView, guessesLeft, type OverrideScope, findCarriedPolicy } fro
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
+import { findHeader } from '../backups/storage/stored-backup.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
-import { findHeader } from '../claims/status/stored-backup.js';
 import { planOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';

@@ -1,10 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  verifyOverride,
-  type GuardianStatement,
-  type ParsedStatement,
-  OVERRIDES_PER_CLAIM,
-} from '@wardkeep/protocol/internal';
+import { verifyOverride, type GuardianStatement, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -14,6 +9,7 @@ import { URGENT_CLAIM_TRAITS } from '../claim-traits.js';
 import { ClaimSettlementService } from '../status/claim-settlement.service.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { ClaimScopeService } from './claim-scope.service.js';
+import { OVERRIDES_PER_CLAIM } from './own-overrides.js';
 
 /** Accepts overrides. Once q guardians re-verify the claimant and sign, an owner key loses its rights after a delay. */
 @Injectable()

@@ -2,6 +2,9 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { type KnownOverride, overrideScope, type OverrideScope } from '@wardkeep/protocol/internal';
 import type { BackupSnapshot, ClaimSnapshot } from '../status/claim-snapshot.js';
 
+/** Overrides that nodes accept from one guardian under one claim. */
+export const OVERRIDES_PER_CLAIM = 64;
+
 const candidateOf = ({ row, backupId, vetoedBy, enrolledAt }: BackupSnapshot) => ({
   backupId,
   identity: encodeBase64url(row.lookup_tag),
@@ -17,7 +20,8 @@ export function planOverride(
   index: number,
 ): OverrideScope & { readonly signed: readonly KnownOverride[] } {
   const own = facts.overrides.filter(({ guardian }) => guardian === index);
-  const scope = overrideScope(candidateOf(backup), backups.map(candidateOf), own.length);
+  // Half stays free for chosen items, so that a thief cannot exhaust the allowance by enrolling many.
+  const scope = overrideScope(candidateOf(backup), backups.map(candidateOf), OVERRIDES_PER_CLAIM / 2 - own.length);
   return {
     ...scope,
     signed: own.filter(({ by, ownerKey }) => membership.countsNow(by) && ownerKey === scope.ownerKey),
