@@ -1,4 +1,4 @@
-/** What guardians and claimants see after an owner has changed the beneficiary or deleted a backup. */
+/** The guardians' and claimants' screens after an owner has changed the beneficiary or deleted a backup. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { changePolicy, deleteBackup, nameExecutors, recover, withdrawClaim } from '@wardkeep/client/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';

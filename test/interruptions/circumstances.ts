@@ -6,7 +6,7 @@ import { PeerUnreachableError } from '../simulation/world/product.js';
 import { skip } from '../simulation/world/virtual-time.js';
 import { settle } from './owner.js';
 
-/** What happens to the federation around the interruptions. */
+/** Federation events around the interruptions. */
 export interface Circumstance {
   readonly size: Size;
   during(federation: Federation, interruptions: () => Promise<unknown>): Promise<unknown>;

@@ -9,7 +9,7 @@ import type { Operation, Prepared } from './operations.js';
 import { attempt, Owner, settle } from './owner.js';
 import { DUE_DAYS, HEIRS, memorableOf, type Wish } from './wish.js';
 
-/** What the person does after the interruption: at once, or for `resume-late` after 40 days. */
+/** The person's next step after the interruption: at once, or for `resume-late` after 40 days. */
 const SEQUELS = ['resume', 'resume-late', 'drop', 'abandon'] as const;
 
 /** People who act at the same time. Every second that passes costs the nodes' background work. */
@@ -22,7 +22,7 @@ interface Case extends Prepared {
   readonly sequel: (typeof SEQUELS)[number];
   /** The states that agree with what the device has told its user. */
   allowed: readonly ('before' | 'after')[];
-  /** Who got which secret a year later. */
+  /** The secret that each person got a year later. */
   readonly opened: string[];
   readonly notes: string[];
 }

@@ -1,7 +1,7 @@
 export const HEIRS = ['Eva', 'Finn'] as const;
 export type Heir = (typeof HEIRS)[number];
 
-/** What an owner has asked for. Each secret has its own memorable information, and a will needs no phrase. */
+/** An owner's requested backup. Each secret has its own memorable information, and a will needs no phrase. */
 export interface Wish {
   readonly secret: 'old' | 'new';
   readonly heir: Heir | null;

@@ -17,7 +17,7 @@ import {
   THIEF,
 } from '../people.js';
 
-/** What an owner asks for. All but the delay concern heirs, and are ignored without a will. Null is the default. */
+/** An owner's requested conditions. All but the delay concern heirs, and are ignored without a will. Null is the default. */
 export const TERMS = fc.record({
   delayDays: fc.constantFrom<number | null>(null, null, 1, 3, 20),
   executors: fc.constantFrom<readonly string[]>(EXECUTORS, EXECUTORS, ['Eva'], ['Eva'], ['Finn']),

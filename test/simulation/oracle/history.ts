@@ -1,4 +1,4 @@
-// What people did, and when. It is the oracle's only input. "Promise N" refers to the ten promises to the owner.
+// The timed history of people's actions. It is the oracle's only input. "Promise N" refers to the ten promises to the owner.
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;

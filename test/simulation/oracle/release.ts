@@ -43,7 +43,7 @@ function findVersionObstacle(reading: Reading, version: Version): string | null 
   return remains ? 'it is void, and another version remains' : null;
 }
 
-/** What no waiting removes. */
+/** Obstacles that waiting does not remove. */
 function findObstacle(reading: Reading, version: Version): string | null {
   const { claim, item, bound } = reading;
   if (claim.vetoes.some((veto) => counts(reading, veto))) return 'the claim is vetoed (promise 3)';

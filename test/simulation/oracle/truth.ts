@@ -1,4 +1,4 @@
-// What a status or a mail may say (promise 10), and who has to be warned.
+// The permitted statuses and mails (promise 10), and the required warnings.
 import { type Claim, DAY, type Item, type Kind, lastOf, MARGIN, type Situation } from './history.js';
 import { actsOf, counts, readingsOf } from './keys.js';
 import { approvedAt, isRejected, quorumAt, upheld } from './quorums.js';

@@ -59,7 +59,7 @@ export async function vetoEach<T>(
   throw failure;
 }
 
-/** What an accepted veto means for each backup. */
+/** Describes the effect of an accepted veto on each backup. */
 export function vetoLines(
   claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status'>[],
   { claimId, backupIds }: ReturnType<typeof chooseClaim>,

@@ -39,7 +39,7 @@ export function isSuccessorHeld(successors: readonly string[], holdings: Holding
   );
 }
 
-/** What a guardian knows of a version whose commit it has, but no shares of the current epoch. */
+/** Facts about a version of which a guardian has the commit, but no shares of the current epoch. */
 export interface UnheldVersion {
   /** How its own copy was erased; null if it was not, or if it never had one. */
   readonly erased: 'uncommitted' | 'committed' | null;

@@ -1,4 +1,4 @@
-/** What a claimant learns about backups that the claim cannot open (docs/protocol/claims.md). */
+/** Tells a claimant why the claim cannot open a backup (docs/protocol/claims.md). */
 import { LIMITS } from '../limits.js';
 import type { ClaimedVersion } from '../owner/derive-claim.js';
 import type { ManifestHeader } from '../statements/backups.js';

@@ -48,7 +48,7 @@ export interface MembershipFacts {
   readonly own?: LocalInstanceState;
 }
 
-/** What one node knows beyond the facts that a quorum has signed. */
+/** One node's local facts, beyond those that a quorum has signed. */
 export interface LocalInstanceState {
   /** Instances that this node acknowledged. It accepts nothing new from lower generations, even without a quorum. */
   readonly acknowledged: readonly Omit<SignedBy, 'configId'>[];

@@ -31,7 +31,7 @@ export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): 
   return [...items.values()].filter((item) => isAtStake(item) && isNews(item));
 }
 
-/** What a claim has done to an item, or can still do. A claim that has opened one item can end for the others. */
+/** The status of a claim on one item. A claim that has opened one item can end for the others. */
 export function itemStatusOf(
   { state, ballot, tally }: Omit<DerivedClaim, 'versions'>,
   { state: own }: ClaimedVersion,

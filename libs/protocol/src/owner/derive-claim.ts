@@ -48,7 +48,7 @@ export interface DerivedClaim {
   readonly versions: readonly ClaimedVersion[];
 }
 
-/** What a node knows about the claimed identity. */
+/** A node's records of the claimed identity. */
 export interface IdentityRecord {
   readonly items: readonly ItemRecord[];
   /** Releases of these items to any claim. They matter only if a version was committed after the claim opened. */

@@ -1,4 +1,4 @@
-/** What a release means for the versions that the owner commits afterwards. Times are milliseconds since 1970. */
+/** The effect of a release on the versions that the owner commits afterwards. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
 import type { ItemState, OwnerState } from './owner-state.js';
 import type { ReleaseRecord } from './records.js';

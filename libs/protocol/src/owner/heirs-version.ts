@@ -14,7 +14,7 @@ import type { ItemState } from './owner-state.js';
 import type { ClaimRecord, HeirsRecord } from './records.js';
 import type { VersionState } from './versions.js';
 
-/** Who derives the state, and when. */
+/** The guardian that derives the state, and the time. */
 export interface Viewpoint {
   readonly membership: Membership;
   /** The index of the evaluating guardian; null for any other caller. */

@@ -18,7 +18,7 @@ interface Act {
   readonly at: number;
 }
 
-/** What people did. The expectations read only these fields, and never the records. */
+/** The actions in a history. The expectations read only these fields, and never the records. */
 export class History {
   readonly story = new Story();
   claim: Claim;

@@ -1,5 +1,5 @@
 /**
- * What a guardian proposes and signs as a successor config (docs/protocol/reshare.md). Verifiers of a chain do not apply
+ * Rules for proposing and signing a successor config (docs/protocol/reshare.md). Verifiers of a chain do not apply
  * these rules, because a committed config must stay valid.
  */
 import { canonicalize } from '@wardkeep/crypto/internal';

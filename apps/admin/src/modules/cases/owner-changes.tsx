@@ -3,7 +3,7 @@ import type { CaseBackup } from '@wardkeep/protocol/internal';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
-/** Who is named, a deletion and a pending change: what a guardian must know before matching or overriding. */
+/** Shows the named people, a deletion and a pending change, which guardians need before matching or overriding. */
 export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();

@@ -59,7 +59,7 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     const { membership, claim } = snapshot;
     if (claim.kind !== 'recovery')
       throw claimProblem('EXECUTOR_NOT_OWNER', 'an inheritance claim cannot take over ownership of a backup');
-    // What a peer accepted before it knew of the veto stands, or guardians would disagree on the owner.
+    // A take-over that a peer accepted before it knew of the veto stands, or guardians would disagree on the owner.
     const isVetoed = snapshot.backups.some((each) => each.manifestId === manifestId && each.vetoedBy.length > 0);
     if (isVetoed && snapshot.state.approvedAt !== null && !isFromPeer(origin))
       throw claimProblem('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');

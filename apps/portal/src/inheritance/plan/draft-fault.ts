@@ -27,7 +27,7 @@ interface Bounds {
 
 const hasTwins = (all: readonly unknown[]): boolean => new Set(all).size !== all.length;
 
-/** What the owner signed for former guardians is no fault, because the client fits it to the current ones. */
+/** Conditions signed for former guardians are valid, because the client fits them to the current ones. */
 function leavesEnough(voters: readonly number[], { federation, signed }: Bounds): boolean {
   const executors = voters.map((guardianIndex) => ({ digest: '', guardianIndex }));
   const approvals = Math.max(0, ...signed.map((policy) => policy.approvals ?? 0));

@@ -98,7 +98,7 @@ export function hasStagedPolicy(stored: StoredBackup, { manifest, policy }: Comm
 export function withNewest(stored: StoredBackup, found: LatestVersion | null): StoredBackup {
   const committed = found?.committed ?? null;
   if (committed === null) return stored;
-  // What a former key signed beyond the recovered version and policy is void.
+  // A former key's versions and policies after the recovered ones are void.
   const isOwn = (text: string): boolean => parseEnvelope(text).body.signer.key === stored.ownerKey;
   const { backupVersion, manifest, policy } = committed;
   const isChanged = policyNumberOf(committed) > policyNumberOf(stored) && !hasStagedPolicy(stored, committed);

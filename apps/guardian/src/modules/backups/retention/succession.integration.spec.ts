@@ -34,7 +34,7 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
   }
 
   type Peer = 'intact' | 'damaged' | 'lacking' | 'away' | 'garbled' | 'outdated';
-  /** What the first peers have of the renewal. The others lack it. */
+  /** The renewal's status on the first peers. The others lack it. */
   function playPeers(...peers: readonly Peer[]): void {
     node.peers.answer = async (index, path) => {
       const peer = peers[node.others.indexOf(index)] ?? 'lacking';
