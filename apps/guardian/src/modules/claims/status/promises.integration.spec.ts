@@ -224,6 +224,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     const built = await node.openClaim();
     await node.approve(built.claim.id, 0);
     expect(await mail.later(1000)).toContain(warning);
+    node.clock.time += 1000;
     await restart(built);
     expect(await mail.later(1000)).toEqual([warning]);
     expect(await mail.later(1000)).toEqual([]);
