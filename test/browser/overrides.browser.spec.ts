@@ -97,6 +97,10 @@ it('renews the newer version only once the claimant says that she made it', asyn
   await expectText('a thief may have made this version');
   await reviewer.look(page, 'claim-unconfirmed-version');
   page = await person.reopen(page);
+  await page
+    .getByRole('radio', { name: /by device/ })
+    .first()
+    .check();
   await page.getByLabel('I made this version myself').check();
   await open();
   await expectText('Backup renewed');

@@ -77,7 +77,9 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const tries = useTries();
   const [renews, setRenews] = useState(true);
   const [isOwnVersion, setOwnVersion] = useState(false);
-  const before = openedBefore(backups, claim, owned);
+  const opened = openedBefore(backups, claim, owned);
+  // It may be a thief's version, so the choice stays open.
+  const before = hasOlderVersion(opened, backups) ? undefined : opened;
   const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likelyBackup(backups);
   // True once guardians have signed receipts for a version made by this device.
   const isRenewed = owned.some(({ backupId, holders }) => backupId === backup?.backupId && holders.length > 0);
