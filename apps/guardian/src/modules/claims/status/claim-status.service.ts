@@ -9,6 +9,7 @@ import {
   type ClaimRecord,
   type ReleaseRecord,
   deriveOwners,
+  isFinalClaimStatus,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together, MemoizedReads } from '../../../platform/database/index.js';
@@ -184,10 +185,14 @@ export class ClaimStatusService {
   async #readIdentity(
     reader: Reads,
     { record, tags, rows, self, filter }: OwnRecord,
-    { claimIds, identities }: Batch = { claimIds: [record.claimId], identities: new Map() },
+    batch?: Batch,
   ): Promise<StoredIdentity> {
+    const { claimIds, identities }: Batch = batch ?? { claimIds: [record.claimId], identities: new Map() };
+    // A batch is only shown, and releases to other claims change nothing that is shown of an ended one.
+    const isPast =
+      batch !== undefined && isFinalClaimStatus(record.stored.status) && record.stored.expiresAt < this.clock.now();
     const openedAt = Math.min(...lineageOf(record).map((each) => each.openedAt));
-    const hasNewVersion = rows.some((row) => (row.committed_at ?? 0) >= openedAt);
+    const hasNewVersion = !isPast && rows.some((row) => (row.committed_at ?? 0) >= openedAt);
     // Erased backups matter only for their releases, vetoes and signs of life, so most recoveries skip them.
     const formerTags = hasNewVersion || record.vetoes.length > 0 || record.heirs !== undefined ? tags : [];
     const key = [record.kind, hasNewVersion, ...formerTags.map(encodeBase64url), ...record.covers].join();
