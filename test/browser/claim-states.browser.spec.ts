@@ -312,25 +312,30 @@ describe('when a claimant follows a claim in the portal', () => {
     expect(await textOfDownload(page, 'Save as file')).toBe(person.seed);
   });
 
-  it('shows the claim as expired after 30 days', async () => {
+  it('shows the guess form in Spanish', async () => {
+    await showInNewTab(approved);
+    await page.getByLabel('Language').selectOption('es');
+    await heading('Abra su copia');
+    expect(await findUntranslated(page)).toEqual([]);
+    await page.getByLabel('Idioma').selectOption('en');
+  });
+
+  it('shows an open and a released claim as expired after 30 days', async () => {
     await time.pass(31 * 24 * HOUR);
     await showInNewTab(open);
     await heading('This recovery has expired');
     await expectText('It was not completed in time.');
     await look('claim-expired');
+    await showInNewTab(approved);
+    await heading('This recovery has expired');
   });
 
   it('shows the claim pages in Spanish with no English left', async () => {
     await page.getByLabel('Language').selectOption('es');
     expect(await findUntranslated(page)).toEqual([]);
-    for (const [claimId, title] of [
-      [approved, 'Abra su copia'],
-      [guessed, 'Esta recuperación ha caducado'],
-    ] as const) {
-      await showInNewTab(claimId);
-      await heading(title);
-      expect(await findUntranslated(page)).toEqual([]);
-    }
+    await showInNewTab(guessed);
+    await heading('Esta recuperación ha caducado');
+    expect(await findUntranslated(page)).toEqual([]);
     await look('claim-expired-spanish');
     await page.getByRole('link', { name: 'Abrir una nueva solicitud' }).click();
     await page.getByRole('button', { name: 'Valley mint' }).click();

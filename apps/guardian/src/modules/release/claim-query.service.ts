@@ -62,7 +62,10 @@ export class ClaimQueryService {
       // A leaked query must not let its holder follow the claim for weeks.
       requireFresh(query.body.issuedAt, this.clock.now());
     });
-    const visible = isJoined ? [] : visibleBackups(snapshot, this.clock.now());
+    const reached = claim.status === 'released' ? 'released' : state.status;
+    // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
+    const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
+    const visible = isJoined || hasExpired ? [] : visibleBackups(snapshot, this.clock.now());
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
       row,
@@ -78,7 +81,7 @@ export class ClaimQueryService {
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
     const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...lost];
     return {
-      status: claim.status === 'released' ? 'released' : state.status,
+      status: hasExpired ? 'expired' : reached,
       openedAt: claim.opened_at,
       expiresAt: this.visibleExpiry(snapshot),
       approvalsNeeded: ballot.config.size.approvalThreshold,
