@@ -1,9 +1,9 @@
 // `npm run test:interruptions`: see docs/development/interruptions.md.
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { register } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { installCaches } from '../simulation/world/caches.js';
 import { installSynchronousCrypto, seedRandomness } from '../simulation/world/randomness.js';
 import { installVirtualTime, resetTime } from '../simulation/world/virtual-time.js';
 
@@ -16,7 +16,7 @@ const { values: given } = parseArgs({
 installVirtualTime();
 installSynchronousCrypto();
 await import('../support/cheaper-runtime.mjs');
-register('../simulation/world/memoize-parsing.js', import.meta.url);
+installCaches();
 const { Federation } = await import('../simulation/world/federation.js');
 const { Network } = await import('../simulation/world/network.js');
 const { migrate } = await import('../simulation/world/product.js');

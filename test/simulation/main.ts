@@ -1,11 +1,11 @@
 // `npm run test:simulation`: see docs/development/testing.md.
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { register } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { INVARIANTS } from './invariants/violation.js';
 import type { Outcome } from './run-life.js';
+import { installCaches } from './world/caches.js';
 import { installSynchronousCrypto } from './world/randomness.js';
 import { installVirtualTime, realNow } from './world/virtual-time.js';
 
@@ -67,7 +67,7 @@ if (lives === 0 && wanted.length === 0) refuse('there is nothing to run');
 installVirtualTime();
 installSynchronousCrypto();
 await import('../support/cheaper-runtime.mjs');
-register('./world/memoize-parsing.js', import.meta.url);
+installCaches();
 const { Coverage } = await import('./coverage.js');
 const { explore } = await import('./explore.js');
 const { COMMANDS, RANDOM_LIFE } = await import('./random-life.js');
