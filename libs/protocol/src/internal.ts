@@ -15,6 +15,7 @@ export {
   wasDroppedUncommitted,
 } from './backups/succession.js';
 export {
+  expiredBackups,
   mayLearnOfLosses,
   UNAVAILABLE_REASONS,
   unavailableBackups,

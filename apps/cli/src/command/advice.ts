@@ -10,6 +10,7 @@ const REPAIR_ADVICE =
 export const UNAVAILABLE_ADVICE: Readonly<Record<UnavailableBackup['reason'], string>> = Object.freeze({
   damaged: REPAIR_ADVICE,
   'after-release': 'It is newer than a release to this claim. To get it, open a new claim now: wardkeep claim open',
+  expired: 'The time to open it with this claim is over. To get it, open a new claim now: wardkeep claim open',
   'left-behind': 'A new claim does not help. Ask the guardians now for their share files from before the reshare.',
   deleted: 'If the owner did not delete it, call a guardian now: until it is erased, they can override the owner key.',
 });

@@ -127,7 +127,8 @@ export default function ClaimPage(): React.JSX.Element {
       ? lastKnownStage(claim.status)
       : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
   const endsAt = report === undefined ? null : waitEndsAt(report);
-  const needsNewClaim = report?.unavailable?.some(({ reason }) => reason === 'after-release') === true;
+  const needsNewClaim =
+    report?.unavailable?.some(({ reason }) => ['after-release', 'expired'].includes(reason)) === true;
   const isLive = !ENDED.has(stage) && claim.guesses.every((guess) => guess.status !== 'right');
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>

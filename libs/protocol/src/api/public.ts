@@ -234,7 +234,7 @@ export const claimQueryResponse = z.object({
   /** End of the delay by this node's clock; null before the certificate. */
   delayEndsAt: timestampField.nullable(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
-  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged` or `after-release`. */
+  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z
     .array(z.object({ backupId: base64urlOf(16), reason: z.string().max(64) }))
     .max(LIMITS.backupsPerClaim)

@@ -3,10 +3,10 @@ import { LIMITS } from '../limits.js';
 import type { ClaimedVersion } from '../owner/derive-claim.js';
 import type { ManifestHeader } from '../statements/backups.js';
 import { claimRules, type ClaimKind } from './claim-rules.js';
-import { type ClaimState, isClosedStatus } from './claim-state.js';
+import { type ClaimState, hasExpiredFor, isClosedStatus } from './claim-state.js';
 
 /** Most pressing first. `after-release`: the owner committed the current version after a release to this claim. */
-export const UNAVAILABLE_REASONS = ['damaged', 'after-release', 'left-behind', 'deleted'] as const;
+export const UNAVAILABLE_REASONS = ['damaged', 'after-release', 'expired', 'left-behind', 'deleted'] as const;
 
 /** A backup under the claimed identity that the claim cannot open. */
 export interface UnavailableBackup {
@@ -46,4 +46,17 @@ export function unavailableBackups(
     .filter(({ reason }) => !hidesDeleted || reason !== 'deleted')
     .map(({ backupId, reason }) => [backupId, { backupId, reason }] as const);
   return [...new Map(reasons).values()].slice(0, LIMITS.backupsPerClaim);
+}
+
+/** Lists the backups for which a recovery has expired while another keeps it alive. Heirs learn that from their progress. */
+export function expiredBackups(
+  claim: ClaimState,
+  visible: readonly ClaimedVersion[],
+  now: number,
+): UnavailableBackup[] {
+  const ids = new Set(visible.map(({ backupId }) => backupId));
+  for (const { backupId, state } of visible)
+    if (state.heirs !== undefined || state.status !== 'releasable' || !hasExpiredFor(claim, state, now))
+      ids.delete(backupId);
+  return [...ids].map((backupId) => ({ backupId, reason: 'expired' }));
 }

@@ -9,6 +9,7 @@ import {
   LIMITS,
   type ClaimedBackup,
   highestAttempt,
+  expiredBackups,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -79,7 +80,9 @@ export class ClaimQueryService {
       this.unavailable.list(snapshot, this.clock.now()),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
-    const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...lost];
+    // They stay in `backups`, so that clients of earlier releases try them and get CLAIM_EXPIRED.
+    const expired = expiredBackups(state, visible, this.clock.now());
+    const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...expired, ...lost];
     return {
       status: hasExpired ? 'expired' : reached,
       openedAt: claim.opened_at,

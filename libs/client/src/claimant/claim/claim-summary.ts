@@ -48,11 +48,12 @@ export interface ClaimSummary {
   readonly heirs: readonly HeirsBackupStatus[] | null;
   /**
    * Backups that this claim cannot open, most pressing first; absent if there are none. `left-behind`: a reshare did not
-   * transfer it. `after-release`: it was committed after a release to this claim, and needs a new claim.
+   * transfer it. `after-release`: it was committed after a release to this claim, and needs a new claim. So does
+   * `expired`: the time to open it is over, although `backups` still lists it.
    */
   readonly unavailable?: readonly {
     readonly backupId: string;
-    readonly reason: 'damaged' | 'after-release' | 'left-behind' | 'deleted';
+    readonly reason: 'damaged' | 'after-release' | 'expired' | 'left-behind' | 'deleted';
   }[];
   /** Joined heirs that at least t guardians report, oldest first. */
   readonly joins: readonly JoinedHeir[];

@@ -71,3 +71,14 @@ describe('when guardians cannot offer a backup', () => {
     expect((await claimStatus(device())).heirs).toEqual([{ ...item, claimAgainAt: 120_000 }]);
   });
 });
+
+describe('when the claim has expired for a backup that guardians still list', () => {
+  it.each([
+    [0, ['expired']],
+    [1, []],
+  ])('with t − %i such reports gives the reasons %j', async (fewer, reasons) => {
+    respond('queryClaim', t - fewer, { unavailable: [{ backupId, reason: 'expired' }] });
+    const { unavailable = [] } = await claimStatus(device());
+    expect(unavailable.map(({ reason }) => reason)).toEqual(reasons);
+  });
+});

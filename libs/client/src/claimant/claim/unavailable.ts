@@ -6,8 +6,8 @@ import type { QueriedClaim } from './query-claim.js';
 type Reason = UnavailableBackup['reason'];
 
 /**
- * Lists backups that fewer than t guardians offer, most pressing first. A reason needs t guardians, so that corrupt
- * ones cannot make a claimant give up. Damage differs by guardian, so there the intact copies count towards t.
+ * Lists expired backups and those that fewer than t guardians offer, most pressing first. A reason needs t guardians,
+ * so that corrupt ones cannot make a claimant give up. Damage differs by guardian, so there the intact copies count towards t.
  */
 export function unavailableIn(
   { responses, backups }: Pick<QueriedClaim, 'responses' | 'backups'>,
@@ -19,8 +19,9 @@ export function unavailableIn(
     unavailable.map((each) => ({ ...each, index })),
   );
   const ids = new Set(reports.map(({ backupId }) => backupId));
-  for (const backup of backups) ids.delete(idOf(backup));
+  const offered = new Set(backups.map(idOf));
   const isAgreed = (backupId: string, reason: Reason): boolean => {
+    if (reason !== 'expired' && offered.has(backupId)) return false;
     const by = reports.filter((each) => each.backupId === backupId && each.reason === reason).map(({ index }) => index);
     const holders = [...responses].flatMap(([index, each]) => (each.backups.map(idOf).includes(backupId) ? index : []));
     return by.length > 0 && size.hasRecoverQuorum(reason === 'damaged' ? [...by, ...holders] : by);
@@ -33,6 +34,7 @@ export function unavailableIn(
 const MESSAGES: Readonly<Record<Reason, string>> = Object.freeze({
   damaged: 'too few guardians have an intact copy of the backup',
   'after-release': 'the backup was made or renewed after a release to this claim, so it needs a new claim',
+  expired: 'the claim has expired for the backup, so it needs a new claim',
   'left-behind': 'the backup was left behind when the guardians changed their keys',
   deleted: 'the backup was deleted with its owner key',
 });
