@@ -32,7 +32,7 @@ const reshareOn = async (guardian: Guardian): Promise<ReshareView | undefined> =
 /** Like {@link away}, after that guardian has agreed to a refresh, which the others complete without it. */
 async function awayInReshare(federation: Federation, interruptions: () => Promise<unknown>): Promise<void> {
   const [absent, coordinator, ...others] = federation.guardians as [Guardian, Guardian, ...Guardian[]];
-  const proposal = { reason: 'routine', leaving: [], joining: [], recoverThreshold: federation.history.q };
+  const proposal = { reason: 'routine', leaving: [], joining: [], recoverThreshold: federation.size.q };
   const { reshareId } = await coordinator.operate('POST', '/reshares', proposal);
   await settle();
   await absent.operate('POST', '/reshares/agree', { reshareId });

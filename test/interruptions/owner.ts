@@ -66,7 +66,7 @@ export class Owner {
     const input = { identity: this.identityOf(), contact: '' };
     const identity = this.identityOf(heir);
     const { claimId } = await openClaim(device, heir === null ? input : { ...input, heir: { identity } });
-    const voters = this.federation.guardians.slice(0, this.federation.history.q);
+    const voters = this.federation.guardians.slice(0, this.federation.size.q);
     if (heir !== null) await voters[0]!.operate('POST', `/cases/${claimId}/admission`);
     await settle();
     const date = new Date(Date.now()).toISOString().slice(0, 10);

@@ -74,7 +74,7 @@ export class Sweep {
     // Only an enrolment can be dropped.
     const sequels = SEQUELS.filter((sequel) => sequel !== 'drop' || rounds.some((round) => /enrolments/.test(round)));
     const plans = rounds
-      .flatMap((round) => Array.from({ length: this.federation.history.n + 1 }, (_, reached) => ({ round, reached })))
+      .flatMap((round) => Array.from({ length: this.federation.size.n + 1 }, (_, reached) => ({ round, reached })))
       .flatMap((cut) =>
         sequels.map((sequel) => ({ cut, sequel, name: `${cut.round} reaches ${cut.reached}, ${sequel}` })),
       )

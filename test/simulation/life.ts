@@ -1,11 +1,14 @@
 import { type ClientContext, TooFewGuardiansError } from '@wardkeep/client/internal';
 import type { Coverage } from './coverage.js';
 import { audit } from './invariants/audit.js';
+import { checkClaimColumns, checkVersionColumns } from './invariants/columns.js';
 import { checkDeparted } from './invariants/holdings.js';
+import { checkMail } from './invariants/mail.js';
 import { type Invariant, Violation } from './invariants/violation.js';
 
 import { DAY, MARGIN, type Situation } from './oracle/history.js';
 import { overridesOf } from './oracle/keys.js';
+import { noteTheft } from './oracle/quorums.js';
 import { type Expectation, expectation, noteEnds } from './oracle/release.js';
 import type { Device, Owner, RealClaim, RealItem, RealVersion } from './people.js';
 import type { Federation } from './world/federation.js';
@@ -16,6 +19,8 @@ import { skip, sleep, START } from './world/virtual-time.js';
 
 /** Long enough for a statement to be logged, pushed and acted on. */
 const SETTLE_MS = 1200;
+/** Within this time every node has looked at its live claims. */
+const SWEEP_MS = 45_000;
 
 export const dayOf = (at: number): string => `day ${((at - START) / DAY).toFixed(1)}`;
 
@@ -33,7 +38,9 @@ export class Life {
   reshare: Reshare | null = null;
   /** How many of the network's mails have been checked. */
   mailChecked = 0;
-  #devices = 0;
+  /** How many planted versions some guardian could not commit. A reshare may leave them behind. */
+  unevenVersions = 0;
+  readonly devices: Device[] = [];
 
   constructor(
     readonly federation: Federation,
@@ -49,7 +56,12 @@ export class Life {
   }
 
   newDevice(): Device {
-    return { context: this.federation.site.network.device(), key: ++this.#devices, holder: 'owner' };
+    this.devices.push({
+      context: this.federation.site.network.device(),
+      key: this.devices.length + 1,
+      holder: 'owner',
+    });
+    return this.devices.at(-1)!;
   }
 
   /** Those of the most recently active owner first. */
@@ -90,7 +102,7 @@ export class Life {
     const isSound = (each: Guardian): boolean => each !== guardian && each.lie === null;
     const kept = versions.filter(({ isErased, isLost }) => !isErased && !isLost);
     const holders = [this.federation.up, ...kept.map((version) => this.holdersOf(version))];
-    return holders.every((each) => each.filter(isSound).length >= this.federation.history.q);
+    return holders.every((each) => each.filter(isSound).length >= this.federation.size.q);
   }
 
   /** Prints a line of the life's story, and counts the event. */
@@ -125,7 +137,7 @@ export class Life {
   /** Operators consent to leave behind what is beyond repair, and nothing else. */
   planReshare(leaving: readonly Guardian[], joining: readonly Guardian[]): ResharePlan {
     const onLeftBehind = (count: number): void => {
-      const lost = this.versions.filter(({ isLost }) => isLost).length;
+      const lost = this.versions.filter(({ isLost }) => isLost).length + this.unevenVersions;
       if (count > lost)
         this.fail('isolation', `the reshare would leave ${count} versions behind, but ${lost} are beyond repair`);
     };
@@ -140,9 +152,13 @@ export class Life {
 
   async #switchGuardians(): Promise<void> {
     const departed = await this.reshare!.finish();
+    if (this.reshare!.plan.isForTheft === true) {
+      checkMail(this);
+      for (const owner of this.owners) noteTheft(this.situationOf(owner));
+    }
     this.reshare = null;
     for (const guardian of departed) {
-      if (guardian.isUp) await checkDeparted(this, guardian);
+      if (guardian.isUp && guardian.lie !== 'stalls') await checkDeparted(this, guardian);
       await guardian.discard();
     }
   }
@@ -150,6 +166,8 @@ export class Life {
   /** Lets time pass without any command, and then checks every invariant. */
   async passUntil(end: number): Promise<void> {
     await this.finishReshare();
+    await checkVersionColumns(this);
+    const isSwept = end >= Date.now() + SWEEP_MS;
     // Running nodes notice within a minute that an override has taken effect, and a certificate may date from then.
     const stops = this.items
       .flatMap((item) =>
@@ -163,6 +181,7 @@ export class Life {
       this.noteClosedClaims();
     }
     await audit(this);
+    if (isSwept) await checkClaimColumns(this);
   }
 
   noteClosedClaims(): void {

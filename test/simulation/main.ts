@@ -10,9 +10,9 @@ import { installSynchronousCrypto } from './world/randomness.js';
 import { installVirtualTime, realNow } from './world/virtual-time.js';
 
 const USAGE = `usage: npm run test:simulation -- [OPTIONS]
-  --seed N            the seed of the first life; each further life takes the next number (default 1)
+  --seed N            the seed of the first life; each further life takes the next number (default 1); may be repeated
   --lives M           how many random lives to run (default 1, or 0 with --script)
-  --short             random lives of one owner, without reshares or damage
+  --short             random lives of one owner and few claims
   --script NAME       run a scripted life, or "all"; may be repeated
   --shrink-seconds S  how long to look for a shorter failing life (default 120)
   --no-shrink         the same as --shrink-seconds 0
@@ -34,7 +34,7 @@ function readOptions() {
   const list = { ...text, multiple: true } as const;
   const flag = { type: 'boolean' } as const;
   const options = {
-    seed: text,
+    seed: list,
     lives: text,
     short: flag,
     script: list,
@@ -52,13 +52,12 @@ function readOptions() {
 }
 
 const given = readOptions();
-function wholeNumber(name: 'seed' | 'lives' | 'shrink-seconds', fallback: number): number {
-  const text = given[name] ?? String(fallback);
+function wholeNumber(name: string, text: string): number {
   return /^\d{1,9}$/.test(text) ? Number(text) : refuse(`--${name} must be a whole number of at most nine digits`);
 }
-const firstSeed = wholeNumber('seed', 1);
-const lives = wholeNumber('lives', given.script === undefined ? 1 : 0);
-const shrinkSeconds = given['no-shrink'] === true ? 0 : wholeNumber('shrink-seconds', 120);
+const firstSeeds = (given.seed ?? ['1']).map((text) => wholeNumber('seed', text));
+const lives = wholeNumber('lives', given.lives ?? (given.script === undefined ? '1' : '0'));
+const shrinkSeconds = given['no-shrink'] === true ? 0 : wholeNumber('shrink-seconds', given['shrink-seconds'] ?? '120');
 const { ignore: ignored = [], script: wanted = [], short = false, verbose = false, logs = false } = given;
 for (const name of ignored) if (!Object.hasOwn(INVARIANTS, name)) refuse(`there is no invariant "${name}"`);
 if (lives === 0 && wanted.length === 0) refuse('there is nothing to run');
@@ -108,13 +107,14 @@ async function report(selector: string, run: () => Promise<{ outcome: Outcome; s
 }
 
 for (const name of scripts)
-  await report(`--script ${name}`, async () => ({ outcome: await runLife(SCRIPTS[name]!, firstSeed, options) }));
-for (let seed = firstSeed; seed < firstSeed + lives; seed++)
-  await report(`--seed ${seed}${short ? ' --short' : ''}`, () =>
-    explore(short ? SHORT_LIFE : RANDOM_LIFE, seed, shrinkSeconds, options),
-  );
+  await report(`--script ${name}`, async () => ({ outcome: await runLife(SCRIPTS[name]!, firstSeeds[0]!, options) }));
+for (const firstSeed of firstSeeds)
+  for (let seed = firstSeed; seed < firstSeed + lives; seed++)
+    await report(`--seed ${seed}${short ? ' --short' : ''}`, () =>
+      explore(short ? SHORT_LIFE : RANDOM_LIFE, seed, shrinkSeconds, options),
+    );
 
-const total = scripts.length + lives;
+const total = scripts.length + lives * firstSeeds.length;
 console.log(`\n${coverage.format()}\n`);
 for (const failure of failures) console.log(`FAILED ${failure}`);
 const caveat = ignored.length === 0 ? '' : `, ignoring ${ignored.join(', ')}`;

@@ -48,6 +48,12 @@ export interface RealClaim extends Claim {
   readonly session: { readonly key: SigningKey; readonly federationId: FederationId };
   /** How many more audits probe it after it has ended. */
   auditsLeft: number;
+  /** Where guardians mail the claimant. */
+  readonly address: string;
+  /** The days on which an audit found an item due on every guardian. */
+  readonly dueDays: Set<number>;
+  /** The items for which the claimant was seen to be told that it has expired. */
+  readonly expiredFor: Set<RealItem>;
 }
 
 export interface RealItem extends Item {
@@ -87,13 +93,19 @@ export const isThere = (item: RealItem): boolean =>
 
 /** The items that guardians have to show with a claim. */
 export const claimedItems = ({ owner, kind }: RealClaim): RealItem[] =>
-  owner.items.filter((item) => isThere(item) && (kind === 'recovery' || hasWill(item)));
+  owner.items.filter((item) => isThere(item) && (kind === 'recovery' ? item.form !== 'will' : hasWill(item)));
 
 /** How all addresses of an item begin, such as "ada.1.". */
 export const mailPrefixOf = ({ name }: RealItem): string => `${name.toLowerCase().replace("'s item ", '.')}.`;
+
+/** The address of an item's first executor. */
+export const heirsAddressOf = (item: RealItem): string => `heir.${mailPrefixOf(item)}first@example.org`;
 
 /** Of each item, the version whose phrase a claimant knows or guesses at. */
 export const targetsOf = ({ owner, claimant }: RealClaim): RealVersion[] =>
   owner.items.flatMap(
     ({ versions }) => versions.findLast((each) => claimant === THIEF || claimant === IMPOSTOR || !each.isByThief) ?? [],
   );
+
+export const needsWords = ({ kind }: RealClaim, { form }: RealItem): boolean =>
+  kind === 'recovery' || form !== 'no-phrase';

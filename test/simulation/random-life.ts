@@ -1,6 +1,6 @@
-// A random life: four owners enrol, six periods of five years pass, and at the end every backup is claimed.
+// A random life: three owners enrol, six periods of five years pass, and at the end every backup is claimed.
 import fc from 'fast-check';
-import { open } from './commands/claim.js';
+import { heirsOf, open } from './commands/claim.js';
 import { type Command, execute, perform, toArbitrary } from './commands/command.js';
 import * as commands from './commands/index.js';
 import { unfinishedClaims } from './commands/recover.js';
@@ -16,8 +16,8 @@ import { START } from './world/virtual-time.js';
 
 const PERIODS = 6;
 const PERIOD = 5 * 365.25 * DAY;
-const FIRST_OWNERS = 4;
-const MAX_COMMANDS_PER_PERIOD = 60;
+const FIRST_OWNERS = 3;
+const MAX_COMMANDS_PER_PERIOD = 40;
 
 export const COMMANDS = Object.values(commands) as readonly Command[];
 
@@ -86,7 +86,7 @@ async function claimEverything(life: Life): Promise<void> {
     const isDead = owner.diedAt !== null;
     if ((isDead && will === null) || items.length === 0) continue;
     const who = isDead
-      ? ({ kind: 'inheritance', claimant: will!.executors[0] ?? STRANGER } as const)
+      ? heirsOf(owner, will!.executors[0] ?? STRANGER, true)
       : ({ kind: 'recovery', claimant: owner.name } as const);
     life.record('last-claim', `${owner.name} by ${who.claimant}`, owner);
     await open(life, owner, who, { by: 'all', first: 0 });

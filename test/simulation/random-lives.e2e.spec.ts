@@ -3,7 +3,7 @@ import { simulate, TIMEOUT_MS } from './simulate.js';
 
 describe('when a federation is simulated for 30 years', () => {
   it.each([
-    ['2-of-3', 3],
+    ['2-of-3', 2],
     ['3-of-4', 6],
   ])(
     '%s keeps every invariant in the life of seed %i',

@@ -23,7 +23,7 @@ export const on =
     perform(life, command, name, args);
 
 export const terms = (changes: Partial<Terms> = {}): Terms => ({
-  ...{ delayDays: 1, executors: ['Eva'], waitingDays: 30, silenceDays: 0, lockYears: 0 },
+  ...{ delayDays: 1, executors: ['Eva'], waitingDays: 30, silenceDays: 0, lockYears: 0, clause: 'none' },
   ...changes,
 });
 export const QUORUM = { by: 'quorum', first: 0 } as const;
@@ -31,17 +31,15 @@ export const QUORUM = { by: 'quorum', first: 0 } as const;
 export const enrol = (name: string) => on(name, the.enrol, { terms: terms(), withWill: false });
 export const enrolWill = (name: string, changes?: Partial<Terms>) =>
   on(name, the.enrol, { terms: terms(changes), withWill: true });
-export const inherit = (name: string, claimant = 'Eva') =>
-  on(name, the.claimAsHeir, { claimant, isFraud: false, voters: QUORUM });
+export const inherit = (name: string, claimant = 'Eva') => on(name, the.claimAsHeir, { claimant, voters: QUORUM });
 const EVA = { kind: 'inheritance', claimant: 'Eva' } as const;
 export const inheritWithMail = (name: string, address: string) =>
   on(
     name,
     { ...the.claimAsHeir, run: (life, owner) => open(life, owner, EVA, QUORUM, address) },
-    { claimant: EVA.claimant, isFraud: false, voters: QUORUM },
+    { claimant: EVA.claimant, voters: QUORUM },
   );
 export const veto = (name: string) => on(name, the.veto, { pick: 0, isCut: false });
-export const defraud = (name: string) => on(name, the.claimAsHeir, { claimant: 'Eva', isFraud: true, voters: QUORUM });
 export const addWill = (name: string, changes?: Partial<Terms>) =>
   on(name, the.addItem, { terms: terms(changes), withWill: true });
 export const wait = (days: number) => on('everybody', the.wait, { days });

@@ -1,57 +1,118 @@
-// A short random life: one owner, and two rounds of claims with random events before, during and after their waits.
+// A short random life: one owner, and random events before, during and after the wait of a claim on her.
 import fc from 'fast-check';
-import { type Command, perform, toArbitrary } from './commands/command.js';
+import { claimable, heirsOf, open } from './commands/claim.js';
+import { type Command, perform, toArbitrary, command, NO_ARGS } from './commands/command.js';
 import * as the from './commands/index.js';
+import { audit } from './invariants/audit.js';
+import { hasWill, STRANGER } from './people.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import type { Size } from './world/federation.js';
 
-const OWNER = [the.addItem, the.renew, the.changePlan, the.failRenewal];
-const BEFORE = [...OWNER, the.stealDevice, the.die, the.fillMailbox, the.failCommit, the.changeTerms, the.wait];
-const CLAIMS = [the.claimAsOwner, the.claimAsHeir, the.claimAsHeir, the.claimAsHeir];
-const DURING = [
-  ...[...OWNER, the.veto, the.veto, the.checkIn, the.remove, the.claimAsImpostor, the.changeTerms, the.jumpClock],
-  ...[
-    the.approve,
-    the.withdrawApproval,
+/** Commands by weight. Those that follow up on an earlier event weigh most, because they are seldom possible. */
+type Menu = Readonly<Record<number, readonly Command[]>>;
+
+const BEFORE: Menu = {
+  1: [the.failRenewal, the.failCommit, the.remove, the.plant, the.goOffline, the.renew, the.changeTerms],
+  2: [the.changePlan, the.die, the.wait],
+  4: [the.addItem, the.fillMailbox, the.stealDevice],
+};
+/** A claim that all approve and only time holds back, so that a wrong date shows. */
+const CLAIM_AS_NAMED = command({
+  name: 'claim-as-named-heir',
+  weight: 1,
+  args: NO_ARGS,
+  targets: (life) => claimable(life).filter(({ items }) => items.some(hasWill)),
+  run(life, owner) {
+    const will = owner.items[0]!.policies.findLast(({ isByThief }) => !isByThief)!.will;
+    return open(life, owner, heirsOf(owner, will?.executors[0] ?? STRANGER, true), { by: 'all', first: 0 });
+  },
+});
+const CLAIM: Menu = { 1: [the.claimAsImpostor], 2: [the.claimAsOwner, the.claimAsHeir], 5: [CLAIM_AS_NAMED] };
+const SOME_DAYS = { ...the.wait, args: fc.record({ days: fc.constantFrom(2, 5, 5, 21) }) };
+const PAUSE: Menu = { 1: [the.awaitDeadline], 4: [SOME_DAYS] };
+const DURING: Menu = {
+  1: [
+    the.addItem,
+    the.renew,
+    the.changePlan,
+    the.failRenewal,
+    the.checkIn,
+    the.remove,
+    the.plant,
     the.hold,
-    the.emptyMailbox,
-    the.awaitDeadline,
-    the.goOffline,
-    the.comeBack,
+    the.bounce,
     the.reportDeath,
+    the.viewClaim,
+    the.guess,
+    the.awaitDeadline,
   ],
-];
-const AFTER = [...OWNER, the.veto, the.checkUp, the.wait];
+  2: [the.approve, the.continueClaim, the.partition],
+  4: [the.withdrawApproval, the.changeTerms, the.jumpClock],
+  9: [the.veto, the.comeBack, the.undoDeletion],
+  40: [the.emptyMailbox],
+};
+const RESHARE: Menu = { 1: [the.spam, the.stall, the.plantOddParts, the.replace], 2: [the.stealNode], 3: [the.resize] };
+const AFTER: Menu = {
+  1: [the.addItem, the.veto, the.checkUp, the.wait, the.continueClaim],
+  2: [the.renew],
+  9: [the.comeBack],
+};
 
-const some = (count: number, among: readonly Command[]) =>
-  fc.array(fc.oneof(...among.map(toArbitrary)), { minLength: 1, maxLength: count, size: 'max' });
+/** Once every claim is vetoed, only a new one can show what the veto has changed. */
+const afterVeto = (each: Command): Command => ({
+  ...each,
+  targets: (life, args) =>
+    life.liveClaims.every(({ vetoes, overrides }) => vetoes.length > 0 && overrides.length === 0)
+      ? each.targets(life, args)
+      : [],
+});
 
-const ROUND = fc.tuple(
-  fc.tuple(
-    some(6, BEFORE),
-    some(4, CLAIMS),
-    some(4, DURING),
-    some(1, [the.awaitDeadline]),
-    some(4, DURING),
-    some(1, [the.override]),
-    some(1, [the.match]),
-  ),
-  some(3, AFTER),
+/** A stolen device matters only once it is used. */
+const byThief = (each: Command): Command => ({
+  ...each,
+  targets: (life, args) => (life.owners[0]!.device.holder === 'thief' ? each.targets(life, args) : []),
+});
+
+/** Draws several commands, of which the first that is possible runs. */
+function oneOf(menu: Menu, percent = 100) {
+  const weighted = Object.entries(menu).flatMap(([weight, commands]) =>
+    commands.map((each) => ({ weight: Number(weight), arbitrary: toArbitrary(each) })),
+  );
+  const drawn = fc.noShrink(fc.array(fc.oneof(...weighted), { minLength: 8, maxLength: 8 }));
+  return fc.tuple(fc.nat(100), drawn).map(([chance, commands]) => (chance > 100 - percent ? commands : []));
+}
+
+const UNTIL_DUE = fc.tuple(
+  oneOf(BEFORE),
+  oneOf(BEFORE, 50),
+  oneOf({ 1: [byThief(the.die)] }, 50),
+  oneOf({ 1: [the.changePlan, the.renew, the.remove].map(byThief) }),
+  oneOf({ ...CLAIM, 20: [byThief(the.claimAsOwner)] }),
+  oneOf(PAUSE),
+  oneOf(DURING),
+  oneOf(RESHARE, 20),
+  oneOf(DURING),
+  oneOf(CLAIM, 10),
+  oneOf({ 1: [the.override] }),
+  oneOf({ 1: [the.claimAsOwner, CLAIM_AS_NAMED].map(afterVeto) }),
+  oneOf({ 1: [the.match] }),
 );
 
-/** Most faults need several events around one claim, which are rare in a long life. Reshares are left out for their cost. */
+const SIZE = fc.nat(19).map((draw): Size => (draw < 17 ? '2-of-3' : draw < 19 ? '3-of-4' : '3-of-5'));
+
+/** Most faults need several events around one claim, which are rare in a long life. */
 export const SHORT_LIFE: fc.Arbitrary<Script> = fc
-  .tuple(fc.constantFrom<Size>('2-of-3', '2-of-3', '2-of-3', '2-of-3', '3-of-4'), the.enrol.args, ROUND, ROUND)
-  .map(([size, { terms }, ...rounds]) => ({
+  .tuple(SIZE, the.enrol.args, UNTIL_DUE, oneOf(AFTER, 60))
+  .map(([size, item, steps, last]) => ({
     size,
     async play(life) {
-      const setUp = () => ({ model: life, real: life });
-      await perform(life, the.enrol, 'Ada', { terms, withWill: true });
-      for (const [steps, afterwards] of rounds) {
-        await fc.asyncModelRun(setUp, steps.flat());
-        await concludeClaims(life);
-        await fc.asyncModelRun(setUp, afterwards);
-      }
+      const take = async (drawn: typeof last) => drawn.find((each) => each.check(life))?.run(life, life);
+      await perform(life, the.enrol, 'Ada', { ...item, withWill: true });
+      for (const step of steps) await take(step);
+      await audit(life);
+      await concludeClaims(life);
+      await take(last);
+      await audit(life);
     },
   }));

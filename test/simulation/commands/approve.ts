@@ -3,13 +3,18 @@ import fc from 'fast-check';
 import { checkAttachments, checkMatchTask, checkNotices, informedGuardians } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
+import { namedIn } from '../oracle/conditions.js';
+import { readingsOf } from '../oracle/keys.js';
 import { standingApprovals } from '../oracle/release.js';
 import { claimedItems, identityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
 
-export const VOTERS = fc.record({ by: fc.constantFrom('quorum', 'quorum', 'all', 'all', 'one'), first: fc.nat(4) });
+export const VOTERS = fc.record({
+  by: fc.constantFrom('quorum', 'quorum', 'all', 'all', 'all', 'all', 'one'),
+  first: fc.nat(4),
+});
 export type Voters = typeof VOTERS extends fc.Arbitrary<infer T> ? T : never;
 
 const undecided = (life: Life, claim: RealClaim, first = 0): Guardian[] =>
@@ -31,9 +36,9 @@ export const approve = command({
 
 export async function collectApprovals(life: Life, claim: RealClaim, { by, first }: Voters): Promise<void> {
   const { owner, kind } = claim;
-  const { guardians, history } = life.federation;
-  const isFirst = claim.approvals.length === 0;
-  const wanted = { one: 1, quorum: Math.max(1, history.q - approvers(claim, guardians).length), all: history.n }[by];
+  const { guardians, size } = life.federation;
+  const isFirst = claim.approvals.length === 0 && claim.voidedAt === null;
+  const wanted = { one: 1, quorum: Math.max(1, size.q - approvers(claim, guardians).length), all: size.n }[by];
   const date = new Date(owner.diedAt ?? claim.openedAt).toISOString().slice(0, 10);
   const death = { names: [identityOf(owner.name)], date, check: 'register', independent: true };
   const vote = { decision: 'approve', ...papersOf(claim), ...(kind === 'inheritance' && { death }) };
@@ -43,17 +48,24 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   }
   await life.settle();
   if (isFirst && claim.approvals.length > 0) checkNotices(life, claim);
-  if (kind === 'inheritance' && approvers(claim, guardians).length >= history.q) await collectMatches(life, claim);
+  if (kind === 'inheritance' && approvers(claim, guardians).length >= size.q) await collectMatches(life, claim);
   await checkReleases(life, claim);
 }
 
-const hasMatched = ({ matches }: RealClaim, item: RealItem, guardian: Guardian): boolean =>
-  hasSigned(
-    matches.filter((each) => each.item === item),
-    guardian,
-  );
+const lastMatch = ({ matches }: RealClaim, item: RealItem, { name }: Guardian) =>
+  matches.findLast((each) => each.item === item && each.guardian === name);
 
-/** The approvers match the items that have appeared since they last looked. */
+/** Whether a guardian has matched an item, with every participant whom it certainly names. */
+function hasMatched(life: Life, claim: RealClaim, item: RealItem, guardian: Guardian): boolean {
+  const readings = readingsOf(life.situationOf(claim.owner), claim, item, 'latest');
+  const named = [claim.claimant, ...claim.joined].filter((name) =>
+    readings.every((each) => namedIn(each)?.includes(name) === true),
+  );
+  const signed = lastMatch(claim, item, guardian);
+  return signed !== undefined && named.every((name) => signed.identified.includes(name));
+}
+
+/** The approvers match the items and names that have appeared since they last looked. */
 export const match = command({
   name: 'match',
   weight: 20,
@@ -61,32 +73,50 @@ export const match = command({
   targets: (life) =>
     life.liveClaims.filter((claim) => {
       const guardians = approvers(claim, life.federation.up);
-      const isIncomplete = claimedItems(claim).some((item) => guardians.some((each) => !hasMatched(claim, item, each)));
-      return claim.kind === 'inheritance' && guardians.length >= life.federation.history.q && isIncomplete;
+      const isIncomplete = claimedItems(claim).some((item) =>
+        guardians.some((each) => !hasMatched(life, claim, item, each)),
+      );
+      return claim.kind === 'inheritance' && guardians.length >= life.federation.size.q && isIncomplete;
     }),
   run: collectMatches,
 });
 
-/** Operators match the items that their case shows, and say truthfully who has come. Whether that person is named is for the nodes to judge. */
+/** An operator's match, from the case alone: every backup that it shows, and each participant whose name is among its executors. */
+function fillInMatch({ claimId, backups, heirs }: CaseView) {
+  const people = [{ joinId: claimId, identity: heirs!.claimant }, ...heirs!.joins];
+  return [...new Set(backups.map(({ backupId }) => backupId))].map((backupId) => {
+    const named = backups.flatMap((each) => (each.backupId === backupId ? (each.heirs?.named ?? []) : []));
+    const digests = people.map(({ joinId }) => named.find(({ sameAs }) => sameAs === joinId)?.digest ?? null);
+    return {
+      backupId,
+      persons: people.map(({ joinId }, at) => ({ personId: joinId, executorDigest: digests[at] })),
+      identified: people.flatMap(({ identity }, at) => (digests[at] === null ? [] : identity!.givenNames)),
+    };
+  });
+}
+
 async function collectMatches(life: Life, claim: RealClaim): Promise<void> {
-  const { owner, claimId, claimant } = claim;
+  const { owner, claimId, isAppointed } = claim;
   await checkAttachments(life, claim);
-  const executorDigest = owner.executors.find(({ identity }) => identity.givenNames === claimant)?.digest ?? null;
-  const seen = ['death', 'identity'].map((kind) => ({ kind, digest: null }));
+  const seen = ['death', 'identity', ...(isAppointed ? ['appointment'] : [])].map((kind) => ({ kind, digest: null }));
   for (const guardian of approvers(claim, life.federation.up)) {
-    const { backups }: CaseView = await guardian.operate('GET', `/cases/${claimId}`);
-    const items = owner.items.filter((item) => backups.some(({ backupId }) => backupId === item.backupId));
-    const hidden = claimedItems(claim).find((item) => !items.includes(item));
+    const form = fillInMatch(await guardian.operate('GET', `/cases/${claimId}`));
+    const found = form.flatMap(({ backupId, identified }) =>
+      owner.items.filter((item) => item.backupId === backupId).map((item) => ({ item, identified })),
+    );
+    if (
+      found.some(({ item, identified }) => lastMatch(claim, item, guardian)?.identified.join() !== identified.join())
+    ) {
+      // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
+      const excused = life.reshare === null ? [] : ['NOT_APPROVED'];
+      if (!hasSigned(claim.matches, guardian)) await checkMatchTask(life, claim, guardian);
+      const backups = form.map(({ backupId, persons }) => ({ backupId, persons }));
+      const matched = await decide(life, { guardian, claim, excused }, 'match', { seen, backups });
+      if (matched !== null) claim.matches.push(...found.map((each) => ({ ...matched, ...each })));
+    }
+    const hidden = claimedItems(claim).find((item) => !hasMatched(life, claim, item, guardian));
     if (hidden !== undefined && claim.releases.length === 0 && informedGuardians(life, claim).includes(guardian))
-      life.fail('status', `${guardian.name} does not show ${hidden.name} with ${claim.name}`);
-    if (items.every((item) => hasMatched(claim, item, guardian))) continue;
-    // Votes from both sides of an epoch change are a quorum only after their signers have vouched for them.
-    const excused = life.reshare === null ? [] : ['NOT_APPROVED'];
-    if (!hasSigned(claim.matches, guardian)) await checkMatchTask(life, claim, guardian);
-    const persons = [{ personId: claimId, executorDigest }];
-    const body = { seen, backups: items.map(({ backupId }) => ({ backupId, persons })) };
-    const matched = await decide(life, { guardian, claim, excused }, 'match', body);
-    if (matched !== null) claim.matches.push(...items.map((item) => ({ ...matched, item })));
+      life.fail('status', `${guardian.name} does not show ${hidden.name}, or whom it names, with ${claim.name}`);
   }
   await life.settle();
 }

@@ -12,7 +12,7 @@ export const changeTerms = command({
     return reshare === null && (old.recovery !== recovery || old.inheritance !== inheritance) ? EVERYBODY : [];
   },
   async run(life, _, days) {
-    const { up, history } = life.federation;
+    const { up, history, size } = life.federation;
     const { config } = await up[0]!.operate('GET', '/federation');
     const policies = {
       ...config.policies,
@@ -21,7 +21,7 @@ export const changeTerms = command({
     };
     history.terms.push({ ...days, at: Date.now() });
     let number: number | undefined;
-    for (const guardian of up.slice(0, history.q)) {
+    for (const guardian of up.slice(0, size.q)) {
       const { proposals } = await guardian.operate('POST', '/federation/terms', {
         number,
         name: config.name,

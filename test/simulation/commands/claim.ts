@@ -1,9 +1,8 @@
-import { openClaim, readState, sendEvidence } from '@wardkeep/client/internal';
+import { joinClaim, openClaim, readState, sendEvidence } from '@wardkeep/client/internal';
 import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { EVIDENCE } from '../invariants/cases.js';
 import type { Life } from '../life.js';
-import type { Kind } from '../oracle/history.js';
 import { EXECUTORS, hasWill, identityOf, IMPOSTOR, type Owner, type RealClaim, STRANGER, THIEF } from '../people.js';
 import { collectApprovals, VOTERS, type Voters } from './approve.js';
 import { command } from './command.js';
@@ -12,7 +11,7 @@ import { decide, onlineGuardiansFrom } from './decision.js';
 /** Bounds the cost of an audit, which probes every open claim. */
 const MAX_OPEN_CLAIMS = 4;
 
-const claimable = (life: Life): Owner[] =>
+export const claimable = (life: Life): Owner[] =>
   life.openClaims.length >= MAX_OPEN_CLAIMS
     ? []
     : life.recentOwners.filter((owner) => life.openClaims.filter((claim) => claim.owner === owner).length < 2);
@@ -34,26 +33,60 @@ export const claimAsImpostor = command({
   run: (life, owner, voters) => open(life, owner, { kind: 'recovery', claimant: IMPOSTOR }, voters),
 });
 
-/** Somebody who knows the phrase for heirs claims, named or not. Unless `isFraud` is set, the owner has really died. */
+type Claimants = Pick<RealClaim, 'kind' | 'claimant'> &
+  Partial<Pick<RealClaim, 'joined' | 'isAppointed'>> & { readonly continues?: RealClaim };
+
+interface Heirs {
+  readonly claimant: string;
+  /** Whether they bring what her items ask for: the other executor, or a court's appointment. */
+  readonly isPrepared?: boolean;
+  readonly voters: Voters;
+}
+
+const HEIRS: fc.Arbitrary<Heirs> = fc.record({
+  claimant: fc.constantFrom<string>('Eva', 'Eva', 'Eva', 'Eva', 'Eva', ...EXECUTORS, STRANGER, STRANGER, THIEF),
+  isPrepared: fc.constantFrom(true, true, true, false),
+  voters: VOTERS,
+});
+
+export function heirsOf({ items }: Owner, claimant: string, isPrepared: boolean): Claimants {
+  const isJoint = isPrepared && items.some(({ policies }) => policies.some(({ will }) => will?.together === 2));
+  return {
+    kind: 'inheritance',
+    claimant,
+    joined: isJoint ? EXECUTORS.filter((name) => name !== claimant).slice(0, 1) : [],
+    isAppointed: isPrepared && (claimant === STRANGER || items.some(({ form }) => form === 'unplanned')),
+  };
+}
+
+/** Somebody who knows the words for heirs claims, named or not, whether the owner has died or not. */
 export const claimAsHeir = command({
   name: 'claim-as-heir',
-  weight: 22,
-  args: fc.record({
-    claimant: fc.constantFrom<string>('Eva', 'Eva', 'Eva', 'Eva', ...EXECUTORS, ...EXECUTORS, STRANGER, THIEF),
-    isFraud: fc.constantFrom(false, true),
-    voters: VOTERS,
-  }),
-  targets: (life, { isFraud }) =>
-    claimable(life).filter((owner) => owner.items.some(hasWill) && isFraud === (owner.diedAt === null)),
-  run: (life, owner, { claimant, voters }) => open(life, owner, { kind: 'inheritance', claimant }, voters),
+  weight: 14,
+  args: HEIRS,
+  targets: (life) => claimable(life).filter((owner) => owner.items.some(hasWill)),
+  run: (life, owner, { claimant, isPrepared = false, voters }) =>
+    open(life, owner, heirsOf(owner, claimant, isPrepared), voters),
+});
+
+/** An heir has lost the device with the claim, and continues on another. */
+export const continueClaim = command({
+  name: 'continue-claim',
+  weight: 4,
+  args: VOTERS,
+  targets: (life) => life.liveClaims.filter(({ kind, continues }) => kind === 'inheritance' && continues === null),
+  run(life, continues, voters) {
+    const { owner, kind, claimant, joined, isAppointed } = continues;
+    return open(life, owner, { kind, claimant, joined, isAppointed, continues }, voters);
+  },
 });
 
 export async function open(
   life: Life,
   owner: Owner,
-  who: { kind: Kind; claimant: string },
+  who: Claimants,
   voters: Voters,
-  contact = '',
+  contact = `claimant.${owner.name.toLowerCase()}.${owner.claims.length + 1}@example.org`,
 ): Promise<void> {
   const device = life.newDevice();
   const isHeir = who.kind === 'inheritance';
@@ -61,18 +94,21 @@ export async function open(
   const input = {
     identity: identityOf(owner.name),
     contact,
-    ...(isHeir && { heir: { identity: identityOf(who.claimant) }, evidence }),
+    ...(isHeir && { heir: { identity: identityOf(who.claimant), continues: who.continues?.claimId }, evidence }),
   };
   const openedAt = Date.now();
   const { claimId } = await life.onDevice(device, (context) => openClaim(context, input));
   const { signingSeed, federationId } = (await readState(device.context)).claims.at(-1)!;
   const name = `${owner.name}'s claim ${owner.claims.length + 1} by ${who.claimant}`;
   const claim: RealClaim = {
+    ...{ joined: [], isAppointed: false, continues: null, voidedAt: null, mayHaveBeenReady: false },
+    ...{ address: contact, dueDays: new Set(), expiredFor: new Set() },
     ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [], overrides: [] },
     ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
     ...{ bounces: [], releases: [], session: { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId } },
   };
   owner.claims.push(claim);
+  life.noteClosedClaims();
   await life.settle();
   if (isHeir) {
     const wasResharing = life.reshare !== null;
@@ -82,6 +118,12 @@ export async function open(
       await admitAndUpload(life, claim, voters);
     }
   }
+  for (const heir of claim.joined) {
+    await life.onDevice(life.newDevice(), (context) =>
+      joinClaim(context, { claim: claimId, identity: identityOf(heir) }),
+    );
+    await life.settle();
+  }
   await collectApprovals(life, claim, voters);
 }
 
@@ -90,5 +132,5 @@ async function admitAndUpload(life: Life, claim: RealClaim, { first }: Voters): 
   await decide(life, { guardian: onlineGuardiansFrom(life, first)[0]!, claim }, 'admission');
   await life.settle();
   const { documents } = await life.onDevice(claim.device, (device) => sendEvidence(device));
-  return documents[0]!.heldBy.length >= life.federation.history.q;
+  return documents[0]!.heldBy.length >= life.federation.size.q;
 }

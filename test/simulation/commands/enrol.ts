@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import type { Life } from '../life.js';
+import type { Form } from '../oracle/history.js';
 import { type Owner, OWNERS, type RealItem } from '../people.js';
 import { command } from './command.js';
 import { activeItems, enrolVersion, TERMS, type Terms } from './owner-key.js';
@@ -7,18 +8,30 @@ import { activeItems, enrolVersion, TERMS, type Terms } from './owner-key.js';
 /** Bounds the cost of an audit, which probes every item. */
 const MAX_ITEMS = 3;
 
+interface NewItem {
+  readonly terms: Terms;
+  readonly withWill: boolean;
+  readonly form?: Form;
+}
+
+const ITEM: fc.Arbitrary<NewItem> = fc.record({
+  terms: TERMS,
+  withWill: fc.constantFrom(true, true, true, false),
+  form: fc.constantFrom<Form>('usual', 'usual', 'usual', 'usual', 'no-phrase', 'will', 'unplanned'),
+});
+
 /** A new owner enrols, with or without a will. */
 export const enrol = command({
   name: 'enrol',
   weight: 2,
-  args: fc.record({ terms: TERMS, withWill: fc.constantFrom(true, true, false) }),
+  args: ITEM,
   targets: (life) =>
     life.federation.canEnrol
       ? OWNERS.slice(life.owners.length)
           .slice(0, 1)
           .map((name) => ({ name }))
       : [],
-  async run(life, { name }, { terms, withWill }) {
+  async run(life, { name }, args) {
     const owner: Owner = {
       name,
       items: [],
@@ -26,13 +39,14 @@ export const enrol = command({
       checkIns: [],
       contacts: [],
       fullMailbox: [],
+      plantings: [],
       device: life.newDevice(),
       diedAt: null,
       deathNotice: null,
       executors: [],
       activeAt: Date.now(),
     };
-    await enrolItem(life, owner, terms, withWill);
+    await enrolItem(life, owner, args);
     life.owners.push(owner);
   },
 });
@@ -50,12 +64,12 @@ export const addItem = command({
         device.holder === 'owner' &&
         activeItems(life).some((item) => item.device === device),
     ),
-  run: (life, owner, { terms, withWill }) => enrolItem(life, owner, terms, withWill),
+  run: enrolItem,
 });
 
-async function enrolItem(life: Life, owner: Owner, terms: Terms, withWill: boolean): Promise<void> {
+async function enrolItem(life: Life, owner: Owner, { terms, withWill, form = 'usual' }: NewItem): Promise<void> {
   const item: RealItem = {
-    ...{ name: `${owner.name}'s item ${owner.items.length + 1}`, owner, device: owner.device },
+    ...{ name: `${owner.name}'s item ${owner.items.length + 1}`, owner, form, device: owner.device },
     ...{ versions: [], policies: [], deletions: [], takeOvers: [], backupId: null, replacedDevice: null },
   };
   await enrolVersion(life, item, terms, withWill);

@@ -44,7 +44,7 @@ export const failRenewal = command({
   targets: renewable,
   async run(life, item, { terms, keepsHeirs, first, reach, next }) {
     const draft = await draftVersion(life, item, terms, keepsHeirs && hasWill(item));
-    const reached = onlineGuardiansFrom(life, first).slice(0, reach === 'one' ? 1 : life.federation.history.q);
+    const reached = onlineGuardiansFrom(life, first).slice(0, reach === 'one' ? 1 : life.federation.size.t);
     item.owner.contacts.push(Date.now());
     await interrupt(life, { path: '/v1/enrolments/stage', reached }, draft.send);
     if (next === 'drop') await life.onDevice(item.device, (device) => dropEnrolment(device, item.backupId!));

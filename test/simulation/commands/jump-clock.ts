@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { checkMail } from '../invariants/truth.js';
+import { checkMail } from '../invariants/mail.js';
 import { DAY } from '../oracle/history.js';
 import { skip } from '../world/virtual-time.js';
 import { command } from './command.js';

@@ -7,7 +7,7 @@ export const misreport = command({
   name: 'misreport',
   weight: 2,
   args: fc.record({ lie: fc.constantFrom(...LIES) }),
-  targets: (life) => (life.federation.history.n === 4 ? life.federation.up.filter((each) => life.tolerates(each)) : []),
+  targets: (life) => (life.federation.size.n === 4 ? life.federation.up.filter((each) => life.tolerates(each)) : []),
   async run(_, guardian, { lie }) {
     guardian.lie = lie;
   },

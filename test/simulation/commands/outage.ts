@@ -10,6 +10,19 @@ export const goOffline = command({
   run: (life, guardian) => life.federation.takeOffline(guardian),
 });
 
+/** A guardian runs on, cut off from peers and owners, until it comes back. Probes still reach it, and it must not act on old news. */
+export const partition = command({
+  name: 'partition',
+  weight: 2,
+  args: NO_ARGS,
+  targets: (life) => (life.reshare === null ? goOffline.targets(life, {}) : []),
+  async run(life, guardian) {
+    guardian.isCutOff = true;
+    guardian.downSince = Date.now();
+    await life.passUntil(Date.now() + 60_000);
+  },
+});
+
 export const comeBack = command({
   name: 'come-back',
   weight: 6,

@@ -1,4 +1,7 @@
-import type { ItemDecision } from '../oracle/history.js';
+import { readState } from '@wardkeep/client/internal';
+import type { CaseView } from '@wardkeep/protocol/internal';
+import type { Life } from '../life.js';
+import type { Decision, ItemDecision } from '../oracle/history.js';
 import { actsOf } from '../oracle/keys.js';
 import { standingApprovals } from '../oracle/release.js';
 import { EXECUTORS, newestOf, type RealClaim } from '../people.js';
@@ -17,7 +20,15 @@ function needsOverride({ owner, claimant, kind }: RealClaim): boolean {
   return isRightful && isMisused && !isOverridden && owner.items.every((item) => !newestOf(item).isLost);
 }
 
-/** All guardians that have not rejected the claim meet the claimant again, and declare the owner key stolen. */
+/** By owner key, the oracle's number for its device. */
+async function readKeyHolders({ devices }: Life): Promise<Map<string, number>> {
+  const holders = new Map<string, number>();
+  for (const { context, key } of devices)
+    for (const each of (await readState(context)).owners) holders.set(each.key, key);
+  return holders;
+}
+
+/** The claimant reports a stolen device. All guardians that have not rejected the claim override wherever their case offers it. */
 export const override = command({
   name: 'override',
   weight: 40,
@@ -30,16 +41,25 @@ export const override = command({
     const body = { ...papersOf(claim), ...(kind === 'inheritance' && { since }) };
     // The backup, or the version that the thief replaced, may be erased by now.
     const excused = ['BACKUP_NOT_FOUND', 'NOTHING_TO_OVERRIDE'];
-    const signatures: ItemDecision[] = [];
-    for (const guardian of life.federation.up.filter((each) => hasSigned(standingApprovals(claim), each)))
-      for (const item of owner.items.filter(({ device }) => device === owner.device)) {
-        const decision = await decide(life, { guardian, claim, excused }, 'override', {
-          ...body,
-          backupId: item.backupId,
-        });
-        if (decision !== null) signatures.push({ ...decision, item });
+    const devices = await readKeyHolders(life);
+    const byKey = new Map<number, ItemDecision[]>();
+    for (const guardian of life.federation.up.filter((each) => hasSigned(standingApprovals(claim), each))) {
+      const read = (): Promise<CaseView> => guardian.operate('GET', `/cases/${claim.claimId}`);
+      const before = await read();
+      let decision: Decision | null = null;
+      const offered = before.backups.filter(({ toOverride }) => toOverride !== null);
+      for (const backupId of new Set(offered.map((each) => each.backupId)))
+        decision = (await decide(life, { guardian, claim, excused }, 'override', { ...body, backupId })) ?? decision;
+      // The node chooses the key, and the oracle is told what was signed.
+      for (const { id, name, backupId, ownerKey } of (await read()).overrides) {
+        const item = owner.items.find((each) => each.backupId === backupId);
+        const isNew = name === guardian.name && before.overrides.every((each) => each.id !== id);
+        if (decision === null || item === undefined || !isNew) continue;
+        const key = devices.get(ownerKey)!;
+        byKey.set(key, [...(byKey.get(key) ?? []), { ...decision, item }]);
       }
-    if (signatures.length > 0) claim.overrides.push({ key: owner.device.key, since, signatures });
+    }
+    for (const [key, signatures] of byKey) claim.overrides.push({ key, since, signatures });
     await life.settle();
   },
 });

@@ -4,7 +4,7 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import type { Life } from '../life.js';
-import { type Act, DAY, type Policy } from '../oracle/history.js';
+import { type Act, DAY, type Policy, type Will } from '../oracle/history.js';
 import { overridesOf } from '../oracle/keys.js';
 import {
   EXECUTORS,
@@ -15,17 +15,29 @@ import {
   type RealItem,
   type RealVersion,
   THIEF,
+  heirsAddressOf,
 } from '../people.js';
 
 /** An owner's requested conditions. All but the delay concern heirs, and are ignored without a will. Null is the default. */
 export const TERMS = fc.record({
   delayDays: fc.constantFrom<number | null>(null, null, 1, 3, 20),
-  executors: fc.constantFrom<readonly string[]>(EXECUTORS, EXECUTORS, ['Eva'], ['Eva'], ['Finn']),
+  executors: fc.constantFrom<readonly string[]>(EXECUTORS, EXECUTORS, ['Eva'], ['Eva'], ['Eva'], ['Finn'], []),
   waitingDays: fc.constantFrom<number | null>(null, null, 7, 30, 60),
   silenceDays: fc.constantFrom<number>(0, 0, 60, 180),
-  lockYears: fc.constantFrom<number>(0, 0, 0, 0, 1, 5),
+  lockYears: fc.constantFrom<number>(0, 0, 0, 0, 0, 0, 0, 0, 1, 5),
+  clause: fc.constantFrom('none', 'none', 'none', 'together', 'together', 'no-stand-in', 'guardian'),
 });
 export type Terms = typeof TERMS extends fc.Arbitrary<infer T> ? T : never;
+
+export const NO_CONDITIONS: Will = {
+  executors: [],
+  waitingDays: null,
+  silenceDays: 0,
+  notBefore: 0,
+  together: 1,
+  allowsStandIn: true,
+  guardian: null,
+};
 
 /** When the newest version was deleted. */
 export const deletedAt = (item: RealItem): number | null =>
@@ -55,35 +67,57 @@ export const actOf = ({ device }: RealItem): Act => ({
   isByThief: device.holder === 'thief',
 });
 
-/** The same conditions for the oracle and for the client. A thief names himself, and drops every lock. */
+/** A thief names himself, and drops every lock. */
+function draftWill({ federation, reshare }: Life, { form, device }: RealItem, terms: Terms): Will {
+  if (form === 'unplanned') return NO_CONDITIONS;
+  // Without a phrase she has to name somebody, and to wait at least 30 days.
+  const executors = form === 'no-phrase' && terms.executors.length === 0 ? EXECUTORS : terms.executors;
+  const waitingDays =
+    form === 'no-phrase' && terms.waitingDays !== null ? Math.max(30, terms.waitingDays) : terms.waitingDays;
+  if (device.holder === 'thief') return { ...NO_CONDITIONS, executors: [THIEF], waitingDays };
+  const canSpareGuardian = reshare === null && federation.size.q < federation.size.n && executors.length > 0;
+  return {
+    executors,
+    waitingDays,
+    silenceDays: terms.silenceDays,
+    notBefore: terms.lockYears === 0 ? 0 : Date.now() + terms.lockYears * 365 * DAY,
+    together: terms.clause === 'together' ? Math.max(1, executors.length) : 1,
+    allowsStandIn: terms.clause !== 'no-stand-in',
+    guardian: terms.clause === 'guardian' && canSpareGuardian ? federation.guardians[0]!.name : null,
+  };
+}
+
+/** The same conditions for the oracle and for the client. */
 export async function draftPolicy(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
-  const { owner } = item;
-  const isThief = item.device.holder === 'thief';
-  const { delayDays, waitingDays } = terms;
-  const executors = isThief ? [THIEF] : terms.executors;
-  const silenceDays = isThief ? 0 : terms.silenceDays;
-  const notBefore = isThief || terms.lockYears === 0 ? 0 : Date.now() + terms.lockYears * 365 * DAY;
+  const { owner, form } = item;
+  const { delayDays } = terms;
   const mail = `${mailPrefixOf(item)}${item.policies.length + 1}@example.org`;
-  const will = withWill ? { executors, waitingDays, silenceDays, notBefore } : null;
+  const will = withWill || form === 'will' ? draftWill(life, item, terms) : null;
   const policy: Policy = { ...actOf(item), delayDays, will, mail };
 
-  const people = (withWill ? executors : []).map((name) => ({ identity: identityOf(name) }));
+  const { executors, waitingDays, silenceDays, notBefore, together, allowsStandIn, guardian } = will ?? NO_CONDITIONS;
+  const guardianIndex = guardian === null ? undefined : (await life.federation.readIndexes()).get(guardian);
+  const first = { guardianIndex, mail: heirsAddressOf(item) };
+  const people = executors.map((name, at) => ({ identity: identityOf(name), ...(at === 0 && first) }));
   const before = { ...EMPTY_PLAN, executors: owner.executors };
   const { named, told } = await life.onDevice(item.device, (device) => nameExecutors(device, people, { before }));
   owner.executors = [...owner.executors.filter((old) => told.every(({ digest }) => digest !== old.digest)), ...told];
   const inheritance = {
     ...DEFAULT_INHERITANCE,
     executors: named,
+    together,
+    standIn: allowsStandIn,
     ...(waitingDays !== null && { waitingSeconds: waitingDays * 86_400 }),
     silenceSeconds: silenceDays * 86_400,
     notBefore: notBefore === 0 ? null : notBefore,
   };
+  const recovery = {
+    ...(delayDays !== null && { delaySeconds: delayDays * 86_400 }),
+    ...((will === null || form !== 'unplanned') && { heirs: false as const }),
+  };
   return {
     policy,
-    paths: {
-      recovery: { ...(delayDays !== null && { delaySeconds: delayDays * 86_400 }), heirs: false as const },
-      ...(withWill && { inheritance }),
-    },
+    paths: { ...(form !== 'will' && { recovery }), ...(will !== null && form !== 'unplanned' && { inheritance }) },
     plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail }, executors: told, instruction: mail },
   };
 }
@@ -96,17 +130,18 @@ const nextName = ({ name, versions }: RealItem): string => `${name} version ${ve
 export async function draftVersion(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   const name = nextName(item);
   const phrases = { recovery: `the blue boat of ${name}`, inheritance: `a red kite over ${name}` };
+  const phrase = item.form === 'no-phrase' ? null : phrases.inheritance;
   const secret = `the secret of ${name}`;
   const { policy, paths, plan } = await draftPolicy(life, item, terms, withWill);
-  const isEverybodyUp = life.reshare === null && life.federation.up.length === life.federation.history.n;
+  const isEverybodyUp = life.reshare === null && life.federation.up.length === life.federation.size.n;
   const send = () =>
     life.onDevice(item.device, (device) => {
       const request = {
         identity: identityOf(item.owner.name),
-        memorable: phrases.recovery,
+        memorable: item.form === 'will' ? null : phrases.recovery,
         secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(secret)) }],
         policy: paths.recovery,
-        inheritance: withWill ? { phrase: phrases.inheritance, policy: paths.inheritance } : null,
+        inheritance: paths.inheritance === undefined ? null : { phrase, policy: paths.inheritance },
         plan,
         ...(!isEverybodyUp && { minReceipts: 'fewest' as const }),
       };

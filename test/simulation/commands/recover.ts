@@ -3,15 +3,16 @@ import { fromUtf8 } from '@wardkeep/crypto/internal';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
+import { checkBeneficiaryIsTold } from '../invariants/mail.js';
 import { explain } from '../invariants/releases.js';
 import { checkCases, checkClaimantsView } from '../invariants/truth.js';
 import type { Life } from '../life.js';
 import type { Policy } from '../oracle/history.js';
 import { isVoid, readingsOf } from '../oracle/keys.js';
-import { GUESS_LIMIT } from '../oracle/release.js';
-import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, THIEF } from '../people.js';
+import { guessLimitOf, pathOf } from '../oracle/release.js';
+import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, THIEF, needsWords } from '../people.js';
 import { command, NO_ARGS } from './command.js';
-import { actOf, addVersion, canRenew } from './owner-key.js';
+import { actOf, addVersion, canRenew, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
 function wantedBy(claim: RealClaim): RealVersion[] {
@@ -22,7 +23,7 @@ function wantedBy(claim: RealClaim): RealVersion[] {
     );
   if (claimant === IMPOSTOR || owner.diedAt !== null || device.holder !== 'owner') return [];
   return targetsOf(claim).filter(
-    ({ item }) => item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
+    ({ item }) => item.form !== 'will' && item.device !== device && item.takeOvers.every(({ at }) => at < openedAt),
   );
 }
 
@@ -60,6 +61,7 @@ export const recover = command({
       life.record(claim.kind === 'recovery' ? 'recovered' : 'inherited', version.name, claim.owner);
       if (claim.kind === 'recovery') await takeOver(life, claim, version, recovered);
       await life.settle();
+      if (claim.kind === 'inheritance') checkBeneficiaryIsTold(life, claim, version.item);
       if (!isAll) break;
     }
     life.noteClosedClaims();
@@ -87,6 +89,7 @@ async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
   const { paths, plan } = await life.onDevice(item.device, (device) => fetchPolicy(device, item.backupId!));
   const { recovery, inheritance } = paths;
   const days = (seconds?: number): number | null => (seconds === undefined ? null : seconds / 86_400);
+  const indexes = [...(await life.federation.readIndexes())];
   const will = inheritance && {
     executors: inheritance.executors.map(
       ({ digest }) => item.owner.executors.find((each) => each.digest === digest)!.identity.givenNames,
@@ -94,18 +97,29 @@ async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
     waitingDays: days(inheritance.waitingSeconds),
     silenceDays: inheritance.silenceSeconds / 86_400,
     notBefore: inheritance.notBefore ?? 0,
+    together: inheritance.together,
+    allowsStandIn: inheritance.standIn,
+    guardian: indexes.find(([, index]) => index === inheritance.executors[0]?.guardianIndex)?.[0] ?? null,
   };
   return {
     ...actOf(item),
     delayDays: days(recovery?.delaySeconds),
-    will: will ?? null,
+    will: will ?? (item.form === 'unplanned' && recovery?.heirs !== false ? NO_CONDITIONS : null),
     mail: plan?.owner.mail ?? null,
   };
 }
 
 /** Promise 1. Without an override the conditions stay; with one, nothing that only the thief has signed does. */
 function checkKeptConditions(life: Life, claim: RealClaim, item: RealItem, signed: Policy): void {
-  const conditionsOf = ({ delayDays, will, mail }: Policy) => ({ delayDays, will, mail });
+  const { guardians, size } = life.federation;
+  // Promise 8: an executor no longer counts as a guardian once she has left, or her vote is needed.
+  const barred = (name: string | null) =>
+    size.q < size.n && guardians.some((each) => each.name === name) ? name : null;
+  const conditionsOf = ({ delayDays, will, mail }: Policy) => ({
+    delayDays,
+    mail,
+    will: will && { ...will, guardian: barred(will.guardian) },
+  });
   const last = item.policies.at(-1)!;
   const hers = item.policies.filter(({ isByThief }) => !isByThief);
   const hasThiefsMail = signed.mail !== null && hers.every(({ mail }) => mail !== signed.mail);
@@ -124,8 +138,8 @@ async function fetchSecret(
   version: RealVersion,
   isRenewed: boolean,
 ): Promise<Recovered | null> {
-  const { kind } = claim;
-  const { q } = life.federation.history;
+  const [path, limit] = [pathOf(claim, version.item), guessLimitOf(claim, version.item)];
+  const { q } = life.federation.size;
   const isDue = (): boolean =>
     life.holdersOf(version).filter((each) => life.expect(claim, version, each).verdict === 'must').length >= q;
   const findBan = () => {
@@ -136,7 +150,7 @@ async function fetchSecret(
   };
   const [wasDue, ban] = [isDue(), findBan()];
   const input = {
-    memorable: version.phrases[kind],
+    ...(needsWords(claim, version.item) && { memorable: version.phrases[path] }),
     backup: version.manifestId,
     isOwnVersion: !version.isByThief,
     ...(!isRenewed && { afterwards: 'install' as const }),
@@ -151,7 +165,7 @@ async function fetchSecret(
   if (outcome instanceof ClientError) {
     // The claimable versions of a backup share one limit.
     const shared = version.item.versions.filter((each) => life.expect(claim, each).verdict !== 'never');
-    const mayBeLocked = shared.reduce((sum, each) => sum + each.wrongGuesses[kind], 0) >= GUESS_LIMIT;
+    const mayBeLocked = shared.reduce((sum, each) => sum + each.wrongGuesses[path], 0) >= limit;
     if (wasDue && isDue() && !mayBeLocked)
       life.fail(
         'liveness',
@@ -161,7 +175,7 @@ async function fetchSecret(
   }
   if (ban !== undefined && findBan() !== undefined)
     life.fail('safety', `${claim.name} got ${version.name}; ${explain(ban)}`);
-  if (version.wrongGuesses[kind] >= GUESS_LIMIT) life.fail('guesses', `${version.name} opened although it is locked`);
+  if (version.wrongGuesses[path] >= limit) life.fail('guesses', `${version.name} opened although it is locked`);
   if (fromUtf8(outcome.secrets[0]!.bytes.reveal()) !== version.secret)
     life.fail('safety', `${claim.name} got another secret`);
   return outcome;

@@ -1,4 +1,5 @@
 import { DAY } from '../oracle/history.js';
+import { mustBeKept } from '../oracle/retention.js';
 import { hasWill, newestOf } from '../people.js';
 import { command } from './command.js';
 import { activeItems, canRenew, deletedAt, enrolVersion, heldItems, TERMS } from './owner-key.js';
@@ -27,19 +28,24 @@ export const removeHeirs = command({
   name: 'remove-heirs',
   weight: 1,
   args: TERMS,
-  targets: (life) => activeItems(life).filter((item) => hasWill(item) && canRenew(life, item)),
+  targets: (life) => activeItems(life).filter((item) => hasWill(item) && item.form !== 'will' && canRenew(life, item)),
   run: (life, item, terms) => enrolVersion(life, item, terms, false),
 });
 
-/** A renewal that undoes a deletion before it has taken effect. */
+/** A renewal that undoes a deletion while guardians still keep the item. */
 export const undoDeletion = command({
   name: 'undo-deletion',
   weight: 16,
   args: TERMS,
   targets: (life) =>
     heldItems(life).filter((item) => {
-      const isPending = Date.now() < (deletedAt(item) ?? 0) + (hasWill(item) ? 29 : 6) * DAY;
-      return isPending && !newestOf(item).isLost && canRenew(life, item);
+      const tomorrow = { ...life.situationOf(item.owner), now: Date.now() + DAY };
+      return (
+        deletedAt(item) !== null &&
+        mustBeKept(tomorrow, item, newestOf(item)) &&
+        !newestOf(item).isLost &&
+        canRenew(life, item)
+      );
     }),
   run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });

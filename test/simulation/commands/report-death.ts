@@ -9,7 +9,7 @@ export const reportDeath = command({
   weight: 3,
   args: NO_ARGS,
   targets: ({ isQuiet, federation, recentOwners }) =>
-    isQuiet && federation.up.length === federation.history.n
+    isQuiet && federation.up.length === federation.size.n
       ? recentOwners.filter(({ deathNotice }) => Date.now() > (deathNotice?.at ?? 0) + 31 * DAY)
       : [],
   async run(life, owner) {

@@ -17,8 +17,8 @@ export const restore = command({
   weight: 4,
   args: NO_ARGS,
   targets(life) {
-    const { guardians, up, history } = life.federation;
-    const isAcknowledged = (others: number): boolean => others >= Math.min(history.q, history.n - 1);
+    const { guardians, up, size } = life.federation;
+    const isAcknowledged = (others: number): boolean => others >= Math.min(size.q, size.n - 1);
     return guardians.filter(
       (each) =>
         (life.reshare === null || life.reshare.canBeCalledOff) &&

@@ -57,6 +57,8 @@ export async function checkAttachments(life: Life, claim: RealClaim): Promise<vo
 /** Call it before an approver's first match: if the backup lacks matches, the operator must be asked for one. */
 export async function checkMatchTask(life: Life, claim: RealClaim, guardian: Guardian): Promise<void> {
   if (!informedGuardians(life, claim).includes(guardian)) return;
+  // A guardian who is an executor has no say.
+  if (claim.owner.items.some(({ policies }) => policies.some(({ will }) => will?.guardian === guardian.name))) return;
   const { status, ownDecision, backups }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
   const isUnmatched = backups.some(({ heirs, isSuperseded }) => !isSuperseded && heirs?.missing === 'NOT_MATCHED');
   if (status !== 'approved' || ownDecision !== 'approve' || !isUnmatched) return;

@@ -22,11 +22,11 @@ export async function checkConditions(life: Life): Promise<void> {
     skip(ms);
     await sleep(1000);
   }
-  const { up, history } = life.federation;
-  const offline = history.n - up.length;
+  const { up, size } = life.federation;
+  const offline = size.n - up.length;
   const expected = [
-    ...(up.length < history.q ? ['quorum-lost'] : []),
-    ...(offline > 0 && up.length <= history.q ? ['quorum-at-risk'] : []),
+    ...(up.length < size.q ? ['quorum-lost'] : []),
+    ...(offline > 0 && up.length <= size.q ? ['quorum-at-risk'] : []),
     ...(offline > 0 ? ['peer-down'] : []),
   ];
   for (const guardian of up) {

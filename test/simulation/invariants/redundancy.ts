@@ -23,7 +23,7 @@ function findOverdue(life: Life): string | null {
 export async function checkRedundancy(life: Life): Promise<void> {
   const { federation } = life;
   // A refresh needs every guardian.
-  if (federation.up.length < federation.history.n || life.options.ignored.includes('redundancy')) return;
+  if (federation.up.length < federation.size.n || life.options.ignored.includes('redundancy')) return;
   for (let day = 0; day < REPAIR_DAYS && findOverdue(life) !== null; day++) {
     const proposal = await acceptOffer(life);
     if (proposal !== null) {

@@ -1,11 +1,14 @@
 // Safety, liveness and the guess limit, for each guardian by itself: a quorum would hide one guardian that enforces the wrong rules.
 import { buildAttemptRequest, encodeBodyWhole, type SealedConfig, type StatementId } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
-import { type Expectation, GUESS_LIMIT } from '../oracle/release.js';
+import { type Expectation, guessLimitOf, pathOf } from '../oracle/release.js';
 import { type RealClaim, type RealVersion, targetsOf } from '../people.js';
+import { checkToldOfExpiry } from './deadlines.js';
 
 /** Above every limit. A guardian that would serve the claim responds with `PATH_LOCKED`, and no guess is spent. */
 const PROBE_ATTEMPT = 1000;
+/** The second is the response on a path without a phrase. */
+const WOULD_SERVE = ['PATH_LOCKED', 'ATTEMPTS_TOO_MANY'];
 const PROBED_VERSIONS = 2;
 
 export const explain = ({ verdict, reason, date }: Expectation): string =>
@@ -16,33 +19,36 @@ export async function checkReleases(life: Life, claim: RealClaim): Promise<void>
   const newest = claim.owner.items.flatMap(({ versions }) => versions.slice(-PROBED_VERSIONS));
   for (const version of new Set([...newest, ...targetsOf(claim)])) {
     const body = buildProbe(life, claim, version);
-    for (const guardian of life.federation.up) {
+    const codes = new Set<string>();
+    for (const guardian of life.federation.guardians.filter(({ isUp, isCutOff }) => isUp || isCutOff)) {
       const response = await guardian.serve('public', { method: 'POST', path: '/v1/attempts/ticket', body });
       const code = response?.body.code ?? 'no error';
+      if (guardian.isUp) codes.add(code);
       const expected = life.expect(claim, version, guardian);
       const subject = `${version.name} to ${claim.name}`;
       life.options.coverage.countVerdict(expected.verdict);
-      if (code === 'PATH_LOCKED' || response?.status === 200) {
+      if (WOULD_SERVE.includes(code) || response?.status === 200) {
         if (expected.verdict === 'never')
           life.fail('safety', `${guardian.name} would release ${subject}; ${explain(expected)}`);
         const { guessesLeft } = response!.body;
-        const wrong = version.wrongGuesses[claim.kind];
-        if (guessesLeft > GUESS_LIMIT - wrong)
+        const wrong = version.wrongGuesses[pathOf(claim, version.item)];
+        if (guessesLeft > Math.max(0, guessLimitOf(claim, version.item) - wrong))
           life.fail('guesses', `${guardian.name} allows ${guessesLeft} more guesses at ${version.name} after ${wrong}`);
         continue;
       }
       // Nothing is released during a freeze, by a guardian without intact shares, or from an incomplete record.
-      const isExcused = !life.isQuiet || version.isLost || version.damagedOn.has(guardian);
+      const isExcused = !life.isQuiet || guardian.isCutOff || version.isLost || version.damagedOn.has(guardian);
       if (expected.verdict === 'must' && !isExcused)
         life.fail('liveness', `${guardian.name} refuses ${subject} with ${code}; ${explain(expected)}`);
     }
+    if ([...codes].join() === 'CLAIM_EXPIRED') await checkToldOfExpiry(life, claim, version);
   }
 }
 
-function buildProbe(life: Life, claim: RealClaim, { manifestId }: RealVersion) {
+function buildProbe(life: Life, claim: RealClaim, { manifestId, item }: RealVersion) {
   const { key, federationId } = claim.session;
   const { epoch, configId } = life.federation.current;
-  const fields = { configId: configId as StatementId, manifestId, claimId: claim.claimId, path: claim.kind };
+  const fields = { configId: configId as StatementId, manifestId, claimId: claim.claimId, path: pathOf(claim, item) };
   const attempt = { ...fields, attempt: PROBE_ATTEMPT, alphaDigest: manifestId };
   const request = buildAttemptRequest(attempt, { federationId, epoch } as SealedConfig, key, Date.now());
   return encodeBodyWhole({ request: request.text });

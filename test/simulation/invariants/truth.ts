@@ -2,46 +2,13 @@
 import { type CheckUpResult, claimStatus } from '@wardkeep/client/internal';
 import type { CaseView, DeathNoticesResponse } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
-import { dateOf, DAY, type Kind, MARGIN } from '../oracle/history.js';
-import { hasAnswered, isTrueNews, type News, trueStatuses } from '../oracle/truth.js';
-import { claimedItems, isThere, mailPrefixOf, newestOf, type Owner, type RealClaim, type RealItem } from '../people.js';
+import { dateOf, DAY } from '../oracle/history.js';
+import { quorumAt } from '../oracle/quorums.js';
+import { hasAnswered, trueStatuses } from '../oracle/truth.js';
+import { claimedItems, isThere, newestOf, type Owner, type RealClaim, type RealItem } from '../people.js';
 import { informedGuardians } from './cases.js';
+import { checkDeadlines } from './deadlines.js';
 import { explain } from './releases.js';
-
-const SUBJECTS: readonly (readonly [string, Kind, News])[] = [
-  ['Someone is trying to recover', 'recovery', 'opened'],
-  ['have approved a recovery', 'recovery', 'approved'],
-  ['left to stop a recovery', 'recovery', 'unopened'],
-  ['has not been recovered yet', 'recovery', 'unopened'],
-  ['recovery of your backup has ended', 'recovery', 'ended'],
-  ['A recovery that you stopped', 'recovery', 'overruled'],
-  ['Someone has claimed', 'inheritance', 'opened'],
-  ['believe that you have died', 'inheritance', 'approved'],
-  ['left to stop an inheritance', 'inheritance', 'unopened'],
-  ['can now open your backup', 'inheritance', 'unopened'],
-  ['claim on your backup has ended', 'inheritance', 'ended'],
-  ['claim that you stopped', 'inheritance', 'overruled'],
-  ['was released as an inheritance', 'inheritance', 'released'],
-  ['was released', 'recovery', 'released'],
-];
-
-/** Checks the mail that owners got since the last call. */
-export function checkMail(life: Life): void {
-  const { mail } = life.federation.site.network;
-  for (const { from, to, subject, at } of mail.slice(life.mailChecked)) {
-    const item = life.items.find((each) => to.startsWith(mailPrefixOf(each)));
-    const meaning = SUBJECTS.find(([text]) => subject.includes(text));
-    if (item === undefined || meaning === undefined) continue;
-    // A mail is true of what its guardian knew: it may have been queued, or written before the node had caught up.
-    const gaps = [...item.owner.fullMailbox, ...life.federation.history.outages];
-    const guardian = life.federation.guardians.find(({ name }) => name === from);
-    const restoredAt = guardian?.wasRestored === true ? [guardian.heldSince] : [];
-    if ([...gaps.map((gap) => gap.to), ...restoredAt].some((end) => Math.abs(at - end) < MARGIN)) continue;
-    if (!isTrueNews({ ...life.situationOf(item.owner), now: at }, item, meaning[1], meaning[2]))
-      life.fail('mail', `${from} wrote "${subject}" about ${item.name} on ${dayOf(at)}`);
-  }
-  life.mailChecked = mail.length;
-}
 
 function checkStatus(life: Life, claim: RealClaim, items: readonly RealItem[], where: string, status: string): void {
   const allowed = trueStatuses(life.situationOf(claim.owner), claim, items);
@@ -55,12 +22,14 @@ function checkStatus(life: Life, claim: RealClaim, items: readonly RealItem[], w
 export async function checkCases(life: Life, claim: RealClaim): Promise<void> {
   if (claim.mayBeClosed) return;
   for (const guardian of informedGuardians(life, claim)) {
-    const { status, backups }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
+    const { status, backups, expiresAt }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
     checkStatus(life, claim, claim.owner.items, guardian.name, status);
     const situation = life.situationOf(claim.owner, guardian);
     for (const item of claimedItems(claim)) {
       const shown = backups.find(({ manifestId }) => manifestId === newestOf(item).manifestId);
       if (shown === undefined) continue;
+      const opensAt = shown.heirs?.waitsUntil ?? shown.releasableAt;
+      checkDeadlines(life, claim, newestOf(item), { where: guardian.name, guardians: [guardian], opensAt, expiresAt });
       const { enrolledAt = 0 } = shown;
       const { at } = item.versions[0]!;
       if (enrolledAt < dateOf(situation, at, 'earliest') || enrolledAt > dateOf(situation, at, 'latest'))
@@ -89,12 +58,24 @@ export function checkOwnersView(life: Life, item: RealItem, { claims }: CheckUpR
 /** The claimant learns nothing before q approvals, and nothing false afterwards. */
 export async function checkClaimantsView(life: Life, claim: RealClaim): Promise<void> {
   if (informedGuardians(life, claim).length < life.federation.up.length) return;
-  const { status, backups, heirs } = await life.onDevice(claim.device, (device) => claimStatus(device));
-  if (claim.approvals.length < life.federation.history.q) {
-    if (backups.length + (heirs?.length ?? 0) > 0) life.fail('status', `${claim.name} sees items before its quorum`);
+  const { status, backups, heirs, expiresAt } = await life.onDevice(claim.device, (device) => claimStatus(device));
+  if (quorumAt(life.situationOf(claim.owner), claim.approvals, 'earliest') === Infinity) {
+    if (claim.voidedAt === null && backups.length + (heirs?.length ?? 0) > 0)
+      life.fail('status', `${claim.name} sees items before its quorum`);
     return;
   }
   checkStatus(life, claim, claim.owner.items, "the claimant's device", status);
+  for (const item of claimedItems(claim)) {
+    const listed = backups.find(({ manifestId }) => manifestId === newestOf(item).manifestId);
+    const opensAt = heirs?.find(({ backupId }) => backupId === item.backupId)?.at ?? listed?.releasableAt;
+    if (opensAt !== undefined)
+      checkDeadlines(life, claim, newestOf(item), {
+        where: "the claimant's device",
+        guardians: life.federation.up,
+        opensAt,
+        expiresAt,
+      });
+  }
   for (const version of claim.owner.items.flatMap(({ versions }) => versions)) {
     const shown = backups.find(({ manifestId }) => manifestId === version.manifestId)?.status;
     const expected = life.federation.up.map((guardian) => life.expect(claim, version, guardian));

@@ -18,10 +18,15 @@ export interface Interval {
   to: number;
 }
 
-export interface FederationHistory {
-  readonly n: number;
+export interface Config {
+  readonly epoch: number;
+  readonly guardians: readonly string[];
   readonly q: number;
-  readonly configs: { readonly epoch: number; readonly guardians: readonly string[]; readonly at: number }[];
+  readonly at: number;
+}
+
+export interface FederationHistory {
+  readonly configs: Config[];
   /** Times in which news did not reach one guardian or, if none is named, any of them. */
   readonly outages: (Interval & { readonly guardian?: string })[];
   /** The default waiting periods, in days. */
@@ -42,6 +47,11 @@ export interface Will {
   readonly waitingDays: number | null;
   readonly silenceDays: number;
   readonly notBefore: number;
+  /** How many executors must take part. */
+  readonly together: number;
+  readonly allowsStandIn: boolean;
+  /** A guardian who is one of the executors. */
+  readonly guardian: string | null;
 }
 
 export interface Policy extends Act {
@@ -58,8 +68,15 @@ export interface Version extends Act {
   isLost: boolean;
 }
 
+/**
+ * How an item opens. `no-phrase`: heirs need no phrase. `will`: it has no recovery path. `unplanned`: it has only a recovery path,
+ * which appointed heirs may use.
+ */
+export type Form = 'usual' | 'no-phrase' | 'will' | 'unplanned';
+
 /** Lists are in order of time. An uncommitted renewal is in none of them (promise 1). */
 export interface Item {
+  readonly form: Form;
   readonly versions: Version[];
   readonly policies: Policy[];
   readonly deletions: Act[];
@@ -76,6 +93,11 @@ export interface ItemDecision extends Decision {
   readonly item: Item;
 }
 
+export interface Match extends ItemDecision {
+  /** The participants whom the guardian found among the item's executors. */
+  readonly identified: readonly string[];
+}
+
 export interface Override {
   readonly key: number;
   /** 0 in a recovery. */
@@ -87,9 +109,17 @@ export interface Claim {
   readonly kind: Kind;
   readonly claimant: string;
   readonly openedAt: number;
-  readonly approvals: Decision[];
+  /** Further heirs who take part. */
+  readonly joined: readonly string[];
+  /** Whether a court has appointed the claimant. */
+  readonly isAppointed: boolean;
+  /** The same heir's claim from a device that is lost. */
+  readonly continues: Claim | null;
+  /** When a reshare for theft last voided its approvals. */
+  voidedAt: number | null;
+  approvals: Decision[];
   readonly rejections: Decision[];
-  readonly matches: ItemDecision[];
+  readonly matches: Match[];
   readonly holds: Decision[];
   bounces: ItemDecision[];
   readonly vetoes: Act[];
@@ -99,6 +129,8 @@ export interface Claim {
   /** Set by `noteEnds`: whether some guardian may have ended it, and when all had to. No later event reopens a claim. */
   mayBeClosed: boolean;
   closedAt: number | null;
+  /** Set by `noteEnds`: whether any item may have been ready to open so far. */
+  mayHaveBeenReady: boolean;
 }
 
 export interface OwnerHistory {
@@ -108,6 +140,8 @@ export interface OwnerHistory {
   /** Times of check-ups, take-overs and uncommitted renewals. */
   readonly contacts: number[];
   readonly fullMailbox: Interval[];
+  /** When strangers signed for backups that they planted under her name. It bears on statuses, and never on her items. */
+  readonly plantings: number[];
 }
 
 export interface Situation {
@@ -134,3 +168,13 @@ export function dateOf({ federation, guardian }: Situation, at: number, bound: B
 
 /** The time of the last event; -Infinity if there is none. */
 export const lastOf = (events: readonly { readonly at: number }[]): number => Math.max(...events.map(({ at }) => at));
+
+/** A claim, and those that it continues. */
+export const lineageOf = (claim: Claim): Claim[] => [
+  claim,
+  ...(claim.continues === null ? [] : lineageOf(claim.continues)),
+];
+
+/** The configs that have been in force since a time. */
+export const configsSince = ({ configs }: FederationHistory, time: number): Config[] =>
+  configs.filter((_, at) => (configs[at + 1]?.at ?? Infinity) > time);

@@ -27,16 +27,18 @@ export interface DatedOverride extends Override, Readonly<Record<Bound, number>>
   readonly claim: Claim;
 }
 
-/** The overrides that q guardians uphold for a kind of claim, including those whose delay is running. */
+/** The overrides that q guardians uphold for an item and a kind of claim, including those whose delay is running. */
 export function overridesOf(situation: Situation, item: Item, kind: Kind): DatedOverride[] {
   const date = (claim: Claim, override: Override): DatedOverride => {
-    const signatures = upheld(claim, override.signatures);
-    const from = (signed: typeof signatures, bound: Bound): number =>
-      dateOf(situation, quorumAt(situation, signed, bound), bound) + PERIODS[kind].override;
-    // Room: the promises do not say whether it reaches an item that it does not name, or outlasts a claim that was called off.
-    const isCalledOff = claim.isWithdrawn || isRejected(situation, claim, 'latest');
-    const certain = isCalledOff ? [] : signatures.filter((each) => each.item === item);
-    return { ...override, claim, earliest: from(signatures, 'earliest'), latest: from(certain, 'latest') };
+    const signatures = upheld(claim, override.signatures).filter((each) => each.item === item);
+    const from = (bound: Bound): number =>
+      dateOf(situation, quorumAt(situation, signatures, bound), bound) + PERIODS[kind].override;
+    // Room: the promises do not say whether it outlasts a claim that was called off, or approvals that were voided.
+    const isCalledOff =
+      claim.isWithdrawn ||
+      isRejected(situation, claim, 'latest') ||
+      signatures.some(({ at }) => at < (claim.voidedAt ?? 0));
+    return { ...override, claim, earliest: from('earliest'), latest: isCalledOff ? Infinity : from('latest') };
   };
   return situation.owner.claims
     .filter((claim) => claim.kind === kind)

@@ -6,15 +6,27 @@ import { mustBeErased, mustBeKept } from './retention.js';
 const GUARDIANS = ['G1', 'G2', 'G3'];
 const act = (day: number, key = 1) => ({ at: day * DAY, key, isByThief: false });
 const quorum = (day: number, item: Item, guardians = ['G1', 'G2']) =>
-  guardians.map((guardian) => ({ guardian, epoch: 1, at: day * DAY, item }));
+  guardians.map((guardian) => ({ guardian, epoch: 1, at: day * DAY, item, identified: ['Eva'] }));
 const policyOf = (day: number, will: Partial<Will> = {}) => ({
   ...act(day),
   delayDays: null,
   mail: 'ada@example.org',
-  will: { executors: ['Eva'], waitingDays: null, silenceDays: 0, notBefore: 0, ...will },
+  will: {
+    executors: ['Eva'],
+    waitingDays: null,
+    silenceDays: 0,
+    notBefore: 0,
+    together: 1,
+    allowsStandIn: true,
+    guardian: null,
+    ...will,
+  },
 });
 
-function commit(day: number, item: Item = { versions: [], policies: [], deletions: [], takeOvers: [] }): Item {
+function commit(
+  day: number,
+  item: Item = { form: 'usual', versions: [], policies: [], deletions: [], takeOvers: [] },
+): Item {
   const policy = policyOf(day);
   item.policies.push(policy);
   item.versions.push({ ...act(day), policy, isLost: false });
@@ -33,13 +45,19 @@ function claimedWill() {
       matches: quorum(100, item),
     },
     ...{ rejections: [], holds: [], bounces: [], vetoes: [], overrides: [], releases: [] },
-    ...{ isWithdrawn: false, mayBeClosed: false, closedAt: null },
+    ...{ isWithdrawn: false, mayBeClosed: false, closedAt: null, mayHaveBeenReady: false },
+    ...{ joined: [], isAppointed: false, continues: null, voidedAt: null },
   };
-  const owner: OwnerHistory = { items: [item], claims: [claim], checkIns: [], contacts: [], fullMailbox: [] };
-  const configs = [{ epoch: 1, guardians: GUARDIANS, at: 0 }];
+  const owner: OwnerHistory = {
+    items: [item],
+    claims: [claim],
+    checkIns: [],
+    contacts: [],
+    fullMailbox: [],
+    plantings: [],
+  };
+  const configs = [{ epoch: 1, guardians: GUARDIANS, q: 2, at: 0 }];
   const federation: FederationHistory = {
-    n: 3,
-    q: 2,
     configs,
     outages: [],
     terms: [{ at: 0, recovery: 1, inheritance: 30 }],

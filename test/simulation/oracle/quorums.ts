@@ -1,5 +1,5 @@
 // When q guardians had approved, matched or overridden. A time of Infinity means that they have not.
-import type { Bound, Claim, Decision, Item, Situation } from './history.js';
+import { type Bound, type Claim, type Decision, type Situation, configsSince, MARGIN } from './history.js';
 
 /** Leaves out the decisions of guardians that have rejected the claim. */
 export const upheld = <T extends Decision>({ rejections }: Claim, decisions: readonly T[]): T[] =>
@@ -16,24 +16,35 @@ function timeOfNth(decisions: readonly Decision[], count: number): number {
  * Room: "q guardians" does not say whether those who were never in office together add up.
  */
 export function quorumAt({ federation }: Situation, decisions: readonly Decision[], bound: Bound): number {
-  if (bound === 'earliest') return timeOfNth(decisions, federation.q);
-  const times = federation.configs.map(({ epoch, guardians, at }) => {
+  const times = federation.configs.map(({ epoch, guardians, q, at }, position) => {
+    if (bound === 'earliest') {
+      const reachedAt = timeOfNth(decisions, q);
+      return reachedAt <= (federation.configs[position + 1]?.at ?? Infinity)
+        ? Math.max(at - MARGIN, reachedAt)
+        : Infinity;
+    }
     const own = decisions.filter((each) => each.epoch <= epoch && guardians.includes(each.guardian));
-    return Math.max(at, timeOfNth(own, federation.q));
+    return Math.max(at, timeOfNth(own, q));
   });
   return Math.min(...times);
 }
 
-/** When the claim was approved for an item. For heirs that takes matches, which only approvers sign. */
-export function approvedAt(situation: Situation, claim: Claim, item: Item, bound: Bound): number {
-  const all = claim.kind === 'recovery' ? claim.approvals : claim.matches.filter((each) => each.item === item);
+/** When those of a claim's approvals or matches that still stand were a quorum. */
+export function standingQuorumAt(situation: Situation, claim: Claim, all: readonly Decision[], bound: Bound): number {
   const standing = quorumAt(situation, upheld(claim, all), bound);
   // Room: if another approval has replaced a revoked one, promise 2 lets the wait run from either quorum.
   return bound === 'earliest' && standing < Infinity ? quorumAt(situation, all, bound) : standing;
 }
 
 /** Whether too few guardians are left to approve. Room: rejections of different epochs may add up or not. */
-export function isRejected({ federation: { n, q } }: Situation, { rejections }: Claim, bound: Bound): boolean {
-  if (bound === 'latest') return rejections.length > n - q;
-  return rejections.some(({ epoch }) => rejections.filter((each) => each.epoch === epoch).length > n - q);
+export function isRejected({ federation }: Situation, { rejections, openedAt }: Claim, bound: Bound): boolean {
+  return configsSince(federation, openedAt).some(
+    ({ epoch, guardians, q }) =>
+      rejections.filter((each) => bound === 'latest' || each.epoch === epoch).length > guardians.length - q,
+  );
+}
+
+/** A reshare for theft voids all approvals, which may be the thief's (ADR 53). */
+export function noteTheft({ owner, now }: Situation): void {
+  for (const claim of owner.claims) Object.assign(claim, { approvals: [], voidedAt: now });
 }

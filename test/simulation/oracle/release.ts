@@ -1,4 +1,5 @@
 // May this claimant get this version from this guardian today?
+import { approvedAt, bindingPolicies, rightOf } from './conditions.js';
 import {
   type Bound,
   type Claim,
@@ -10,13 +11,19 @@ import {
   PERIODS,
   type Situation,
   type Version,
+  type Kind,
+  lineageOf,
 } from './history.js';
 import { counts, isVoid, overridesOf, type Reading, readingsOf } from './keys.js';
-import { approvedAt, isRejected, quorumAt, upheld } from './quorums.js';
+import { isRejected, quorumAt, upheld } from './quorums.js';
 import { isDeleted, mustBeKept } from './retention.js';
-import { bindingPolicies, bindingWills, endOfHolds, endOfWait } from './wait.js';
+import { endFrom, endOfHolds, endOfWait, restartOf } from './wait.js';
 
-export const GUESS_LIMIT = 10;
+/** The path whose words a claimant needs. */
+export const pathOf = ({ kind }: Claim, { form }: Item): Kind => (form === 'unplanned' ? 'recovery' : kind);
+
+/** Heirs get fewer guesses at her own words. */
+export const guessLimitOf = (claim: Claim, item: Item): number => (pathOf(claim, item) === claim.kind ? 10 : 5);
 
 export interface Expectation {
   readonly verdict: 'never' | 'may' | 'must';
@@ -27,7 +34,8 @@ export interface Expectation {
 function findVersionObstacle(reading: Reading, version: Version): string | null {
   const { claim, item, bound } = reading;
   const stands = (act: Parameters<typeof isVoid>[1]): boolean => !isVoid(reading, act);
-  if (claim.releases.some(({ at }) => at < version.at) && (stands(version) || bound === 'latest'))
+  const releases = lineageOf(claim).flatMap((each) => each.releases);
+  if (releases.some(({ at }) => at < version.at) && (stands(version) || bound === 'latest'))
     return 'it was committed after a release to this claim (promise 4)';
   if (item.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
   if (item.deletions.some((each) => stands(each) && isDeleted(reading, item, version, each, bound)))
@@ -49,11 +57,11 @@ function findObstacle(reading: Reading, version: Version): string | null {
   if (claim.vetoes.some((veto) => counts(reading, veto))) return 'the claim is vetoed (promise 3)';
   // Room: a version that the claim has opened holds no secret from it, whatever has changed since.
   if (bound === 'earliest' && hasOpened(claim, version)) return null;
-  if (approvedAt(reading, claim, item, bound) === Infinity) return 'too few guardians approve (promise 1)';
+  if (claim.kind === 'recovery' && item.form === 'will') return 'nobody can recover a will (promise 1)';
+  if (approvedAt(reading) === Infinity) return 'too few guardians approve (promise 1)';
   if (claim.kind === 'inheritance') {
     if (version.policy.will === null) return 'it has no heirs (promise 1)';
-    if (bindingWills(reading).some(({ executors }) => executors.length > 0 && !executors.includes(claim.claimant)))
-      return 'the claimant is not named (promise 1)';
+    if (rightOf(reading) === null) return 'the named heirs do not take part (promise 1)';
     // Room: adding heirs is a loosening, but it opens only the secret that was enrolled with it.
     if (bound === 'latest' && bindingPolicies(reading).some(({ will }) => will === null)) return 'its heirs are new';
   }
@@ -63,12 +71,11 @@ function findObstacle(reading: Reading, version: Version): string | null {
 const hasOpened = ({ releases }: Claim, version: Version): boolean => releases.some((each) => each.version === version);
 
 function readyAt(reading: Reading, version: Version): number {
-  const { claim, item, bound } = reading;
   if (findObstacle(reading, version) !== null) return Infinity;
-  return endOfWait(reading, version, approvedAt(reading, claim, item, bound));
+  return endOfWait(reading, version, approvedAt(reading));
 }
 
-function opensAt(situation: Situation, claim: Claim, item: Item, version: Version, bound: Bound): number {
+export function opensAt(situation: Situation, claim: Claim, item: Item, version: Version, bound: Bound): number {
   const dates = readingsOf(situation, claim, item, bound).map((each) =>
     Math.max(readyAt(each, version), endOfHolds(each)),
   );
@@ -88,7 +95,7 @@ export function dueAt(situation: Situation, claim: Claim, item: Item, version: V
 }
 
 /** Until when the claimant is promised time to fetch a version; -Infinity if it may never open. */
-function fetchableUntil(situation: Situation, claim: Claim, item: Item, version: Version): number {
+export function fetchableUntil(situation: Situation, claim: Claim, item: Item, version: Version): number {
   const isOverriding = claim.overrides.length > 0;
   const then = {
     ...(isOverriding ? afterOverrides(situation, claim, item, 'latest') : situation),
@@ -96,10 +103,19 @@ function fetchableUntil(situation: Situation, claim: Claim, item: Item, version:
   };
   if (version.isLost || opensAt(then, claim, item, version, 'latest') === Infinity) return -Infinity;
   const dates = readingsOf(then, claim, item, 'earliest').map((reading) => {
-    const lifting = reading.overrides.filter((each) =>
-      claim.vetoes.some((veto) => isVoid({ overrides: [each] }, veto)),
+    // The limits count a recovery's time from its delay, and only that of heirs from an override.
+    const lifting = reading.overrides.filter(
+      (each) => claim.kind === 'inheritance' && claim.vetoes.some((veto) => isVoid({ overrides: [each] }, veto)),
     );
-    return Math.max(readyAt(reading, version), ...lifting.map(({ earliest }) => earliest));
+    // A commit after the claim's original lifetime does not prolong it, or old approvals would last for ever. She is told so.
+    const original = endFrom(reading, version, approvedAt(reading) - MARGIN);
+    const isTooLate =
+      dateOf(then, restartOf({ ...reading, bound: 'latest' }, version), 'latest') >
+      original + PERIODS[claim.kind].ready;
+    return Math.max(
+      Math.min(readyAt(reading, version), isTooLate ? original : Infinity),
+      ...lifting.map(({ earliest }) => earliest),
+    );
   });
   return Math.min(...dates) + PERIODS[claim.kind].ready;
 }
@@ -107,14 +123,20 @@ function fetchableUntil(situation: Situation, claim: Claim, item: Item, version:
 /** How long a claim lasts even if it can open nothing. */
 export function shortestLife(situation: Situation, claim: Claim): number {
   const { undecided, ready } = PERIODS[claim.kind];
-  return Math.min(claim.openedAt + undecided, quorumAt(situation, claim.approvals, 'earliest') + ready) - MARGIN;
+  return (
+    Math.min((claim.voidedAt ?? claim.openedAt) + undecided, quorumAt(situation, claim.approvals, 'earliest') + ready) -
+    MARGIN
+  );
 }
 
 /** Room: the limits do not say which wait counts for a claim that is blocked, so this takes the longest there is. */
 function longestLife(situation: Situation, claim: Claim): number {
   const { owner, federation } = situation;
   const { undecided, ready } = PERIODS[claim.kind];
-  const decidedAt = Math.max(claim.openedAt, lastOf([...claim.approvals, ...claim.matches, ...claim.releases]));
+  const decidedAt = Math.max(
+    claim.voidedAt ?? claim.openedAt,
+    lastOf([...claim.approvals, ...claim.matches, ...claim.releases]),
+  );
   const ends = owner.items.flatMap((item) =>
     [[], overridesOf(situation, item, claim.kind)].flatMap((overrides) => {
       const reading = { ...situation, claim, item, overrides, bound: 'latest' } as const;
@@ -126,6 +148,9 @@ function longestLife(situation: Situation, claim: Claim): number {
   return Math.max(heardAt + undecided, Math.max(byDefault, ...ends) + ready);
 }
 
+export const isContinued = ({ owner }: Situation, claim: Claim): boolean =>
+  owner.claims.some(({ continues }) => continues === claim);
+
 /** Records which claims have ended. Call it after every event, and whenever time has passed. */
 export function noteEnds(situation: Situation): void {
   const { owner, now } = situation;
@@ -136,7 +161,14 @@ export function noteEnds(situation: Situation): void {
       item.versions.map((each) => fetchableUntil(situation, claim, item, each)),
     );
     const mayBeExpired = now > Math.max(shortestLife(situation, claim), ...fetchable);
-    claim.mayBeClosed ||= claim.closedAt !== null || isRejected(situation, claim, 'latest') || mayBeExpired;
+    claim.mayBeClosed ||=
+      claim.closedAt !== null ||
+      isRejected(situation, claim, 'latest') ||
+      mayBeExpired ||
+      isContinued(situation, claim);
+    claim.mayHaveBeenReady ||= owner.items.some((item) =>
+      item.versions.some((each) => opensAt(situation, claim, item, each, 'earliest') <= now),
+    );
   }
 }
 

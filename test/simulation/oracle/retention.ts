@@ -12,9 +12,10 @@ import {
 } from './history.js';
 import { isVoid, overridesOf } from './keys.js';
 
-const retentionOf = ({ policy }: Version): number => (policy.will === null ? 7 : 120) * DAY;
-const deletionDelayOf = ({ policy }: Version): number =>
-  PERIODS[policy.will === null ? 'recovery' : 'inheritance'].loosening;
+const hasPathForHeirs = ({ form }: Item, { policy }: Version): boolean => policy.will !== null && form !== 'unplanned';
+const retentionOf = (item: Item, version: Version): number => (hasPathForHeirs(item, version) ? 120 : 7) * DAY;
+const deletionDelayOf = (item: Item, version: Version): number =>
+  PERIODS[hasPathForHeirs(item, version) ? 'inheritance' : 'recovery'].loosening;
 
 /** The renewals and deletions after a version, oldest first. */
 const endsOf = (item: Item, version: Version): Act[] =>
@@ -34,8 +35,10 @@ const mayBeUndone = (item: Item, act: Act): boolean => item.deletions.includes(a
 /** Whether a deletion keeps claimants from a version. */
 export function isDeleted(situation: Situation, item: Item, version: Version, deletion: Act, bound: Bound): boolean {
   if (deletion.at < version.at) return false;
-  if (bound === 'latest') return situation.now > dateOf(situation, deletion.at, 'earliest') + deletionDelayOf(version);
-  const due = dateOf(situation, deletion.at, 'latest') + Math.max(...item.versions.map(deletionDelayOf));
+  if (bound === 'latest')
+    return situation.now > dateOf(situation, deletion.at, 'earliest') + deletionDelayOf(item, version);
+  const due =
+    dateOf(situation, deletion.at, 'latest') + Math.max(...item.versions.map((each) => deletionDelayOf(item, each)));
   return !mayBeUndone(item, deletion) && situation.now > afterClaims(situation, due);
 }
 
@@ -43,10 +46,10 @@ export const isCurrent = (item: Item, version: Version): boolean => endsOf(item,
 
 export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
   const ends = endsOf(item, version);
-  const until = dateOf(situation, ends[0]?.at ?? Infinity, 'earliest') + retentionOf(version);
+  const until = dateOf(situation, ends[0]?.at ?? Infinity, 'earliest') + retentionOf(item, version);
   if (situation.now < until) return true;
   // An override that was signed in time restores it for the claim (promises 4 and 7).
-  const kinds = version.policy.will === null ? (['recovery'] as const) : (['recovery', 'inheritance'] as const);
+  const kinds = hasPathForHeirs(item, version) ? (['recovery', 'inheritance'] as const) : (['recovery'] as const);
   const overrides = kinds
     .flatMap((kind) => overridesOf(situation, item, kind))
     .filter(({ latest, claim }) => latest - PERIODS[claim.kind].override < until)
@@ -66,6 +69,9 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
   if (end === undefined) return false;
   // Room: retention may run from a deletion or from its effect, and on a new machine from its start.
   const from = Math.max(dateOf(situation, end.at, 'latest'), situation.guardian?.heldSince ?? 0);
-  const delay = item.deletions.includes(end) ? deletionDelayOf(version) : 0;
-  return situation.now > afterClaims(situation, from + delay + Math.max(...item.versions.map(retentionOf)));
+  const delay = item.deletions.includes(end) ? deletionDelayOf(item, version) : 0;
+  return (
+    situation.now >
+    afterClaims(situation, from + delay + Math.max(...item.versions.map((each) => retentionOf(item, each))))
+  );
 }

@@ -1,7 +1,8 @@
 // The permitted statuses and mails (promise 10), and the required warnings.
 import { type Claim, DAY, type Item, type Kind, lastOf, MARGIN, type Situation } from './history.js';
 import { actsOf, counts, readingsOf } from './keys.js';
-import { approvedAt, isRejected, quorumAt, upheld } from './quorums.js';
+import { isRejected, quorumAt, upheld } from './quorums.js';
+import { isContinued, fetchableUntil, shortestLife } from './release.js';
 
 const OLD_ADDRESS = 30 * DAY;
 
@@ -14,18 +15,16 @@ export function trueStatuses(situation: Situation, claim: Claim, items: readonly
   const isReleased = claim.releases.some(({ item }) => items.includes(item));
   // Room: a veto shows that a backup exists, which promise 10 discloses only from q approvals on.
   const isDisclosed = quorumAt(situation, upheld(claim, claim.approvals), 'latest') < Infinity;
-  const isLive = !claim.isWithdrawn && !isReleased && !(isDisclosed && items.length > 0 && items.every(isVetoed));
+  // Her veto does not stop the claim for a backup that a stranger has planted.
+  const isStopped = isDisclosed && items.length > 0 && items.every(isVetoed) && situation.owner.plantings.length === 0;
+  const isLive = !claim.isWithdrawn && !isReleased && !isStopped;
   const isTrue = {
-    open:
-      isLive &&
-      (items.length === 0 ||
-        items.some((item) => approvedAt(situation, claim, item, 'latest') === Infinity) ||
-        claim.kind === 'inheritance'),
+    open: isLive && (items.length === 0 || !isDisclosed || claim.kind === 'inheritance'),
     approved: isLive && quorumAt(situation, upheld(claim, claim.approvals), 'earliest') < Infinity,
     released: claim.releases.length > 0,
     vetoed: claim.vetoes.length > 0,
     rejected: isRejected(situation, claim, 'latest'),
-    withdrawn: claim.isWithdrawn,
+    withdrawn: claim.isWithdrawn || isContinued(situation, claim),
     expired: claim.mayBeClosed,
   };
   return Object.entries(isTrue).flatMap(([status, holds]) => (holds ? [status] : []));
@@ -39,16 +38,36 @@ export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: N
   const isApproved = (claim: Claim): boolean => quorumAt(situation, claim.approvals, 'earliest') <= now;
   const isReleasedBy = (claim: Claim, time: number): boolean =>
     claim.releases.some((each) => each.item === item && each.at <= time);
+  const mayHaveExpiredFor = (claim: Claim): boolean =>
+    now >
+    Math.max(
+      shortestLife(situation, claim),
+      ...item.versions.map((each) => fetchableUntil(situation, claim, item, each)),
+    );
   const isTrueOf: Record<News, (claim: Claim) => boolean> = {
     opened: () => true,
     approved: isApproved,
     unopened: (claim) =>
       isApproved(claim) && !isReleasedBy(claim, now - MARGIN) && (claim.closedAt ?? now) > now - MARGIN,
     released: (claim) => isReleasedBy(claim, now),
-    ended: (claim) => claim.mayBeClosed || claim.vetoes.length > 0 || claim.releases.length > 0,
+    ended: (claim) =>
+      claim.mayBeClosed || mayHaveExpiredFor(claim) || claim.vetoes.length > 0 || claim.releases.length > 0,
     overruled: (claim) => claim.overrides.length > 0,
   };
   return owner.claims.some((claim) => claim.kind === kind && claim.openedAt <= now && isTrueOf[news](claim));
+}
+
+export type Step = 'approved' | 'waiting' | 'ready' | 'vetoed' | 'rejected' | 'withdrawn' | 'expired';
+
+/** Whether a claim has reached a step of which its claimant is mailed. */
+export function hasReached(situation: Situation, claim: Claim, step: Step): boolean {
+  const isQuorum = (decisions: Claim['approvals']): boolean =>
+    quorumAt(situation, decisions, 'earliest') <= situation.now;
+  const hasPlanted = situation.owner.plantings.length > 0;
+  if (step === 'approved') return isQuorum(claim.approvals);
+  if (step === 'waiting') return isQuorum(claim.kind === 'recovery' ? claim.approvals : claim.matches);
+  if (step === 'ready') return claim.mayHaveBeenReady || (hasPlanted && claim.kind === 'recovery');
+  return trueStatuses(situation, claim, []).includes(step) || (hasPlanted && step === 'vetoed');
 }
 
 /** An item's address, and those that it had in the last 30 days. Room: an overridden key's address may be dropped. */
@@ -63,5 +82,5 @@ export function addressesToWarn({ owner, now }: Situation, { policies }: Item): 
 export function hasAnswered({ owner }: Situation, noticeAt: number): 'never' | 'may' | 'must' {
   const hasSigned = lastOf(actsOf(owner)) > noticeAt;
   if (hasSigned && owner.claims.every(({ overrides }) => overrides.length === 0)) return 'must';
-  return hasSigned || owner.contacts.some((at) => at > noticeAt) ? 'may' : 'never';
+  return hasSigned || [...owner.contacts, ...owner.plantings].some((at) => at > noticeAt) ? 'may' : 'never';
 }

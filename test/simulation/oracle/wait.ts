@@ -1,28 +1,16 @@
-// The conditions that bind a claim (promise 1), and the end of its wait (promises 2, 4 and 5).
-import { dateOf, DAY, lastOf, MARGIN, PERIODS, type Policy, type Version, type Will } from './history.js';
-import { actsOf, counts, isVoid, type Reading } from './keys.js';
+// The end of a claim's wait (promises 2, 4 and 5).
+import { approvedAt, bindingPolicies, bindingWills, rightOf, sinceOpened } from './conditions.js';
+import { dateOf, DAY, lastOf, MARGIN, type Policy, type Version, lineageOf } from './history.js';
+import { actsOf, counts, isVoid, type Reading, overridesOf } from './keys.js';
+import { isDeleted } from './retention.js';
 
 const HOLD = 14 * DAY;
 const LONG_SILENCE = 400 * DAY;
 const LONGEST_WAIT = 365 * DAY;
 const NEWCOMERS_WARNING = 7 * DAY;
+const SHORTEST_WITHOUT_PHRASE = 30 * DAY;
+const CONTINUED = 7 * DAY;
 const MAIL_RETRIES = 60 * DAY;
-
-/** Each entry binds until the delay of its successor is over, so the strictest of the result applies. */
-function sinceOpened<T extends { readonly at: number }>(reading: Reading, entries: readonly T[]): T[] {
-  const { claim, bound } = reading;
-  return entries.filter(
-    (_, at) => dateOf(reading, entries[at + 1]?.at ?? Infinity, bound) + PERIODS[claim.kind].loosening > claim.openedAt,
-  );
-}
-
-export const bindingPolicies = (reading: Reading): Policy[] =>
-  sinceOpened(
-    reading,
-    reading.item.policies.filter((each) => !isVoid(reading, each)),
-  );
-
-export const bindingWills = (reading: Reading): Will[] => bindingPolicies(reading).flatMap(({ will }) => will ?? []);
 
 function periodOf(reading: Reading, version: Version): number {
   const { claim, item, bound, federation } = reading;
@@ -39,11 +27,13 @@ function periodOf(reading: Reading, version: Version): number {
     const hers = item.policies.filter((each) => !each.isByThief || each === version.policy);
     days.push(...hers.map(daysOf), ...terms.map(({ recovery }) => recovery));
   }
-  return Math.max(0, ...days) * DAY;
+  const shortest = claim.kind === 'inheritance' && item.form === 'no-phrase' ? SHORTEST_WITHOUT_PHRASE : 0;
+  return Math.max(shortest, ...days.map((each) => each * DAY));
 }
 
-function startOf(reading: Reading, version: Version, approvedAt: number): number {
-  const { owner, claim, item, bound } = reading;
+/** The last commit before which no waiting counts: the item's first, a fresh start, or one that undid an effective deletion. */
+export function restartOf(reading: Reading, version: Version): number {
+  const { owner, item, bound } = reading;
   const versions = item.versions.filter(({ at }) => at <= version.at);
   const releases = owner.claims.flatMap((each) => each.releases);
   // Room: promise 4 restarts the wait at the first commit after a release, and can be read to do so at each later one.
@@ -52,7 +42,20 @@ function startOf(reading: Reading, version: Version, approvedAt: number): number
       .filter((each) => each.at > release.at && !isVoid(reading, each))
       .slice(0, bound === 'earliest' ? 1 : undefined),
   );
-  const start = dateOf(reading, Math.max(approvedAt, versions[0]!.at, lastOf(freshStarts)), bound);
+  const revivals = versions
+    .slice(1)
+    .filter(({ at }, before) =>
+      item.deletions.some(
+        (each) => !isVoid(reading, each) && isDeleted({ ...reading, now: at }, item, versions[before]!, each, bound),
+      ),
+    );
+  return Math.max(versions[0]!.at, lastOf([...freshStarts, ...revivals]));
+}
+
+function startOf(reading: Reading, version: Version, decidedAt: number): number {
+  const { claim, item, bound } = reading;
+  const versions = item.versions.filter(({ at }) => at <= version.at);
+  const start = dateOf(reading, Math.max(decidedAt, restartOf(reading, version)), bound);
   if (bound === 'earliest') return start;
   // Room: time under a veto or a thief's conditions may count as waiting or not.
   const overridden = reading.overrides.map(({ earliest, latest }) =>
@@ -69,15 +72,22 @@ function startOf(reading: Reading, version: Version, approvedAt: number): number
  * Room: promise 5 counts any statement, but the guide says that a check-up is no check-in, and few may see a failed renewal.
  */
 function lastSign(reading: Reading, before: number): number {
-  const signs = actsOf(reading.owner)
-    .filter((act) => counts(reading, act))
+  const { owner, claim, bound, now } = reading;
+  // Room: a sign that is void on one of her items may be void on all.
+  const elsewhere = owner.items.filter((item) => bound === 'earliest' && item !== reading.item);
+  const overrides = elsewhere
+    .flatMap((item) => overridesOf(reading, item, claim.kind))
+    .filter(({ earliest }) => earliest <= now);
+  const signs = actsOf(owner)
+    .filter((act) => counts(reading, act) && !isVoid({ overrides }, act))
     .map(({ at }) => at);
-  const possible = reading.bound === 'latest' ? reading.owner.contacts : [];
+  const possible = bound === 'latest' ? owner.contacts : [];
   return Math.max(...[...signs, ...possible].filter((at) => at < before));
 }
 
 function isDoubled(reading: Reading): boolean {
   const { owner, claim, item, bound, guardian } = reading;
+  if (rightOf(reading) === 'appointment') return true;
   const isOwn = (each: { guardian: string }): boolean => each.guardian === guardian?.name;
   if (bound === 'latest') {
     // Room: the guide does not say whether a bounce also concerns her other items, later claims or a new address.
@@ -108,9 +118,32 @@ function warnedEnd(reading: Reading, start: number, period: number): number {
   return isGivenUp ? Infinity : Math.max(sentAt, dateOf(reading, full.to, bound)) + period;
 }
 
+/** The claim whose waiting a continuation inherits (promise 2). */
+function findInherited(reading: Reading, decidedAt: number): Reading | null {
+  const { claim, owner, bound } = reading;
+  if (claim.continues === null) return null;
+  const first = { ...reading, claim: claim.continues };
+  if (first.claim.vetoes.some((veto) => counts(first, veto)) || rightOf(first) === null) return null;
+  // Room: the first claim may have expired before a later approval, and the guide does not say which claim's doubling counts.
+  const isCertain = decidedAt < claim.openedAt + MARGIN && !isDoubled(reading) && owner.fullMailbox.length === 0;
+  return bound === 'earliest' || isCertain ? first : null;
+}
+
 /** When the waiting period, her earliest date and the required silence are all over. */
-export function endOfWait(reading: Reading, version: Version, approvedAt: number): number {
-  const start = startOf(reading, version, approvedAt);
+export function endOfWait(reading: Reading, version: Version, decidedAt: number): number {
+  const start = startOf(reading, version, decidedAt);
+  const own = endFrom(reading, version, start);
+  const first = findInherited(reading, decidedAt);
+  if (first === null) return own;
+  const firstStart = startOf(first, version, approvedAt(first));
+  const ends = [first, ...(reading.bound === 'earliest' ? [reading] : [])].map((each) =>
+    endFrom(each, version, firstStart),
+  );
+  return Math.min(own, Math.max(Math.min(...ends), start + Math.min(periodOf(reading, version), CONTINUED)));
+}
+
+/** As `endOfWait`, for a period that starts at a given time. */
+export function endFrom(reading: Reading, version: Version, start: number): number {
   const period = periodOf(reading, version);
   if (reading.claim.kind === 'recovery') return start + period;
   const doubled = start + Math.min(2 * period, LONGEST_WAIT);
@@ -129,6 +162,9 @@ export function endOfWait(reading: Reading, version: Version, approvedAt: number
 export function endOfHolds(reading: Reading): number {
   const { claim, bound, federation } = reading;
   const { guardians } = federation.configs.at(-1)!;
-  const holds = claim.holds.filter(({ guardian }) => bound === 'latest' || guardians.includes(guardian));
+  const holds =
+    bound === 'latest'
+      ? lineageOf(claim).flatMap((each) => each.holds)
+      : claim.holds.filter(({ guardian }) => guardians.includes(guardian));
   return dateOf(reading, lastOf(holds), bound) + HOLD;
 }

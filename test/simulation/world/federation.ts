@@ -4,8 +4,13 @@ import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';
 import { skip, sleep } from './virtual-time.js';
 
-const SIZES = { '2-of-3': { q: 2, n: 3 }, '3-of-4': { q: 3, n: 4 }, '3-of-5': { q: 3, n: 5 } } as const;
+const SIZES = {
+  '2-of-3': { t: 2, q: 2, n: 3 },
+  '3-of-4': { t: 3, q: 3, n: 4 },
+  '3-of-5': { t: 3, q: 3, n: 5 },
+} as const;
 export type Size = keyof typeof SIZES;
+export type Thresholds = Readonly<Record<'n' | 't' | 'q', number>>;
 
 const POLL_MS = 500;
 const PATIENCE_MS = 120_000;
@@ -23,6 +28,7 @@ export class Federation {
   /** The longest-serving first. */
   guardians: Guardian[] = [];
   current = { epoch: 0, configId: '' };
+  size: Thresholds;
   readonly history: FederationHistory;
   readonly #all: Guardian[] = [];
   /** The guardians whose addresses each device has. */
@@ -32,7 +38,8 @@ export class Federation {
     size: Size,
     readonly site: Site,
   ) {
-    this.history = { ...SIZES[size], configs: [], outages: [], terms: [{ at: 0, recovery: 1, inheritance: 30 }] };
+    this.size = SIZES[size];
+    this.history = { configs: [], outages: [], terms: [{ at: 0, recovery: 1, inheritance: 30 }] };
   }
 
   get up(): Guardian[] {
@@ -45,7 +52,13 @@ export class Federation {
 
   /** Whether enough guardians are up to take a new version. */
   get canEnrol(): boolean {
-    return this.up.length > this.history.q;
+    return this.up.length >= Math.max(this.size.t + 1, this.size.q);
+  }
+
+  /** By name, each guardian's index in the current config. */
+  async readIndexes(): Promise<Map<string, number>> {
+    const { config } = await this.up[0]!.operate('GET', '/federation');
+    return new Map((config.guardians as { name: string; index: number }[]).map(({ name, index }) => [name, index]));
   }
 
   /** Installs a node that is in no federation yet. */
@@ -57,7 +70,7 @@ export class Federation {
   }
 
   async found(): Promise<void> {
-    const { n, q } = this.history;
+    const { n, q } = this.size;
     const cards: string[] = [];
     while (this.guardians.length < n) this.guardians.push(await this.recruit());
     for (const guardian of this.guardians) cards.push((await guardian.operate('GET', '/card')).card);
@@ -73,7 +86,12 @@ export class Federation {
   beginEpoch(guardians: Guardian[], config: Federation['current']): void {
     this.guardians = guardians;
     this.current = config;
-    this.history.configs.push({ epoch: config.epoch, guardians: guardians.map(({ name }) => name), at: Date.now() });
+    this.history.configs.push({
+      epoch: config.epoch,
+      guardians: guardians.map(({ name }) => name),
+      q: this.size.q,
+      at: Date.now(),
+    });
     for (const guardian of guardians) guardian.shareFile = null;
   }
 
@@ -99,7 +117,8 @@ export class Federation {
   async bringBack(guardian: Guardian): Promise<void> {
     const from = guardian.downSince!;
     guardian.downSince = null;
-    await guardian.start();
+    if (guardian.isCutOff) guardian.isCutOff = false;
+    else await guardian.start();
     this.history.outages.push({ from, to: Date.now(), guardian: guardian.name });
   }
 

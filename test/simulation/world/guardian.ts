@@ -41,6 +41,8 @@ export class Guardian {
   wasRestored = false;
   /** By how many milliseconds its wall clock is ahead. */
   clockOffset = 0;
+  /** Whether a partition keeps peers and devices from its running node. */
+  isCutOff = false;
   downSince: number | null = null;
   /** Its newest share file of the current epoch. */
   shareFile: { readonly path: string; readonly at: number } | null = null;
@@ -56,7 +58,7 @@ export class Guardian {
   }
 
   get isUp(): boolean {
-    return this.#node !== null;
+    return this.#node !== null && !this.isCutOff;
   }
 
   get #folder(): string {
@@ -98,13 +100,14 @@ export class Guardian {
     this.get(product.SmtpClient).send = async (_: unknown, { to, subject }: { to: string; subject: string }) => {
       if (network.fullMailboxes.has(to.split('.')[0]!))
         throw Object.assign(new Error('mailbox full'), { command: 'RCPT TO', response: '452 4.2.2 Mailbox full' });
-      network.mail.push({ from: this.name, to, subject, at: Date.now() });
+      network.mail.push({ from: this.name, to, subject, at: Date.now(), isCutOff: this.isCutOff });
     };
   }
 
   async stop(): Promise<void> {
     const node = this.#node;
     this.#node = null;
+    this.isCutOff = false;
     product.handlers.delete(this.#folder);
     await node?.stop();
   }

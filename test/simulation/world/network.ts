@@ -4,17 +4,26 @@ import type { Guardian } from './guardian.js';
 import { type Request, type Response, shedResponse } from './http.js';
 import { isReport } from './misreport.js';
 import { PeerUnreachableError } from './product.js';
-import { sleep } from './virtual-time.js';
+import { abortableSleep, sleep } from './virtual-time.js';
 
 const LATENCY_MS = 2;
 const SLOW_MS = 1500;
 /** A prime, so that over a life every kind of request and every guardian is hit. */
 const SHED_EVERY = 13;
 
+export interface Mail {
+  readonly from: string;
+  readonly to: string;
+  readonly subject: string;
+  readonly at: number;
+  /** Whether its guardian was cut off from the others. */
+  readonly isCutOff: boolean;
+}
+
 /** The simulated network between devices and guardians, and the mail that guardians sent. */
 export class Network {
   readonly hosts = new Map<string, Guardian>();
-  readonly mail: { readonly from: string; readonly to: string; readonly subject: string; readonly at: number }[] = [];
+  readonly mail: Mail[] = [];
   /** Slows the bulk transfers of a reshare, so that other commands overlap with it. */
   isReshareSlow = false;
   /** Drops every report on a backup's history, so that new guardians have incomplete records. */
@@ -50,20 +59,30 @@ export class Network {
   }
 
   /** Implements `PeerTransport.send`. */
-  async sendToPeer(from: Guardian, request: Omit<Request, 'path'> & { readonly url: string }) {
+  async sendToPeer(
+    from: Guardian,
+    request: Omit<Request, 'path'> & { readonly url: string; readonly signal?: AbortSignal },
+  ) {
     const { origin, pathname } = new URL(request.url);
     if (this.isReshareSlow && pathname.startsWith('/peer/v1/reshare/')) await sleep(SLOW_MS);
     const isIsolated = this.isolated === from || this.isolated?.url === origin;
     const isLost = !from.isUp || isIsolated || (this.areReportsLost && isReport(pathname));
-    const response = isLost ? null : await this.#deliver(request.url, request);
+    const response = isLost ? null : await this.#deliver(request.url, request, request.signal);
     if (response === null) throw new PeerUnreachableError('CONNECTION_FAILED', `${origin} does not respond`);
     return { ...response, elapsedMs: LATENCY_MS };
   }
 
-  /** @returns null if the host is down, or crashes before it has responded */
-  async #deliver(url: string, request: Omit<Request, 'path'>): Promise<Response | null> {
+  /** @returns null if the host is down, or crashes or is given up on before it has responded */
+  async #deliver(url: string, request: Omit<Request, 'path'>, signal?: AbortSignal): Promise<Response | null> {
     await sleep(LATENCY_MS);
     const { origin, pathname, search } = new URL(url);
-    return (await this.hosts.get(origin)?.serve('public', { ...request, path: pathname + search })) ?? null;
+    const host = this.hosts.get(origin);
+    if (host?.isUp !== true) return null;
+    const response = await host.serve('public', { ...request, path: pathname + search });
+    if (host.lie !== 'stalls') return response;
+    return abortableSleep(SLOW_MS, undefined, signal && { signal }).then(
+      () => response,
+      () => null,
+    );
   }
 }

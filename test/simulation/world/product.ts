@@ -25,6 +25,15 @@ export const { encodeProblem } = await load('platform/http/problem.filter');
 export const { PeerTransport, PeerUnreachableError } = await load('modules/peers/transport');
 export const { SmtpClient } = await load('modules/notifications/mail/smtp.client');
 export const { RecordReportService } = await load('modules/records/record-report.service');
+export const { FederationService } = await load('modules/membership/federation.service');
+export const { StatementStoreService } = await load('modules/statements/statement-store.service');
+export const { Keystore } = await load('platform/keystore/keystore');
+export const { ColumnCheckService } = await load('modules/repair/column-check.service');
+export const { ERASURE_GRACE_MS, VersionColumnsService } = await load(
+  'modules/backups/storage/version-columns.service',
+);
+// The package's index loads only under Jest.
+export const { buildGuardian } = await import(pathToFileURL(join(ROOT, 'libs/testing/dist/guardian.js')).href);
 const { CertificateClient } = await load('modules/monitoring/conditions/certificate.client');
 const { Listeners } = await load('platform/http/listeners');
 const { HttpPeerTransport } = await load('modules/peers/http-peer.transport');

@@ -1,6 +1,6 @@
 import { RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/protocol/internal';
 import { Violation } from '../invariants/violation.js';
-import type { Federation } from './federation.js';
+import type { Federation, Thresholds } from './federation.js';
 import { type Guardian, OperatorError } from './guardian.js';
 import { skip, sleep } from './virtual-time.js';
 
@@ -12,6 +12,9 @@ const GIVE_UP_MS = 45 * 60_000;
 export interface ResharePlan {
   readonly leaving: readonly Guardian[];
   readonly joining: readonly Guardian[];
+  /** Those of the next config, if they change. */
+  readonly size?: Thresholds;
+  readonly isForTheft?: boolean;
   /** Gets the number of backup versions that the operator is asked to leave behind; throws to refuse. */
   readonly onLeftBehind: (count: number) => void;
 }
@@ -44,16 +47,18 @@ export class Reshare {
   }
 
   /** @returns the id of the new proposal */
-  static async propose(federation: Federation, { leaving, joining }: ResharePlan): Promise<string> {
+  static async propose(federation: Federation, { leaving, joining, size, isForTheft }: ResharePlan): Promise<string> {
     const conductor = conductorOf(federation, leaving);
     const cards: string[] = [];
     for (const guardian of joining) cards.push((await guardian.operate('GET', '/card')).card);
-    const reason = leaving.length === 0 ? 'routine' : leaving.every(({ isUp }) => isUp) ? 'retirement' : 'loss';
-    const { config } = await conductor.operate('GET', '/federation');
-    const indexes = (config.guardians as { name: string; index: number }[])
-      .filter(({ name }) => leaving.some((each) => each.name === name))
-      .map(({ index }) => index);
-    const request = { reason, leaving: indexes, joining: cards, recoverThreshold: federation.history.q };
+    const departure = isForTheft === true ? 'theft' : leaving.every(({ isUp }) => isUp) ? 'retirement' : 'loss';
+    const indexes = await federation.readIndexes();
+    const request = {
+      reason: leaving.length > 0 ? departure : joining.length > 0 ? 'more-guardians' : 'routine',
+      leaving: leaving.map(({ name }) => indexes.get(name)),
+      joining: cards,
+      ...(size !== undefined && { recoverThreshold: size.t, approvalThreshold: size.q }),
+    };
     return (await conductor.operate('POST', '/reshares', request)).reshareId;
   }
 
@@ -97,6 +102,7 @@ export class Reshare {
       for (const guardian of this.plan.joining) await guardian.discard();
       return [];
     }
+    federation.size = this.plan.size ?? federation.size;
     federation.beginEpoch(this.next, this.#successor);
     return this.plan.leaving;
   }
@@ -109,6 +115,8 @@ export class Reshare {
   async #attend(hesitationMs: number): Promise<void> {
     await sleep(hesitationMs);
     const begunAt = Date.now();
+    // Skipping time would make every request to a slow guardian time out.
+    const patience = STALLED_MS * (this.plan.leaving.some(({ lie }) => lie === 'stalls') ? 5 : 1);
     const agreed = new Set<Guardian>();
     for (let changedAt = begunAt; !this.#isOver; await sleep(POLL_MS)) {
       const { stage } = this;
@@ -124,7 +132,7 @@ export class Reshare {
       if (this.stage === 'aborted' || Date.now() - begunAt > GIVE_UP_MS)
         throw new Violation('liveness', `the reshare does not complete: it is at "${this.stage}"`);
       if (this.stage !== stage) changedAt = Date.now();
-      if (Date.now() - changedAt > STALLED_MS) await this.#intervene();
+      if (Date.now() - changedAt > patience) await this.#intervene();
     }
   }
 

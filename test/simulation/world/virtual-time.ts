@@ -95,7 +95,11 @@ export function installVirtualTime(): void {
   process.on('beforeExit', fireNext);
 }
 
-function abortableSleep(ms: number, value?: unknown, { signal }: { signal?: AbortSignal } = {}): Promise<unknown> {
+export function abortableSleep(
+  ms: number,
+  value?: unknown,
+  { signal }: { signal?: AbortSignal } = {},
+): Promise<unknown> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const abort = (): void => reject(signal?.reason);

@@ -1,0 +1,30 @@
+// Index columns hold what the derivation gives (docs/protocol/owner.md).
+import type { Life } from '../life.js';
+import { quorumAt } from '../oracle/quorums.js';
+import { standingApprovals } from '../oracle/release.js';
+import { ColumnCheckService, Database, ERASURE_GRACE_MS, VersionColumnsService } from '../world/product.js';
+
+/** Call it before time passes too, since the scrub would correct them. */
+export async function checkVersionColumns(life: Life): Promise<void> {
+  if (!life.isQuiet) return;
+  for (const guardian of life.federation.up)
+    for (const { name, backupId } of life.items) {
+      const stale = await guardian
+        .get(VersionColumnsService)
+        .findStale(guardian.get(Database), backupId, Date.now() + ERASURE_GRACE_MS);
+      if (stale.size > 0) life.fail('columns', `${guardian.name} has stale columns for ${name}`);
+    }
+}
+
+/** Call it once the nodes have swept their claims. Tolerance: the status of an unapproved claim lags when items come or go. */
+export async function checkClaimColumns(life: Life): Promise<void> {
+  const approved = life.liveClaims.filter(
+    (claim) => quorumAt(life.situationOf(claim.owner), standingApprovals(claim), 'latest') < Infinity,
+  );
+  if (!life.isQuiet || approved.length === 0) return;
+  for (const guardian of life.federation.up) {
+    const stale: string[] = await guardian.get(ColumnCheckService).checkClaims();
+    for (const { name, claimId } of approved)
+      if (stale.includes(claimId)) life.fail('columns', `${guardian.name} has stale columns for ${name}`);
+  }
+}
