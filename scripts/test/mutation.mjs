@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { constants, setPriority, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
+import { DECISION_CODE, REQUIRED_SCORE } from '../../test/mutation/decision-code.mjs';
 import { ensureGenerated } from '../ensure-built.mjs';
 import { ensureInstalled } from '../ensure-installed.mjs';
 import { ROOT } from '../processes.mjs';
+import { listSpecs } from './projects.mjs';
 
 /** Where a lost check costs somebody a key. */
 const JUDGED = ['libs/protocol/src', 'apps/guardian/src/modules/recovery'];
@@ -16,18 +18,27 @@ const LEFT_OUT = ['dist', '/docs', '/deploy', '/apps/admin', '/apps/portal', '/a
 /** `libs/protocol/src/release`, or one file, or some of its lines: `libs/protocol/src/release/ticket.ts:50-60`. */
 const isFile = (path) => /\.ts(:[\d:-]+)?$/.test(path);
 
-/** Those that lie in a folder, and those beside it and beside the folders above it. */
+/** The short histories cover nearly every line of the decision code, so they would add minutes to each survivor. */
+const SPECS = listSpecs().filter((spec) => !/\/owner\/(long-)?histories\.spec/.test(spec));
+
+const isDecisionCode = (path) => DECISION_CODE.some((each) => path.startsWith(each));
+
+const DECISION_SPECS = SPECS.filter((spec) => {
+  const imports = readFileSync(join(ROOT, spec), 'utf8').matchAll(/ from '(\.[^']+)\.js'/g);
+  const isNear = DECISION_CODE.some((each) => [each, dirname(each)].includes(dirname(spec)));
+  return isNear && [...imports].some(([, path]) => isDecisionCode(join(dirname(spec), `${path}.ts`)));
+});
+
+/** For decision code, the specs of its folders that import any of it. Otherwise those in, beside and above the path. */
 function specsOf(path) {
   const top = JUDGED.find((folder) => path === folder || path.startsWith(`${folder}/`));
   if (top === undefined || !existsSync(join(ROOT, path.replace(/:[\d:-]+$/, ''))))
     throw new Error(`mutants are made only in ${JUDGED.join(' and ')}, and not in ${path}`);
+  if (isDecisionCode(path)) return DECISION_SPECS;
   const own = isFile(path) ? dirname(path) : path;
-  const specs = [`<rootDir>/${own}/**/*.spec.ts`];
-  for (let above = own; above !== top;) {
-    above = dirname(above);
-    specs.push(`<rootDir>/${above}/*.spec.ts`);
-  }
-  return specs;
+  const isNear = (spec) => spec.startsWith(`${own}/`) || own.startsWith(`${dirname(spec)}/`);
+  const near = SPECS.filter((spec) => spec.startsWith(`${top}/`) && isNear(spec));
+  return DECISION_CODE.some((each) => each.startsWith(path)) ? [...near, ...DECISION_SPECS] : near;
 }
 
 /**
@@ -59,56 +70,70 @@ function sampleOf(paths, size) {
 }
 
 function optionsFor(paths, size) {
+  const digest = createHash('sha256').update(`${paths} ${size}`).digest('hex').slice(0, 12);
+  const specs = [...new Set(paths.flatMap(specsOf))];
   return {
     mutate: [
       ...(size === null ? paths.map((path) => (isFile(path) ? path : `${path}/**/*.ts`)) : sampleOf(paths, size)),
       '!**/*.{spec,fixture}.ts',
     ],
-    // Texts are for people; that a refusal has its code is checked elsewhere.
-    mutator: { excludedMutations: ['StringLiteral'] },
+    ignorers: ['messages'],
     ignoreStatic: true,
     coverageAnalysis: 'perTest',
-    plugins: ['@stryker-mutator/jest-runner', join(ROOT, 'test/mutation/covering-runner.mjs')],
-    testRunner: 'covering-jest',
-    testRunnerNodeArgs: ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning'],
-    jest: {
-      configFile: 'test/mutation/jest.config.mjs',
-      config: { testMatch: [...new Set(paths.flatMap(specsOf))] },
-      enableFindRelatedTests: false,
-    },
-    concurrency: 2,
-    // Jest does not give back all the memory that modules took.
-    maxTestRunnerReuse: 40,
-    // A mutant that runs out of time counts as found, so a busy machine must not be taken for one.
-    timeoutMS: 120_000,
+    plugins: [join(ROOT, 'test/mutation/covering-runner.mjs')],
+    testRunner: 'covering',
+    covering: { specs },
+    concurrency: 1,
+    disableTypeChecks: false,
+    incremental: true,
+    incrementalFile: join(ROOT, `node_modules/.cache/wardkeep/mutation/${digest}.json`),
+    timeoutMS: 10_000,
+    timeoutFactor: 5,
     dryRunTimeoutMinutes: 120,
     // Outside of the checkout, where nothing formats, lints, tests or commits it.
     tempDirName: join(tmpdir(), 'wardkeep-mutation'),
     cleanTempDir: 'always',
     ignorePatterns: LEFT_OUT,
-    reporters: ['clear-text', 'progress-append-only'],
-    clearTextReporter: { logTests: false, reportTests: false },
+    reporters: ['progress-append-only'],
     allowEmpty: false,
   };
 }
 
-/**
- * `node mutation.mjs [--sample LINES] [PATHS…]`: breaks the code in small ways, one at a time, and lists what no test notices. Of
- * everything that takes a day; a sample of its lines says nearly the same.
- */
+/** Lists the mutants that no test killed, and returns the score. Unlike in Stryker's, timeouts and crashes count against it. */
+function report(results) {
+  const mutants = results.filter(({ status }) => status !== 'Ignored');
+  const lines = mutants
+    .filter(({ status }) => status !== 'Killed')
+    .map(({ fileName, location: { start }, status, replacement }) => {
+      const place = `${relative(ROOT, fileName)}:${start.line}:${start.column}`;
+      return `${place} ${status}: ${replacement.replace(/\s+/g, ' ').slice(0, 100)}\n`;
+    })
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const killed = mutants.length - lines.length;
+  const score = (100 * killed) / Math.max(1, mutants.length);
+  process.stdout.write(`${lines.join('')}killed ${killed} of ${mutants.length} mutants: ${score.toFixed(1)} %\n`);
+  return score;
+}
+
+/** `node mutation.mjs [--fresh] [--sample LINES] [PATHS…]`: breaks the code in small ways, and lists what no test notices. */
 try {
-  const { values, positionals } = parseArgs({ options: { sample: { type: 'string' } }, allowPositionals: true });
+  const { values, positionals } = parseArgs({
+    options: { sample: { type: 'string' }, fresh: { type: 'boolean' } },
+    allowPositionals: true,
+  });
   const named = positionals.map((path) => path.replace(/\/+$/, ''));
   const size = values.sample === undefined ? null : Number(values.sample);
   if (size !== null && !(Number.isSafeInteger(size) && size > 0)) throw new Error('--sample must be a number of lines');
-  const options = optionsFor(named.length === 0 ? JUDGED : named, size);
+  const options = optionsFor(named.length === 0 ? DECISION_CODE : named, size);
   await ensureInstalled();
   await ensureGenerated();
-  // It takes hours: only the time that no other program wants.
-  setPriority(constants.priority.PRIORITY_LOW);
+  if (values.fresh) rmSync(options.incrementalFile, { force: true });
   process.chdir(ROOT);
   const { Stryker } = await import('@stryker-mutator/core');
-  await new Stryker(options).runMutationTest();
+  const score = report(await new Stryker(options).runMutationTest());
+  process.stdout.write(`report: ${relative(ROOT, options.incrementalFile)}\n`);
+  if (named.length === 0 && size === null && score < REQUIRED_SCORE)
+    throw new Error(`the decision code needs a score of ${REQUIRED_SCORE} %`);
 } catch (error) {
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;

@@ -144,7 +144,11 @@ export const PROPERTIES: [string, Check][] = Object.entries({
   'releases nothing to a new claim with one approval too few': refusedAfter((history) => {
     history.claim = history.story.claim(history.claim.kind).approve([1, 2, 2]).match();
   }),
-  'releases nothing to an heir whom she did not name': refusedAfter((history) => {
-    history.claim = history.story.claim('inheritance').approve().match(undefined, undefined, 'stranger');
-  }),
+  'releases nothing to an unnamed heir, even if a guardian submits each staged policy as a change': refusedAfter(
+    (history) => {
+      const item = history.story.item('a');
+      item.policies = item.policies.map((policy) => ({ ...policy, isChange: true }));
+      history.claim = history.story.claim('inheritance').approve().match(undefined, undefined, 'stranger');
+    },
+  ),
 });
