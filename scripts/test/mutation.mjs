@@ -26,7 +26,10 @@ const isDecisionCode = (path) => DECISION_CODE.some((each) => path.startsWith(ea
 const DECISION_SPECS = SPECS.filter((spec) => {
   const imports = readFileSync(join(ROOT, spec), 'utf8').matchAll(/ from '(\.[^']+)\.js'/g);
   const isNear = DECISION_CODE.some((each) => [each, dirname(each)].includes(dirname(spec)));
-  return isNear && [...imports].some(([, path]) => isDecisionCode(join(dirname(spec), `${path}.ts`)));
+  return (
+    (isNear || spec.endsWith('/reshare/successor-rules.spec.ts')) &&
+    [...imports].some(([, path]) => isDecisionCode(join(dirname(spec), `${path}.ts`)))
+  );
 });
 
 /** For decision code, the specs of its folders that import any of it. Otherwise those in, beside and above the path. */

@@ -1,13 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
+import { FederationSize } from '../membership/federation-size.js';
 import { signStatement } from '../statements/envelope.js';
-import { deletionCovers, readCommit } from './backup-history.js';
+import { deletionCovers, readCommit, committedPartId } from './backup-history.js';
+import { hasFreshReceipts } from './succession.js';
 
 const HOUR = 3_600_000;
 const T = Date.UTC(2031, 0, 1);
 const idOf = (name: string): never => encodeBase64url(sha256(utf8(name))) as never;
 
-describe('readCommit', () => {
+describe('reading a commit', () => {
   const receipt = (index: number, policy: string, issuedAt: number): never => {
     const ids = {
       backupId: encodeBase64url(new Uint8Array(16)) as never,
@@ -29,6 +31,25 @@ describe('readCommit', () => {
       committedAt: T + 5,
       deletableFrom: T + 5,
     });
+  });
+
+  it.each([0, 1, 2])('follows the majority if the odd receipt is at position %i', (at) => {
+    const receipts = [receipt(2, 'staged', T), receipt(3, 'staged', T)].toSpliced(
+      at,
+      0,
+      receipt(1, 'earlier', T + HOUR),
+    );
+    expect(readCommit({ issuedAt: T, receipts })).toMatchObject({ policyId: idOf('staged'), committedAt: T });
+    expect(committedPartId({ receipts })).toBe(idOf('part'));
+  });
+
+  it('finds it fresh while enough distinct signers must keep their shares for another hour', () => {
+    const receipts = [receipt(1, 'staged', T), ...[2, 3, 3].map((index) => receipt(index, 'staged', T + HOUR))];
+    const end = T + (30 * 24 - 1) * HOUR;
+    expect([end - 1, end].map((now) => hasFreshReceipts({ receipts }, FederationSize.of(3, 2, 2), now))).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it("uses the receipts' times when the owner's clock is behind", () => {

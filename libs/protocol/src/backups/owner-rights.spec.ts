@@ -2,7 +2,13 @@ import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
 import type { SigningKeyText } from '../statements/fields.js';
-import { firstVersionDecision, overrideDecision, ownerDecision, type OwnerActions } from './owner-rights.js';
+import {
+  firstVersionDecision,
+  overrideDecision,
+  ownerDecision,
+  type OwnerActions,
+  keyToOverride,
+} from './owner-rights.js';
 
 describe('when an owner key acts for a backup', () => {
   it.each<[string, string, string, number | null, number]>([
@@ -79,6 +85,10 @@ describe('overrideDecision', () => {
     expect(outcome(acts())).toBe('NOTHING_TO_OVERRIDE');
     expect(outcome(acts({ vetoedBy: ['b'] }))).toBe('NOTHING_TO_OVERRIDE');
     expect(outcome(acts({ acts: [policy], enrolledPolicies: new Set(['p']) }))).toBe('NOTHING_TO_OVERRIDE');
+  });
+
+  it('targets another key only if the key in force has not vetoed', () => {
+    expect([[], ['b', 'a'], ['b']].map((vetoedBy) => keyToOverride('a', vetoedBy))).toEqual(['a', 'a', 'b']);
   });
 
   it('gives BACKUP_NOT_FOUND when the identity has no such backup', () => {

@@ -41,7 +41,7 @@ describe('wasDroppedUncommitted', () => {
 });
 
 describe('droppedVersions', () => {
-  const membership = { chain: ['old', 'new'].map((id) => ({ config: { id, size } })) } as never;
+  const membership = { chain: ['old', 'new', 'newest'].map((id) => ({ config: { id, size } })) } as never;
   const drops = (manifestId: string, configId: string, ...indexes: number[]) =>
     indexes.map((index) => ({ body: { manifestId }, by: { configId, index } }) as never);
 

@@ -57,7 +57,7 @@ export function enoughApprovalsAt(
   const byTime = [...facts.votes].sort((a, b) => a.knownAt - b.knownAt);
   const { approvals } = tallyBallot({ votes: byTime }, facts.claimId);
   const knownAt = new Map(byTime.map((known) => [known.vote, known.knownAt]));
-  const times = [...approvals.values()].map((approval) => knownAt.get(approval) ?? 0).sort((a, b) => a - b);
+  const times = [...approvals.values()].map((approval) => knownAt.get(approval) ?? 0);
   return times[approvalsNeeded - 1] ?? null;
 }
 
@@ -66,7 +66,7 @@ export function backupState(facts: BackupFacts): BackupState {
   const { claimId, ballots, terms, now } = facts;
   const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
-  const enoughAt = certificate === null ? null : enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
+  const enoughAt = enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
   const waitingSince = enoughAt === null ? null : Math.max(enoughAt, facts.waitsFrom ?? 0);
   const releasableAt = waitingSince === null ? null : waitingSince + terms.delaySeconds * 1000;
   const status = facts.released

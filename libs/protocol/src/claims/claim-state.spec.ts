@@ -12,6 +12,7 @@ import {
   isFinalClaimStatus,
   requireClaimTransition,
   type ClaimStatus,
+  isClosedStatus,
 } from './claim-state.js';
 import { CLAIM_ID, codeOf, keyOf, NOW, OTHER_CLAIM_ID, textOf, voteOf } from './claims.fixture.js';
 import { ballotsOf, verifyVouch } from './vote.js';
@@ -313,4 +314,8 @@ describe('when overrides span two epochs', () => {
     expect(count(override(1), override(2), override(3))).toBe(true);
     expect(count(override(1), override(2), override(3, SECOND), override(4, SECOND), override(6, SECOND))).toBe(false);
   });
+});
+
+it('counts a claim as closed only if it ended without a release', () => {
+  expect(['open', 'approved', 'released', 'vetoed', 'expired'].filter(isClosedStatus)).toEqual(['vetoed', 'expired']);
 });

@@ -203,3 +203,11 @@ describe('parseGuardianIndex', () => {
     },
   );
 });
+
+it.each([
+  [5, 3, 3, 2],
+  [3, 3, 2, 2],
+])('restores one of %i guardians at q = %i with %i acknowledgements, or %i if attended', (n, q, usual, attended) => {
+  const size = FederationSize.of(n, q, q);
+  expect([size.acknowledgementsFor(false), size.acknowledgementsFor(true)]).toEqual([usual, attended]);
+});

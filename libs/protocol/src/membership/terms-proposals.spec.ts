@@ -28,6 +28,12 @@ describe.each(EPOCHS)('when terms are proposed in epoch $epoch', ({ config, memb
     expect(found).toEqual([{ ...harbour, signedBy: [two, one], proposedAt, isPossible: true }]);
   });
 
+  it('lists each number separately, and only for the current config', () => {
+    const proposed = [...votes(1, 1, 'Harbour'), ...votes(2, 2, 'Harbour')];
+    expect(listTermsProposals(proposed, membership).map(({ signedBy }) => signedBy.length)).toEqual([1, 2]);
+    expect(listTermsProposals(proposed, EPOCHS.find((other) => other.config !== config)!.membership)).toEqual([]);
+  });
+
   it('marks a proposal as impossible once rival votes prevent it from reaching q', () => {
     const rest = indexes.slice(q - 1).map((index) => vote(index, 1, 'Quay'));
     const isPossible = (others: readonly TermsVote[]) =>

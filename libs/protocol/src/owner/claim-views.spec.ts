@@ -56,6 +56,10 @@ describe('the status of each item', () => {
     expect(claim.outlook()).toMatchObject({ a3: 100, c2: 60 });
   });
 
+  it('is vetoed for a deleted will whose claim she has stopped', () => {
+    expect(statusesOf(new Story().enrol('a').delete('a').wait(30).heirs().veto('a'))).toEqual({ a1: 'vetoed' });
+  });
+
   it('is that of the restored version while heirs lack a certificate', () => {
     const story = new Story().enrol('a').wait(1).renew('a').override('a', 'phone', START);
     expect(statusesOf(story.claim('inheritance').approve())).toEqual({ a1: 'waiting' });
@@ -84,6 +88,14 @@ describe('the versions under a claim', () => {
     story.wait(40);
     expect(visible()).toEqual([]);
   });
+
+  it.each([{ status: 'rejected' }, { status: 'withdrawn' }, { approvedAt: null }] as const)(
+    'are hidden from a claim with %j',
+    (change) => {
+      const { state, versions } = new Story().enrol('a').claim().approve().derive();
+      expect(visibleVersions({ ...state, ...change }, versions, START + DAY)).toHaveLength(0);
+    },
+  );
 
   it.each([
     ['recovery', { a1: null, b1: null, c1: null }],

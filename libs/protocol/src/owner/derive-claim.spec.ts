@@ -218,7 +218,7 @@ describe('promise 4: a fresh start', () => {
     const story = twoItems();
     const claim = story.claim().approve().open('a1', ['claimant', 2, 3]);
     expect(claim.outlook().b1).toBe(1);
-    story.wait(2).renew('b').wait(1).reshare();
+    story.wait(2).renew('b').wait(1).reshare().reshare();
     expect([claim.open('a1', [4]).outlook().b2, claim.derive().state.status]).toEqual([SUPERSEDED, 'approved']);
   });
 

@@ -1,0 +1,148 @@
+import { describe, expect, it } from '@jest/globals';
+import { itemStatusOf } from './claim-views.js';
+import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
+
+const EXPIRED = 'CLAIM_EXPIRED';
+const waitingFor = (days: number) => willFor('notary', { waitingSeconds: days * 86_400 });
+const statusOf = (claim: Claim, name: string) => itemStatusOf(claim.derive(), claim.version(name), claim.story.now);
+
+describe('a recovery claim', () => {
+  it('opens for 30 days after its delay, and then shows as expired for an item that it never reached', () => {
+    const claim = new Story()
+      .enrol('a')
+      .enrol('b', 'phone', { recovery: { approvals: 4 } })
+      .claim()
+      .approve();
+    claim.open('a1').story.wait(31);
+    expect([claim.outlook().a1, statusOf(claim, 'b1')]).toEqual([1, 'waiting']);
+    claim.story.wait(1);
+    expect([claim.outlook().a1, statusOf(claim, 'b1')]).toEqual([EXPIRED, 'expired']);
+  });
+
+  it('is prolonged after a release by a longer delay, but not by a version that it cannot open', () => {
+    const story = new Story().enrol('a').enrol('b');
+    const claim = story.claim().approve().open('a1');
+    const slow = { ...willFor(), recovery: { delaySeconds: 20 * 86_400 } };
+    claim.changes = { stored: { status: 'released', expiresAt: START + 31 * DAY } };
+    story.wait(31).enrol('c', 'phone', slow);
+    expect(claim.derive().state.expiresAt).toBe(START + 31 * DAY);
+    story.change('b', slow);
+    expect(claim.derive().state.expiresAt).toBe(START + 50 * DAY);
+  });
+
+  it('has no date before approval, and is refused as rejected before that status is stored', () => {
+    const claim = new Story().enrol('a').claim();
+    expect(claim.derive().state.delayEndsAt).toBeNull();
+    expect(claim.reject(1, 2, 3).outlook()).toEqual({ a1: 'CLAIM_REJECTED' });
+  });
+
+  it('opens the version of an earlier recovery’s key', () => {
+    const story = new Story().enrol('a').recover('a', 'second').renew('a').wait(1);
+    expect(story.claim().approve().outlook().a2).toBe(2);
+  });
+
+  it('waits from the renewal that brings an item under the claimed name, while the older version is held', () => {
+    const story = new Story().enrol('a');
+    const claim = story.claim().approve();
+    story.wait(5).renew('a').item('a').renamedAfter = 1;
+    expect(claim.outlook().a2).toBe(6);
+  });
+
+  it('gets more time from a reshare for theft only if it lost approvals, also after a release', () => {
+    const story = new Story().enrol('a');
+    const [released, undecided] = [story.claim().approve().open('a1'), story.claim()];
+    released.changes = { stored: { status: 'released', expiresAt: START + 20 * DAY } };
+    story.wait(20).reshare({ afterTheft: true });
+    expect([released, undecided.approve([1])].map((claim) => (claim.derive().state.expiresAt - START) / DAY)).toEqual([
+      50, 30,
+    ]);
+  });
+});
+
+describe('an inheritance claim', () => {
+  it.each([
+    { day: 180, unmatched: 'NOT_MATCHED', status: 'waiting', matched: 240 },
+    { day: 181, unmatched: EXPIRED, status: 'expired', matched: EXPIRED },
+  ])('is $status for an item without matches on day $day', ({ day, unmatched, status, matched }) => {
+    const story = new Story().enrol('a', 'phone', waitingFor(200));
+    const claim = story.heirs();
+    story.enrol('b').wait(day);
+    expect([claim.outlook().b1, statusOf(claim, 'b1'), claim.match().outlook().b1]).toEqual([
+      unmatched,
+      status,
+      matched,
+    ]);
+  });
+
+  it('opens for 90 days after the override of a former key’s veto', () => {
+    const story = new Story().enrol('a');
+    const claim = story.heirs();
+    story.wait(100);
+    claim.veto('a').story.recover('a', 'new').override('a', 'phone', START, 90).wait(180);
+    expect([claim.outlook().a1, statusOf(claim, 'a1')]).toEqual([30, 'releasable']);
+    story.wait(1);
+    expect(claim.outlook().a1).toBe(EXPIRED);
+  });
+
+  it.each([
+    [150, 180],
+    [151, EXPIRED],
+  ])('after a fresh start on day %i gives %s', (day, opens) => {
+    const claim = new Story().enrol('a').heirs();
+    claim.story.wait(day).recover('a', 'new').renew('a');
+    expect(claim.outlook().a2).toBe(opens);
+  });
+
+  it('waits from the renewal that undoes an effective deletion, unless that renewal is void', () => {
+    const story = new Story().enrol('a');
+    const claim = story.heirs();
+    story.wait(1).delete('a').wait(30).renew('a');
+    expect(claim.outlook().a2).toBe(61);
+    story.override('a', 'phone', START);
+    expect(claim.outlook().a1).toBe(30);
+  });
+
+  it('is held for 14 days by each guardian, once', () => {
+    const story = new Story().enrol('a');
+    const claim = story.heirs();
+    const heldBy = (guardian: number, days: number) => {
+      claim.holds.push({ hold: { by: story.by(guardian) }, knownAt: story.wait(days).now });
+      return claim.outlook().a1;
+    };
+    expect([heldBy(2, 20), heldBy(2, 5), heldBy(3, 5)]).toEqual([34, 34, 44]);
+  });
+
+  it.each([
+    [0, 61],
+    [1, 32],
+  ])('after a policy %i days later than a bounce opens on day %i', (days, opens) => {
+    const story = new Story().enrol('a').wait(1);
+    story.bouncedAt.set('a', story.now);
+    expect(story.wait(days).change('a', willFor()).heirs().outlook().a1).toBe(opens);
+  });
+});
+
+describe('a continuation', () => {
+  it.each([
+    [180, true],
+    [181, false],
+  ])('that is certified on day %i takes over the earlier claim: %s', (day, isTaken) => {
+    const story = new Story().enrol('a', 'phone', waitingFor(200));
+    const claim = story.claim('inheritance', story.heirs()).approve();
+    story.wait(day);
+    expect(claim.match().version('a1').state.heirs?.earlier !== null).toBe(isTaken);
+  });
+
+  it('keeps the waiting time of an item that was renewed after the earlier claim', () => {
+    const story = new Story().enrol('a');
+    const first = story.heirs();
+    first.changes = { covers: new Set(['a1']) };
+    expect(story.wait(20).renew('a').heirs(first).outlook().a2).toBe(30);
+  });
+
+  it('inherits nothing from a claim during which she excluded heirs', () => {
+    const story = new Story().enrol('a', 'phone', { recovery: { heirs: false } });
+    const first = story.heirs();
+    expect(story.change('a', { recovery: {} }).wait(20).heirs(first).outlook().a1).toBe(80);
+  });
+});
