@@ -276,6 +276,7 @@ describe.each(EPOCHS)('when the owner vetoes in epoch $epoch', ({ config, member
     const holds = (effectiveAt: number, since: number | null) =>
       vetoHolds({ ...base, override: { effectiveAt, since } });
     expect(vetoHolds(base)).toBe(true);
+    expect(vetoHolds({ ...base, vetoes: [] })).toBe(false);
     expect(vetoHolds({ ...base, ownerKey: 'b' })).toBe(false);
     expect([holds(NOW + 1, null), holds(NOW, null)]).toEqual([true, false]);
     expect([holds(NOW, NOW - 5), holds(NOW, NOW - 6), holds(NOW + 1, NOW - 6)]).toEqual([true, false, true]);

@@ -28,6 +28,16 @@ describe.each(EPOCHS)('when a vote is verified in epoch $epoch', (federation) =>
     expect(voteOf(one, 'reject', {}, federation)).toMatchObject({ decision: 'reject', guardian: one });
   });
 
+  it('accepts a vote or vouch by a replaced key only if the caller allows it', async () => {
+    const later = restored(federation, one).membership;
+    const vouch = guardianStatement(config, one, 'vouch', { claimId: CLAIM_ID, voteId: CLAIM_ID });
+    for (const superseded of [true, false]) {
+      const code = superseded ? 'none' : 'GENERATION_SUPERSEDED';
+      expect(await codeOf(() => verifyVote(text(), { ...expected, membership: later, superseded }))).toBe(code);
+      expect(await codeOf(() => verifyVouch(vouch, later, { superseded }))).toBe(code);
+    }
+  });
+
   it.each<[string, string, string]>([
     ['on another claim', text({ claimId: OTHER_CLAIM_ID }), 'WRONG_SUBJECT'],
     ['of an epoch that has not begun', text({}, { epoch: 9 }), 'WRONG_EPOCH'],

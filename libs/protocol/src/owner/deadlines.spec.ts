@@ -1,4 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
+import { FederationSize } from '../membership/federation-size.js';
+import { releaseDecision } from '../release/release-decision.js';
 import { itemStatusOf } from './claim-views.js';
 import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
 
@@ -34,6 +36,45 @@ describe('a recovery claim', () => {
     const claim = new Story().enrol('a').claim();
     expect(claim.derive().state.delayEndsAt).toBeNull();
     expect(claim.reject(1, 2, 3).outlook()).toEqual({ a1: 'CLAIM_REJECTED' });
+  });
+
+  it('can still be approved for a stricter item while a slower one keeps it live', () => {
+    const story = new Story().enrol('a', 'phone', { recovery: { delaySeconds: 20 * 86_400 } });
+    const claim = story
+      .enrol('b', 'phone', { recovery: { approvals: 4 } })
+      .claim()
+      .approve();
+    story.wait(40);
+    expect(statusOf(claim, 'b1')).toBe('waiting');
+  });
+
+  it('stays expired for each item when the clock goes back', () => {
+    const claim = new Story().enrol('a').claim().approve();
+    claim.changes = { stored: { status: 'expired', expiresAt: START + 31 * DAY } };
+    expect(statusOf(claim, 'a1')).toBe('expired');
+  });
+
+  it('is rejected for each item by later guardians, although earlier ones approved', () => {
+    const claim = new Story().enrol('a').claim().approve();
+    claim.story.reshare();
+    expect(statusOf(claim.reject(4, 6, 7), 'a1')).toBe('rejected');
+  });
+
+  it('is told the approvals and the threshold of the newest of three configs', () => {
+    const story = new Story().enrol('a').reshare().reshare();
+    Object.assign(story.membership.current, { size: FederationSize.of(5, 3, 4) });
+    const claim = story.claim().approve();
+    const backup = claim.version('a1').state;
+    const facts = {
+      ...claim.record,
+      ...claim.derive(),
+      backup,
+      status: 'open',
+      isPractice: false,
+      isClaimable: true,
+    } as const;
+    expect(releaseDecision(facts, story.now)).toMatchObject({ details: { approvals: 3, approvalsNeeded: 4 } });
+    expect(backup.approvalsNeeded).toBe(4);
   });
 
   it('opens the version of an earlier recovery’s key', () => {
@@ -138,6 +179,25 @@ describe('a continuation', () => {
     const first = story.heirs();
     first.changes = { covers: new Set(['a1']) };
     expect(story.wait(20).renew('a').heirs(first).outlook().a2).toBe(30);
+  });
+
+  it('inherits nothing from a vetoed claim whose warning bounced', () => {
+    const story = new Story().enrol('a');
+    const first = story.heirs().veto('a');
+    story.bouncedAt.set('a', story.now);
+    expect(story.wait(20).heirs(first).outlook().a1).toBe(80);
+  });
+
+  it('inherits nothing from a named executor if its claimant is not identified as one', () => {
+    const story = new Story().enrol('a');
+    const first = story.heirs();
+    expect(
+      story
+        .change('a', willFor('', { executors: [] }))
+        .wait(30)
+        .heirs(first)
+        .outlook().a1,
+    ).toBe(60);
   });
 
   it('inherits nothing from a claim during which she excluded heirs', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { occupiesVersionSlot } from '../backups/version-rules.js';
 import { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './erasure.js';
 import { deriveOwners } from './owner-state.js';
 import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
@@ -117,4 +118,13 @@ describe('the newest policy of a version', () => {
       'own',
     ]);
   });
+});
+
+it('frees the version slot of a replaced will after a week, although it is retained', () => {
+  const item = backup(willFor()).renew('a').item('a');
+  const will = item.versions[0]!;
+  expect([7, 8].map((day) => occupiesVersionSlot(erasureDueAt(item, will), will, START + day * DAY))).toEqual([
+    true,
+    false,
+  ]);
 });

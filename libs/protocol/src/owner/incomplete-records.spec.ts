@@ -66,6 +66,39 @@ describe('a node that receives records late', () => {
     expect(claim.outlook().b1).toBe(1);
   });
 
+  it('does not make heirs wait again for an item that reached it after their certificate', () => {
+    const claim = new Story().enrol('a').heirs();
+    const { commits, versions } = claim.story.wait(20).item('a');
+    Object.assign(commits[0]!, { receivedAt: claim.story.now });
+    Object.assign(versions[0]!, { committedAt: claim.story.now });
+    expect(claim.outlook().a1).toBe(30);
+  });
+
+  it('delays a looser policy from its commit, and not from the copy of its version', () => {
+    const story = new Story()
+      .enrol('a', 'phone', { recovery: { approvals: 4 } })
+      .renew('a', { recovery: {} })
+      .wait(7);
+    Object.assign(story.item('a').versions[1]!, { committedAt: story.now });
+    expect(story.claim().approve().outlook().a2).toBe(8);
+  });
+
+  it('serves a void version again whose release reached it before its commit', () => {
+    const story = new Story();
+    const claim = story.claim().approve().open('a1', ['claimant']);
+    story.wait(1).enrol('a').override('a', 'phone');
+    expect(claim.version('a1').isClaimable).toBe(true);
+  });
+
+  it('dates a certificate by the first config in which q guardians attested it', () => {
+    const claim = new Story().enrol('a').heirs();
+    const { story, certified } = claim;
+    certified[2].by = story.by(5);
+    story.wait(10).reshare().self = null;
+    certified.push({ by: story.by(6), body: { ...certified[0].body, at: story.now } });
+    expect(claim.outlook().a1).toBe(30);
+  });
+
   it('delays a backdated deletion of a copied version from its arrival', () => {
     const story = new Story().enrol('a').wait(40);
     Object.assign(story.item('a').versions[0]!, { source: { copiedAt: START + DAY } });
