@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { DECISION_CODE, REQUIRED_SCORE } from '../../test/mutation/decision-code.mjs';
 import { ensureGenerated } from '../ensure-built.mjs';
 import { ensureInstalled } from '../ensure-installed.mjs';
 import { ROOT } from '../processes.mjs';
+import { DECISION_CODE, REQUIRED_SCORE } from './decision-code.mjs';
 import { listSpecs } from './projects.mjs';
 
 /** Where a lost check costs somebody a key. */

@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { performance } from 'node:perf_hooks';
 import { loadTests } from './loaded-tests.mjs';
 
 /* Stryker plugins: a runner that loads the tests once and switches mutants in place (docs/development/mutation.md). */
@@ -20,7 +21,7 @@ async function runWith(test, settings) {
 async function dryRun(tests) {
   const failures = new Map();
   for (const test of tests) failures.set(test, await runWith(test, { currentTestId: test.id }));
-  const mutantCoverage = structuredClone(stryker.mutantCoverage);
+  const mutantCoverage = globalThis.structuredClone(stryker.mutantCoverage);
   const results = [];
   // In the opposite order, so that a test which depends on another, or passes only once, stops the run here.
   for (const test of tests.toReversed()) {

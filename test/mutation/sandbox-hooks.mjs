@@ -1,15 +1,17 @@
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 /* Stryker's copy of the checkout is not built, and its `node_modules` lead to the unmutated packages of the original. */
 
-const SOURCES = [
-  [/^@wardkeep\/(\w+)$/, 'libs/$1/src/index.ts'],
-  [/^@wardkeep\/(\w+)\/([\w-]+)$/, 'libs/$1/src/$2.ts'],
-  [/^#([\w-]+)$/, 'libs/crypto/src/$1/node.ts'],
-];
+function sourceOf(specifier) {
+  if (specifier.startsWith('#')) return `libs/crypto/src/${specifier.slice(1)}/node.ts`;
+  const [, name, ...rest] = specifier.split('/');
+  const { exports } = JSON.parse(readFileSync(`libs/${name}/package.json`, 'utf8'));
+  const built = exports[['.', ...rest].join('/')]?.default ?? `./dist/${rest.join('/')}.js`;
+  return built.replace(/^\.\/dist\/(.*)\.js$/, `libs/${name}/src/$1.ts`);
+}
 
 export function resolve(specifier, context, next) {
-  const isOwn = context.parentURL?.includes('/node_modules/') === false;
-  const source = isOwn && SOURCES.find(([pattern]) => pattern.test(specifier));
-  return next(source ? pathToFileURL(specifier.replace(...source)).href : specifier, context);
+  const isOwn = /^(@wardkeep\/|#)/.test(specifier) && !context.parentURL.includes('/node_modules/');
+  return next(isOwn ? pathToFileURL(sourceOf(specifier)).href : specifier, context);
 }

@@ -48,6 +48,19 @@ describe('a recovery claim', () => {
     expect(statusOf(claim, 'b1')).toBe('waiting');
   });
 
+  it('still waits for a new item after she deletes it', () => {
+    const story = new Story();
+    const claim = story.claim().approve();
+    story.wait(5).enrol('a').delete('a');
+    expect(claim.outlook()).toEqual({ a1: 6 });
+  });
+
+  it('stays rejected when a guardian repeats its rejection in the next epoch', () => {
+    const claim = new Story().claim().reject(1, 2, 3);
+    claim.story.reshare();
+    expect(claim.reject(1).derive().state.status).toBe('rejected');
+  });
+
   it('stays expired for each item when the clock goes back', () => {
     const claim = new Story().enrol('a').claim().approve();
     claim.changes = { stored: { status: 'expired', expiresAt: START + 31 * DAY } };
@@ -206,3 +219,15 @@ describe('a continuation', () => {
     expect(story.change('a', { recovery: {} }).wait(20).heirs(first).outlook().a1).toBe(80);
   });
 });
+
+it.each(['recovery', 'inheritance'] as const)(
+  'shows when the wait of a claim for %s started, or started again',
+  (kind) => {
+    const story = new Story().enrol('a');
+    const claim = story.claim(kind);
+    expect(claim.version('a1').state).not.toHaveProperty('waitingSince');
+    expect(claim.approve().match().version('a1').state.waitingSince).toBe(START);
+    story.wait(5).recover('a', 'new').renew('a');
+    expect(claim.version('a2').state.waitingSince).toBe(story.now);
+  },
+);

@@ -55,6 +55,7 @@ describe('a node that receives records late', () => {
     claim.story.wait(40);
     expect(claim.outlook()).toEqual({ a1: 30, b1: 70 });
     expect(claim.version('b1').state).toMatchObject({ status: 'waiting', heirs: { since: null } });
+    expect(claim.version('b1').state).not.toHaveProperty('waitingSince');
   });
 
   it('opens a version that was committed before a release, and copied after it', () => {
