@@ -80,8 +80,16 @@ it('shows guardians a pending change, and tells the new beneficiary when to clai
   await withdrawClaim(claim.device);
 });
 
-it('shows a deletion to guardians, who can override it, and to the heir', async () => {
+it('shows a deletion to guardians, who can override it, to the owner’s other device, and to the heir', async () => {
+  const owner = await importDeviceState(await newPerson(), federation.at(1).url, estate.device);
   await deleteBackup(estate.device, estate.backupId);
+  await owner.goto(federation.at(1).url);
+  await expectText(owner, 'received a request to delete it');
+  await reviewer.look(owner, 'start-deleted');
+  await goToPath(owner, '/backups');
+  await expectText(owner, 'The guardians were asked to delete this backup');
+  await reviewer.look(owner, 'backups-deleted');
+  await owner.close();
   await time.pass(31 * 86_400_000);
   const [claim, admin] = await openCase('rita');
   await expectText(admin, 'Deleted with the owner key on');

@@ -14,6 +14,7 @@ import {
   rotate,
   type ClientContext,
   claimStatus,
+  deleteBackup,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, withOwnerContact } from '@wardkeep/protocol/internal';
@@ -219,5 +220,27 @@ describe('when a renewal with other conditions fails', () => {
     await resumeEnrolment(owner.device);
     const { number, paths } = parseEnvelopeOf(policy, 'policy').body;
     expect(await fetchPolicy(owner.device, owner.backupId)).toMatchObject({ number, paths });
+  });
+});
+
+describe('when the responses to an owner are lost', () => {
+  it('checks the renewal that guardians committed, not the version that it replaced', async () => {
+    const { device, renewal } = await enrolled();
+    await expect(rotate(faulty(device, dropResponse('/v1/enrolments/commit')), renewal)).rejects.toThrow(/guardian/);
+    expect((await checkUp(device)).backups).toMatchObject([{ backupVersion: 2, healthy: 3, isRecoverable: true }]);
+  });
+
+  it('reports a deletion with its first date, until a renewal undoes it', async () => {
+    const { device, backupId, renewal } = await enrolled();
+    const dueAt = device.clock.now() + 30 * DAY;
+    await expect(deleteBackup(faulty(device, dropResponse('/v1/statements')), backupId)).rejects.toThrow(/guardian/);
+    const deletedFrom = expect.closeTo(dueAt, -6);
+    expect((await checkUp(device)).backups).toMatchObject([{ deletedFrom, isRecoverable: true }]);
+    await time.pass(31 * DAY);
+    await deleteBackup(device, backupId);
+    expect((await checkUp(device)).backups).toMatchObject([{ deletedFrom, isRecoverable: false }]);
+    expect((await readState(device)).backups).toMatchObject([{ endsAt: deletedFrom }]);
+    await rotate(device, renewal);
+    expect((await checkUp(device)).backups[0]).not.toHaveProperty('deletedFrom');
   });
 });

@@ -24,6 +24,7 @@ export {
 } from './claims/unavailable-backups.js';
 export { findRestart } from './claims/notifications.js';
 export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
+export { deletionTakesEffectAt } from './backups/version-rules.js';
 export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
 export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './owner/erasure.js';
@@ -39,7 +40,7 @@ export type {
   ReleaseRecord,
   VersionRecord,
 } from './owner/records.js';
-export { isCoveredBy, newestPolicyOf, type StandingPolicy } from './owner/versions.js';
+export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './owner/versions.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';

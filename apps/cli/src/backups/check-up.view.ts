@@ -62,6 +62,11 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
     ...guardians
       .filter(({ holding }) => holding !== 'healthy')
       .map(({ index, holding }) => `  guardian ${String(index)}: ${holding.replace('-', ' ')}`),
+    ...(backup.deletedFrom === undefined
+      ? []
+      : [
+          `  DELETED from ${formatTime(backup.deletedFrom)}. If that was not you, call your guardians. To undo it: wardkeep rotate`,
+        ]),
     ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
     ...(underHeld ? ['  If they do not come back: wardkeep rotate'] : []),
   ];

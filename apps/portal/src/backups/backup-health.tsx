@@ -1,7 +1,7 @@
 import { Alert, Text } from '@mantine/core';
 import type { BackupHealth, HoldingStatus } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
-import { Icon, type IconName } from '@wardkeep/ui';
+import { Icon, type IconName, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 const ICONS: Readonly<Record<HoldingStatus, IconName>> = Object.freeze({
@@ -21,7 +21,14 @@ export function BackupHealthList(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { health, federation } = props;
+  const format = useFormat();
   const all = federation.size.guardians;
+  if (health.deletedFrom !== undefined)
+    return (
+      <Alert color="red" variant="light" icon={<Icon name="warning" />}>
+        {t('health.deleted', { when: format.time(health.deletedFrom) })}
+      </Alert>
+    );
   return (
     <div>
       <Text role="status" fw={600}>

@@ -2,7 +2,7 @@ import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { liveClaims, recoveredElsewhere } from '../backups/seen-claims.js';
 
-export type BackupAlert = 'recovery' | 'inheritance' | 'death' | 'takenOver' | 'unchecked' | 'atRisk';
+export type BackupAlert = 'recovery' | 'inheritance' | 'death' | 'takenOver' | 'unchecked' | 'deleted' | 'atRisk';
 
 /**
  * What a check-up found that the owner must act on, most urgent first.
@@ -22,6 +22,7 @@ export function backupAlerts(
   const wanted = found.backups.filter(({ backupId }) =>
     backups.some((backup) => backup.backupId === backupId && backup.endsAt === null),
   );
+  const kept = wanted.filter(({ deletedFrom }) => deletedFrom === undefined);
   const conditions: readonly (readonly [BackupAlert, boolean])[] = [
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
@@ -29,7 +30,8 @@ export function backupAlerts(
     ['takenOver', wanted.some(({ backupId, takenOver }) => takenOver !== null || recovered.includes(backupId))],
     ['unchecked', hasFailed || !found.isHeard],
     // Silence from too many guardians says nothing about what they hold.
-    ['atRisk', found.isHeard && wanted.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
+    ['deleted', kept.length < wanted.length],
+    ['atRisk', found.isHeard && kept.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
   ];
   return conditions.filter(([, holds]) => holds).map(([alert]) => alert);
 }

@@ -38,11 +38,20 @@ import {
   type JoinedFederation,
   type Outcome,
 } from '../internal/index.js';
-import { releasedToHeirs, findAttendedRestores, mailSendersOf, deathReports, takeOverOf } from './check-up/findings.js';
+import {
+  releasedToHeirs,
+  findAttendedRestores,
+  mailSendersOf,
+  deathReports,
+  takeOverOf,
+  deletedFromOf,
+  versionInForce,
+} from './check-up/findings.js';
 import { requestHealth } from './check-up/request.js';
 import type { BackupHealth, CheckUpResult, HoldingStatus, EpochTransition, ReportedClaim } from './check-up/result.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
+import { changeBackup } from './owner-statement.js';
 import { mayBeOutranked, reaffirmPolicy } from './reaffirm-policy.js';
 
 /** A guardian's response with its verified health statement. */
@@ -84,10 +93,13 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     (federation) => withProgress(context, 'check-up', () => queryAllGuardians(context, federation)),
     (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
   );
-  const healths = perOwnerKey.flatMap(assessBackups);
+  const healths = perOwnerKey.flatMap((each) => assessBackups(each, context.clock.now()));
   await saveEpochParts(context, healths);
-  for (const { stored, health } of healths)
+  for (const { stored, health } of healths) {
     if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
+    const { deletedFrom = Infinity } = health;
+    if (deletedFrom < (stored.endsAt ?? 0)) await changeBackup(context, stored, { endsAt: deletedFrom });
+  }
   const claims = perOwnerKey.flatMap(claimsIn);
   const [one] = perOwnerKey;
   await saveReleasedToHeirs(
@@ -137,7 +149,10 @@ async function queryAllGuardians(
         (guardian, options) => queryGuardian(context, federation, owner, guardian, options),
         { step: 'check-up' },
       );
-      return { federation, outcomes, backups: mine.filter(({ ownerKey }) => ownerKey === text) };
+      const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value.health] : []));
+      const own = mine.filter(({ ownerKey }) => ownerKey === text);
+      const backups = own.map((stored) => versionInForce(stored, state.enrolments, reports, federation.config.size));
+      return { federation, outcomes, backups };
     }),
   );
 }
@@ -167,7 +182,7 @@ interface CheckedBackup {
   readonly part: VerifiedEpochPart | null;
 }
 
-function assessBackups({ federation, backups, outcomes }: OwnerKeyResponses): readonly CheckedBackup[] {
+function assessBackups({ federation, backups, outcomes }: OwnerKeyResponses, now: number): readonly CheckedBackup[] {
   const { size } = federation.config;
   const responses = responsesIn(outcomes);
   return backups.map((stored) => {
@@ -181,8 +196,9 @@ function assessBackups({ federation, backups, outcomes }: OwnerKeyResponses): re
     const healthy = [...guardians].filter(([, holding]) => holding === 'healthy').map(([index]) => index);
     const { backupId, backupVersion, label } = stored;
     const isUnderHeld = healthy.length < size.guardians;
-    const isRecoverable = size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
-    const version = { backupId, backupVersion, label };
+    const deletedFrom = deletedFromOf(manifest.id, responses, size);
+    const isRecoverable = size.hasApprovalQuorum(healthy.map(parseGuardianIndex)) && now < (deletedFrom ?? Infinity);
+    const version = { backupId, backupVersion, label, ...(deletedFrom !== null && { deletedFrom }) };
     const takenOver = takeOverOf(backupId, responses, size);
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };

@@ -1,6 +1,12 @@
 /** Deletes a backup. */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
-import { LIMITS, parseEnvelopeOf, signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
+import {
+  parseEnvelopeOf,
+  signStatement,
+  type BackupId,
+  type FederationId,
+  deletionTakesEffectAt,
+} from '@wardkeep/protocol/internal';
 import type { ClientContext, GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields, changeBackup } from './owner-statement.js';
 
@@ -15,7 +21,8 @@ const NONCE_BYTES = 32;
 
 /**
  * Deletes all versions of a backup after 7 days, or 30 days if it has an inheritance path, unless a claim is open then.
- * Succeeds once q guardians accept. The device stores the date until a new version replaces the backup.
+ * Succeeds once q guardians accept. The device stores the date until a new version replaces the backup. If an earlier
+ * attempt reached guardians unnoticed, its date applies, and the next check-up reports it.
  *
  * @example
  * ```ts
@@ -36,9 +43,7 @@ export async function deleteBackup(
   const nonce = encodeBase64url(context.rng.bytes(NONCE_BYTES));
   const fields = { ...ownerStatementFields(own, context.clock.now()), type: 'deletion' as const, backupId, nonce };
   const { at, outcomes } = await submitOwnerStatement(context, own, signStatement<'deletion'>(fields, own.key));
-  const { paths } = parseEnvelopeOf(own.stored.manifest, 'manifest').body.header;
-  const wait = paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.looserInheritanceSeconds;
-  const effectiveAt = at + wait * 1000;
+  const effectiveAt = deletionTakesEffectAt(at, parseEnvelopeOf(own.stored.manifest, 'manifest').body.header);
   await changeBackup(context, own.stored, { endsAt: effectiveAt });
   return { effectiveAt, outcomes };
 }

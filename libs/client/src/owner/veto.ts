@@ -14,7 +14,8 @@ export interface VetoInput {
 
 /**
  * Stops a claim on all of this owner's backups, also after it has opened one. Succeeds once q guardians accept; the rest
- * are then too few to issue tickets. Guardians that run 0.2.0 apply it only to the named backup, so send one for each.
+ * are then too few to issue tickets. Send one for each listed backup: a device can hold unrelated keys, and guardians
+ * that run 0.2.0 apply it only to the named one.
  *
  * @example
  * ```ts

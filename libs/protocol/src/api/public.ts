@@ -119,6 +119,11 @@ export const checkUpResponse = z.object({
   mailCode: z.enum(MAIL_CODE_RESULTS).optional(),
   /** Backups for which this node has the owner's address and a mail server. Older nodes leave it out. */
   warnsByMail: z.array(base64urlOf(16)).max(64).optional(),
+  /** Deleted versions, each with the time from which a new claim cannot open it. Older nodes leave it out. */
+  deleted: z
+    .array(z.object({ manifestId: statementIdField, from: timestampField }))
+    .max(64)
+    .optional(),
   /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */
   voidPolicies: z
     .array(z.object({ backupId: base64urlOf(16), number: z.int().min(0) }))

@@ -110,6 +110,10 @@ export function occupiesVersionSlot(deleteAt: number | null, version: WithPaths,
   return now < receivedAt + LIMITS.ownerChangeSeconds * 1000;
 }
 
+/** When a deletion that was accepted at a time takes effect, unless a claim is open then. */
+export const deletionTakesEffectAt = (acceptedAt: number, { paths }: WithPaths): number =>
+  acceptedAt + (paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.looserInheritanceSeconds) * 1000;
+
 /** Input to {@link isDeletionEffective}. Times are milliseconds since 1970. */
 interface DeletionFacts {
   /** Time at which this node accepted the owner's deletion; null without one. */
@@ -129,7 +133,7 @@ interface DeletionFacts {
  */
 export function isDeletionEffective({ deletedAt, claimedSince, now }: DeletionFacts, { paths }: WithPaths): boolean {
   if (deletedAt === null || paths.inheritance === undefined) return false;
-  const effectiveAt = deletedAt + LIMITS.looserInheritanceSeconds * 1000;
+  const effectiveAt = deletionTakesEffectAt(deletedAt, { paths });
   return now >= effectiveAt && (claimedSince === null || claimedSince >= effectiveAt);
 }
 

@@ -5,8 +5,11 @@ import {
   parseGuardianIndex,
   type PathHeader,
   type CheckUpResponse,
+  parseEnvelopeOf,
+  type Body,
 } from '@wardkeep/protocol/internal';
-import { groupByAgreement, type StoredBackup, median } from '../../internal/index.js';
+import { groupByAgreement, type StoredBackup, median, type DeviceState } from '../../internal/index.js';
+import { isSameBackup } from '../enrolment/seal-version.js';
 import type { AttendedRestores, BackupHealth, DeathReport, ReportedClaim, TakeOver } from './result.js';
 
 /** Null if the device still owns the backup. Needs t reports, so Byzantine guardians alone cannot fake it. */
@@ -21,6 +24,18 @@ export function takeOverOf(
   });
   if (!size.hasRecoverQuorum(reports.map(({ index }) => index))) return null;
   return { at: median(reports.map(({ at }) => at)), approvals: median(reports.map(({ approvals }) => approvals)) };
+}
+
+/** When a version's deletion takes effect; null unless t guardians report one. */
+export function deletedFromOf(
+  manifestId: string,
+  responses: ReadonlyMap<number, Pick<CheckUpResponse, 'deleted'>>,
+  size: FederationSize,
+): number | null {
+  const times = [...responses.values()].flatMap(
+    ({ deleted }) => deleted?.find((each) => each.manifestId === manifestId)?.from ?? [],
+  );
+  return times.length < size.recoverThreshold ? null : median(times);
 }
 
 /** The ids of backups that t guardians report as released: recovery takes t, and one of any t is honest. */
@@ -67,4 +82,23 @@ export function findAttendedRestores(
   const limits = paths.filter(({ unlock }) => unlock !== 'quorum').map(({ guessLimit }) => guessLimit);
   const isHarmless = attended.length <= size.tolerableLiars;
   return { guardians: attended, moreGuesses: isHarmless ? 0 : Math.max(0, ...limits) };
+}
+
+/** A backup's stored version, or its pending renewal if t guardians have committed that and only their responses were lost. */
+export function versionInForce(
+  stored: StoredBackup,
+  pending: DeviceState['enrolments'],
+  reports: readonly Pick<Body<'health'>, 'backups'>[],
+  size: FederationSize,
+): StoredBackup {
+  const renewal = pending.find((each) => isSameBackup(each, stored) && each.backupVersion > stored.backupVersion);
+  if (renewal === undefined) return stored;
+  const { federationId, backupId, backupVersion, ownerKey, label, manifest, epochPart, policy } = renewal;
+  const { id, body } = parseEnvelopeOf(manifest, 'manifest');
+  const holders = reports.filter(({ backups }) =>
+    backups.some((each) => each.manifestId === id && each.status === 'committed'),
+  );
+  if (holders.length < size.recoverThreshold) return stored;
+  const signed = { federationId, backupId, backupVersion, ownerKey, label, manifest, epochPart, policy };
+  return { ...signed, receipts: [], committedAt: body.issuedAt };
 }

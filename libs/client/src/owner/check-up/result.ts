@@ -27,8 +27,10 @@ export interface BackupHealth {
   readonly healthy: number;
   /** True if the backup is under-replicated. `rotate` repairs it if the missing guardians do not return. */
   readonly isUnderHeld: boolean;
-  /** True if at least q guardians are healthy. */
+  /** True if at least q guardians are healthy, and no deletion has taken effect. */
   readonly isRecoverable: boolean;
+  /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. `rotate` undoes it. */
+  readonly deletedFrom?: number;
   /** Set if the backup has a new owner. Guardians do not report its health to a former owner. */
   readonly takenOver: TakeOver | null;
   /**

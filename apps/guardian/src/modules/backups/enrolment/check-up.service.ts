@@ -8,14 +8,18 @@ import {
   type Body,
   type CheckUpResponse,
   type Membership,
+  deletionTakesEffectAt,
+  statementIdField,
+  versionsOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together } from '../../../platform/database/index.js';
 import { NonceRepository } from '../../../platform/nonces/nonce.repository.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { backupProblem } from '../storage/backup-problems.js';
-import { BackupRepository } from '../storage/backup.repository.js';
+import { BackupRepository, type BackupRow } from '../storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { HoldingProofService } from './holding-proof.service.js';
 import { OwnerChannels } from './owner-channels.js';
 import { OwnerClaimsRegistry } from './owner-claims.registry.js';
@@ -36,6 +40,7 @@ export class CheckUpService {
     private readonly proofs: HoldingProofService,
     private readonly claims: OwnerClaimsRegistry,
     private readonly channels: OwnerChannels,
+    private readonly columns: VersionColumnsService,
   ) {}
 
   /**
@@ -72,6 +77,7 @@ export class CheckUpService {
       this.claims.findDeaths(rows),
       this.channels.listReachable(rows),
     ]);
+    const deleted = await this.listDeleted(rows);
     const response = {
       health: health.text,
       statements,
@@ -79,10 +85,25 @@ export class CheckUpService {
       deaths,
       takeOvers,
       warnsByMail,
+      ...(deleted.length > 0 && { deleted }),
       ...(standing.size > 0 && { voidPolicies }),
     };
     const { mailCode: code } = request;
     return code === undefined ? response : { ...response, mailCode: await this.channels.sendCode(code, rows) };
+  }
+
+  /** The device may not know of a deletion: its responses were lost, or someone has a copy of the key. */
+  private async listDeleted(rows: readonly BackupRow[]): Promise<NonNullable<CheckUpResponse['deleted']>> {
+    const found = [];
+    for (const backupId of new Set(rows.filter((row) => row.delete_at !== null).map((row) => row.backup_id))) {
+      const [newest] = versionsOf((await this.columns.read(this.db, backupId)).item, this.clock.now());
+      if (typeof newest?.deletedAt !== 'number') continue;
+      found.push({
+        manifestId: statementIdField.parse(newest.manifestId),
+        from: deletionTakesEffectAt(newest.deletedAt, newest),
+      });
+    }
+    return found;
   }
 
   /** Any key may ask about its own backups, so the expected signer is the key in the request. */
