@@ -309,3 +309,19 @@ describe('promise 7: the rightful person', () => {
     expect([claim.outlook().b1, claim.derive().state.status]).toEqual([EXPIRED, status]);
   });
 });
+
+describe('when a veto is signed by another key than an item’s', () => {
+  it('ignores every key of a device from which she has recovered that item', () => {
+    const story = twoItems().wait(1).recover('a', 'second a', 'second').recover('b', 'second b', 'second').wait(1);
+    expect(story.claim().approve().veto('b').outlook()).toEqual({ a1: VETOED, b1: VETOED });
+    story.recover('a', 'third').wait(1);
+    expect(story.claim().approve().veto('b').outlook()).toEqual({ a1: expect.any(Number), b1: VETOED });
+  });
+
+  it('counts an unknown key only if the item that it names is unknown too', () => {
+    const claim = new Story().enrol('a').enrol('z', 'stranger').claim().approve().veto('z');
+    expect(claim.outlook().a1).toEqual(expect.any(Number));
+    claim.vetoes.push({ ...claim.vetoes[0]!, backupId: 'erased', isUnplaced: true });
+    expect(claim.outlook().a1).toBe(VETOED);
+  });
+});

@@ -86,6 +86,14 @@ describe('an item’s versions', () => {
     expect(claims.filter((claim) => isKeptBy(claim)).map(({ kind }) => kind)).toEqual(kinds);
   });
 
+  it('are kept by a withdrawn claim under which guardians signed overrides', () => {
+    const claim = backup().claim().approve();
+    claim.changes = { isWithdrawn: true };
+    const [owner] = deriveOwners([...claim.story.items.values()], claim.story.now);
+    const record = { ...claim.record, hasOverrides: true };
+    expect(isKeptByClaim(owner!.items[0]!, record, claim.derive().state, claim.story.now)).toBe(true);
+  });
+
   it('are kept until a claim expires by the agreed time, even if this node’s clock is ahead', () => {
     const claim = backup().claim();
     claim.story.wait(40);

@@ -45,11 +45,18 @@ export function isKeptByOverride({ overrides, ownerKey }: ItemRecord, kind: Clai
  */
 export function isKeptByClaim(
   item: ItemState,
-  { kind, votes, vetoes }: Pick<ClaimRecord, 'kind' | 'votes' | 'vetoes'>,
+  {
+    kind,
+    votes,
+    vetoes,
+    hasOverrides,
+  }: Pick<ClaimRecord, 'kind' | 'votes' | 'vetoes'> & { readonly hasOverrides?: boolean },
   state: DerivedClaim['state'],
   now: number,
 ): boolean {
-  if (state.isWithdrawn || state.status === 'rejected' || state.expiresAt <= now) return false;
+  // A withdrawal revokes overrides, and must not hand the thief his deletion before she can claim again.
+  if ((state.isWithdrawn && hasOverrides !== true) || state.status === 'rejected' || state.expiresAt <= now)
+    return false;
   if (kind === 'recovery') return true;
   const rejecters = votes.filter(({ vote }) => vote.decision === 'reject').map(({ vote }) => vote.by.index);
   return votes.some(({ vote }) => !rejecters.includes(vote.by.index)) && item.standing(vetoes).length === 0;

@@ -30,14 +30,21 @@ function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyCh
   const holders = new Map(items.map((item) => [item, holdersOf(item)]));
   const replacersOf = (key: string): string[] =>
     [...holders.values()].flatMap((each) => each.filter((_, at) => each[at - 1]?.by === key).map(({ by }) => by));
+  const takeOvers = items.flatMap(takeOversOf);
+  // A recovery gives each item its own key, and one device holds them all.
+  const keysBeside = (key: string): string[] => {
+    const installer = takeOvers.find(({ by }) => by === key)?.claimId;
+    return [key, ...takeOvers.filter(({ claimId }) => claimId === installer).map(({ by }) => by)];
+  };
+  const successorsOf = (key: string): string[] => keysBeside(key).flatMap(replacersOf);
   return {
     items,
-    countsFor({ by, backupId, notBefore }, item) {
+    countsFor({ by, backupId, notBefore, isUnplaced = false }, item) {
       // Guardians accept a statement only from the key that holds the item which it names.
       if (backupId === item.backupId) return true;
-      if (!keys.has(by)) return false;
+      if (!keys.has(by)) return isUnplaced;
       const holder = holders.get(item)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by ?? by;
-      return holder === by || !reachable(by, replacersOf).has(holder);
+      return holder === by || !reachable(by, successorsOf).has(holder);
     },
   };
 }

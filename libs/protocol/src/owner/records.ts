@@ -19,6 +19,8 @@ export interface OwnerAct {
   readonly issuedAt: number;
   readonly notBefore: number;
   readonly receivedAt: number;
+  /** Whether its item was erased before this node joined, so that it may be any owner's. */
+  readonly isUnplaced?: boolean;
 }
 
 export interface CommitAct extends OwnerAct, CommitFacts {

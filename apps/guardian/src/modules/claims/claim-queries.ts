@@ -20,7 +20,9 @@ const lacksVoteBy = (signingKeys: readonly string[]) => (eb: Claim) => {
 export const claimIds = kysely.selectFrom('claims').select('claim_id');
 
 const unended = (now: number) =>
-  claimIds.where((eb) => eb.or([eb('status', 'in', LIVE), eb('status', '=', 'released').and('expires_at', '>', now)]));
+  claimIds.where((eb) =>
+    eb.or([eb('status', 'in', LIVE), eb('status', 'in', ['released', 'withdrawn']).and('expires_at', '>', now)]),
+  );
 
 export const queries = {
   unended,

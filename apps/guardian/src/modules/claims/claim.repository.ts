@@ -120,7 +120,7 @@ export class ClaimRepository {
     return (await tx.run(updateClaim(claimId).set(changes).where('erased_at', 'is', null))) === 1;
   }
 
-  /** Claims on an identity whose end is not stored. One with an unchecked identity could be on any. */
+  /** Claims on an identity that are neither rejected nor expired. One with an unchecked identity could be on any. */
   async listUnended(reader: Reads, lookupTag: Uint8Array, kind: ClaimRow['kind'], now: number): Promise<string[]> {
     const query = kind === 'recovery' ? queries.recoveries : queries.naming;
     return (await reader.all(query(lookupTag, now))).map((row) => row.claim_id);

@@ -89,6 +89,12 @@ export class BackupRepository {
     return reader.all(queries.ended(lookupTag, LIMITS.backupsPerClaim), BACKUP);
   }
 
+  /** Those of some backups of which this node has, or had, a version. */
+  async findKnown(reader: Reads, backupIds: readonly string[]): Promise<ReadonlySet<string>> {
+    const query = kysely.selectFrom('backups').select('backup_id').distinct().where('backup_id', 'in', backupIds);
+    return new Set((await reader.all(query)).map((row) => row.backup_id));
+  }
+
   /** Whether a backup has a live version under an identity. */
   async hasIdentity(reader: Reads, backupId: string, lookupTag: Uint8Array): Promise<boolean> {
     return reader.exists(liveVersions(backupId).select('manifest_id').where('lookup_tag', '=', lookupTag));

@@ -22,7 +22,7 @@ import { claimProblem } from '../claim-problems.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import type { ClaimSnapshot, KnownFacts, ClaimContext } from './claim-snapshot.js';
-import { ownerActOf, releaseRecordOf } from '../../backups/storage/item-records.js';
+import { releaseRecordOf } from '../../backups/storage/item-records.js';
 import { OwnerRecordService } from './owner-record.service.js';
 
 /** Claims that are derived together, so that they read and parse the records of an identity once. */
@@ -145,7 +145,7 @@ export class ClaimStatusService {
     const tags = names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag]));
     const filter = focus === undefined ? undefined : this.owners.focusOn(this.db, tags, focus);
     const rows = await this.owners.listVersions(this.db, tags, filter);
-    const vetoes = facts.vetoes.map(ownerActOf);
+    const vetoes = await this.owners.placeVetoes(this.db, facts.vetoes, rows);
     const items = await this.owners.derive(this.db, rows, kind, vetoes.length > 0 ? tags : [], filter);
     const named = rows.flatMap((row) => {
       const item = items.get(row.backup_id);
@@ -174,7 +174,7 @@ export class ClaimStatusService {
       votes: facts.votes,
       ballots,
       isWithdrawn: facts.isWithdrawn,
-      vetoes: facts.vetoes.map(ownerActOf),
+      vetoes: await this.owners.placeVetoes(reader, facts.vetoes, rows),
       releases: facts.releases.map((row) => releaseRecordOf(row, self)),
       covers: new Set(rows.map((row) => row.manifest_id)),
       heirs: rows.length === 0 ? undefined : await kind.readHeirs?.(reader, context, backupIdsOf(rows)),

@@ -26,8 +26,13 @@ export class KeptVersionsService {
       if (isKeptByOverride(item.record, kind, now)) return true;
       for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now)) {
         const { facts, state } = await this.claimStatus.get(reader, claimId, row.manifest_id);
-        if (isKeptByClaim(item, { kind, votes: facts.votes, vetoes: facts.vetoes.map(ownerActOf) }, state, now))
-          return true;
+        const claim = {
+          kind,
+          votes: facts.votes,
+          vetoes: facts.vetoes.map(ownerActOf),
+          hasOverrides: facts.overrides.length > 0,
+        };
+        if (isKeptByClaim(item, claim, state, now)) return true;
       }
     }
     return false;

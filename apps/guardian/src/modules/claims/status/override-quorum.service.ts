@@ -27,17 +27,18 @@ export class OverrideQuorumService {
 
   /**
    * Starts an owner key's waiting period once q guardians that approve the claim have overridden it. Restores the key's
-   * rights if they fall below q: revoking an approval or withdrawing the claim also revokes the override.
+   * rights if they fall below q: revoking an approval or withdrawing the claim before any release also revokes the override.
    *
    * @returns Whether anything changed.
    */
-  async settle(tx: Tx, { claim, facts, ballots, membership }: ClaimSnapshot): Promise<boolean> {
+  async settle(tx: Tx, { claim, facts, ballots, membership, state }: ClaimSnapshot): Promise<boolean> {
     const subjects = new Map(facts.overrides.map((each) => [`${each.backupId}/${each.ownerKey}`, each] as const));
     const { kind } = claim;
+    const isCalledOff = facts.isWithdrawn && state.status !== 'released' && claim.status !== 'released';
     let isChanged = false;
     for (const { backupId, ownerKey } of subjects.values()) {
       const about = { claimId: claim.claim_id, kind, backupId, ownerKey };
-      const here = facts.isWithdrawn ? null : findOverrideQuorum(ballots, facts.overrides, about, membership);
+      const here = isCalledOff ? null : findOverrideQuorum(ballots, facts.overrides, about, membership);
       const stored = await this.overrides.find(tx, backupId, ownerKey, kind);
       // With no stored override there is nothing to restore, so fewer than q never cause a search of other claims.
       if (here === null && stored === null) continue;
@@ -58,9 +59,10 @@ export class OverrideQuorumService {
   /** Looks for a quorum under another claim, since all claims of one kind share the key's override row. */
   private async findElsewhere(tx: Tx, about: OverrideTarget, membership: Membership): Promise<OverriddenKey | null> {
     for (const claimId of await this.statements.listOverridden(tx, about.backupId)) {
-      if (claimId === about.claimId || (await this.claims.find(tx, claimId))?.kind !== about.kind) continue;
+      const other = claimId === about.claimId ? null : await this.claims.find(tx, claimId);
+      if (other?.kind !== about.kind) continue;
       const { votes, vouches, overrides, isWithdrawn } = await this.facts.of(tx, claimId);
-      if (isWithdrawn) continue;
+      if (isWithdrawn && other.status !== 'released') continue;
       const ballots = ballotsOf(votes, vouches, membership);
       const found = findOverrideQuorum(ballots, overrides, { ...about, claimId }, membership);
       if (found !== null) return found;

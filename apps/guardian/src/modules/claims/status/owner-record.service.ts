@@ -1,11 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { deriveOwners, type ClaimKind, type ItemRecord, type ItemState } from '@wardkeep/protocol/internal';
+import {
+  deriveOwners,
+  type ClaimKind,
+  type ItemRecord,
+  type ItemState,
+  type OwnerAct,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { BackupRepository, type BackupRow, type OwnerFilter } from '../../backups/storage/backup.repository.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
-import { isUnreadable, itemRecordOf, RELEASE_TYPES } from '../../backups/storage/item-records.js';
+import { isUnreadable, itemRecordOf, RELEASE_TYPES, ownerActOf } from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
 import { OwnerFocus } from './owner-focus.js';
 
@@ -78,6 +84,16 @@ export class OwnerRecordService {
       ),
       damaged: rows.filter((row) => !isRowIntact(row) || unreadable.has(row.backup_id)).map((row) => row.manifest_id),
     };
+  }
+
+  /** Parses vetoes, and marks those that name a backup which this node never had. `rows` are versions that it has. */
+  async placeVetoes(reader: Reads, vetoes: readonly StatementRow[], rows: readonly BackupRow[]): Promise<OwnerAct[]> {
+    const acts = vetoes.map(ownerActOf);
+    const others = acts.map(({ backupId }) => backupId).filter((id) => rows.every((row) => row.backup_id !== id));
+    if (rows.length === 0 || others.length === 0) return acts;
+    const known = await this.backups.findKnown(reader, [...new Set(others)]);
+    const unknown = new Set(others.filter((id) => !known.has(id)));
+    return acts.map((act) => ({ isUnplaced: unknown.has(act.backupId), ...act }));
   }
 
   /** The releases of any version of these backups, to any claim. */

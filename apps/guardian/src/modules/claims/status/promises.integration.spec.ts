@@ -354,6 +354,41 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await node.retirement.sweep(node.clock.now())).toBe(0);
   });
 
+  it.each([
+    ['after a release, for good', true, 0],
+    ['before any release, until the claim would expire', false, 1],
+  ])('keeps what a thief deleted when she withdraws her claim %s', async (_, isReleased, erased) => {
+    const deleted = await addItem();
+    await remove(deleted);
+    const built = await approvedClaim();
+    for (const index of node.quorum)
+      await node.takeAs(index, 'override', {
+        claimId: built.claim.id,
+        backupId: idOf(deleted),
+        ownerKey: textOf(keyOf('ada')),
+      });
+    node.clock.time += 8 * DAY;
+    if (isReleased) await release(built, first);
+    await node.statements.accept(
+      { text: node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id }) },
+      'client',
+    );
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    node.clock.time += 400 * DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(erased);
+  });
+
+  it('counts a veto whose backup this node never had, but not a stranger’s', async () => {
+    const unknown = await node.enrol('new phone');
+    const built = await approvedClaim();
+    await node.sayAs('new phone', 'veto', { claimId: built.claim.id, backupId: idOf(unknown) });
+    expect(await heirs.ticket(built, first, 1, 'recovery')).toBe('ok');
+    await node.db.write((tx) =>
+      tx.execute("UPDATE backups SET backup_id = 'other' WHERE backup_id = ?", [idOf(unknown)]),
+    );
+    expect(await release(built, first)).toBe('CLAIM_VETOED');
+  });
+
   it('erases a deleted backup once she has vetoed the heirs on another item', async () => {
     const deleted = await addItem();
     const built = await heirs.claim();
