@@ -81,8 +81,8 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
 
 /** `keepNames` also names each arrow function whenever it is created, which took 2 % of a node's time. */
 async function skipArrowNames(file) {
-  const helper = 'var __name = (target, value) => ';
+  const definition = 'var __name = (target, value) => ';
   const text = await readFile(file, 'utf8');
-  if (text.includes(helper))
-    await writeFile(file, text.replace(helper, `${helper}!("prototype" in target) ? target : `));
+  if (text.includes(definition))
+    await writeFile(file, text.replace(definition, `${definition}!("prototype" in target) ? target : `));
 }

@@ -1,21 +1,13 @@
 /** The owner's check-up: proofs of possession, open claims and epoch transitions. */
-import { cryptoReady, CryptoError } from '@wardkeep/crypto/internal';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
-  isHeld,
   parseEnvelopeOf,
   parseGuardianIndex,
   pathEntries,
   ProtocolError,
-  verifyEpochPart,
-  verifyManifest,
-  type Body,
-  type CheckUpResponse,
   type FederationId,
-  type Membership,
   type PathHeader,
-  type VerifiedEpochPart,
-  type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
 import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
 import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
@@ -31,41 +23,24 @@ import {
   readState,
   hasEpochMismatch,
   summarizeOutcomes,
-  UnreachableError,
-  type StoredBackup,
   type ClientContext,
   type GuardianApi,
   type JoinedFederation,
-  type Outcome,
 } from '../internal/index.js';
 import {
-  releasedToHeirs,
-  findAttendedRestores,
-  mailSendersOf,
-  deathReports,
-  takeOverOf,
-  deletedFromOf,
-  versionInForce,
-} from './check-up/findings.js';
+  assessBackups,
+  type CheckedBackup,
+  type OwnerKeyResponses,
+  responsesIn,
+  type VerifiedHealth,
+} from './check-up/assess-backups.js';
+import { releasedToHeirs, findAttendedRestores, deathReports, versionInForce } from './check-up/findings.js';
 import { requestHealth } from './check-up/request.js';
-import type { BackupHealth, CheckUpResult, HoldingStatus, EpochTransition, ReportedClaim } from './check-up/result.js';
+import type { CheckUpResult, EpochTransition, ReportedClaim } from './check-up/result.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
 import { changeBackup } from './owner-statement.js';
 import { mayBeOutranked, reaffirmPolicy } from './reaffirm-policy.js';
-
-/** A guardian's response with its verified health statement. */
-interface VerifiedHealth {
-  readonly health: Body<'health'>;
-  readonly response: CheckUpResponse;
-}
-
-/** The responses to one owner key, and the backups of that key. */
-interface OwnerKeyResponses {
-  readonly federation: JoinedFederation;
-  readonly backups: readonly StoredBackup[];
-  readonly outcomes: readonly Outcome<VerifiedHealth>[];
-}
 
 /**
  * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
@@ -169,92 +144,6 @@ async function queryGuardian(
   // The owner sees claims by id, so each must at least parse.
   for (const { claim } of response.claims) parseEnvelopeOf(claim, 'claim');
   return { health: body, response };
-}
-
-/** The health of one backup, with its stored and its current epoch part. */
-interface CheckedBackup {
-  readonly health: BackupHealth;
-  readonly stored: StoredBackup;
-  readonly federation: JoinedFederation;
-  readonly manifest: VerifiedManifest;
-  readonly before: VerifiedEpochPart;
-  /** Null if no guardian returned a valid part for the current epoch. */
-  readonly part: VerifiedEpochPart | null;
-}
-
-function assessBackups({ federation, backups, outcomes }: OwnerKeyResponses, now: number): readonly CheckedBackup[] {
-  const { size } = federation.config;
-  const responses = responsesIn(outcomes);
-  return backups.map((stored) => {
-    // No owner key is expected: a backup that was taken over keeps its former owner's manifest until it is rotated.
-    const manifest = verifyManifest(stored.manifest, { federationId: federation.federationId });
-    const before = verifyEpochPart(stored.epochPart, manifest, federation.membership);
-    const part = findCurrentPart(before, manifest, federation, outcomes);
-    const guardians = new Map(
-      outcomes.map((outcome) => [outcome.index, holdingStatusOf(outcome, manifest, part)] as const),
-    );
-    const healthy = [...guardians].filter(([, holding]) => holding === 'healthy').map(([index]) => index);
-    const { backupId, backupVersion, label } = stored;
-    const isUnderHeld = healthy.length < size.guardians;
-    const deletedFrom = deletedFromOf(manifest.id, responses, size);
-    const isRecoverable = size.hasApprovalQuorum(healthy.map(parseGuardianIndex)) && now < (deletedFrom ?? Infinity);
-    const version = { backupId, backupVersion, label, ...(deletedFrom !== null && { deletedFrom }) };
-    const takenOver = takeOverOf(backupId, responses, size);
-    const mail = mailSendersOf(stored, responses);
-    const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };
-    return { health, stored, federation, manifest, before, part };
-  });
-}
-
-const responsesIn = (outcomes: readonly Outcome<VerifiedHealth>[]): ReadonlyMap<number, CheckUpResponse> =>
-  new Map(outcomes.flatMap((each) => (each.kind === 'ok' ? [[each.index, each.value.response] as const] : [])));
-
-/** The stored epoch part if it is current, otherwise the first certified current one that any guardian returned. */
-function findCurrentPart(
-  known: VerifiedEpochPart,
-  manifest: VerifiedManifest,
-  { membership }: JoinedFederation,
-  outcomes: readonly Outcome<VerifiedHealth>[],
-): VerifiedEpochPart | null {
-  const inForce = (part: VerifiedEpochPart): boolean => part.configId === membership.current.id;
-  if (inForce(known)) return known;
-  const reported = outcomes.flatMap((outcome) => (outcome.kind === 'ok' ? outcome.value.response.statements : []));
-  for (const text of new Set(reported.filter((each) => each.includes(manifest.id)))) {
-    const part = findPart(text, manifest, membership);
-    if (part !== null && inForce(part)) return part;
-  }
-  return null;
-}
-
-/** @returns null unless the text is a valid epoch part of this backup; responses contain other statements too */
-function findPart(text: string, manifest: VerifiedManifest, membership: Membership): VerifiedEpochPart | null {
-  try {
-    return verifyEpochPart(text, manifest, membership);
-  } catch (error) {
-    if (error instanceof ProtocolError || error instanceof CryptoError) return null;
-    throw error;
-  }
-}
-
-function holdingStatusOf(
-  outcome: Outcome<VerifiedHealth>,
-  manifest: VerifiedManifest,
-  part: VerifiedEpochPart | null,
-): HoldingStatus {
-  if (outcome.kind === 'moved') return outcome.error.cause instanceof UnreachableError ? 'unreachable' : 'stale-epoch';
-  if (outcome.kind === 'invalid') return 'damaged';
-  if (outcome.kind !== 'ok') return outcome.kind === 'refused' ? 'refused' : 'unreachable';
-  const { health } = outcome.value;
-  const held = health.backups.find(({ manifestId }) => manifestId === manifest.id);
-  if (held?.held !== true) return 'missing';
-  const { federationId } = health;
-  const isProven = pathEntries(manifest.body.header.paths).every(([path]) => {
-    const claimed = held.paths.find((each) => each.path === path);
-    const context = { federationId, nonce: health.nonce, manifestId: manifest.id, path, index: outcome.index };
-    return claimed !== undefined && part !== null && isHeld(context, claimed, part);
-  });
-  if (!isProven) return 'damaged';
-  return held.status === 'committed' ? 'healthy' : held.status === 'staged' ? 'staged' : 'damaged';
 }
 
 function claimsIn({ outcomes }: OwnerKeyResponses): readonly ReportedClaim[] {
