@@ -70,6 +70,8 @@ export const LISTED = Object.freeze({
       recovery/stolen-owner-key release/attempts/attempts release/attempts/evaluations release/attempts/versions
       release/quorum-read release/shares/releases replication/epochs records/records
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
+      federation/portal/portal-monitor.worker inheritance/heirs-claim-intake monitoring/metrics/metrics.integration
+      notifications/webhooks/webhook.integration release/races release/shares/peer-releases
       records/slow-witness reshare/different-epoch-parts
       reshare/faulty-proposer reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),
