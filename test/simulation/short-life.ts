@@ -74,6 +74,16 @@ const byThief = (each: Command): Command => ({
   targets: (life, args) => (life.owners[0]!.device.holder === 'thief' ? each.targets(life, args) : []),
 });
 
+/** The defaults matter only to a claim on an item that has no waiting period of its own. */
+const SHORTEN_DEFAULTS: typeof the.changeTerms = {
+  ...the.changeTerms,
+  args: fc.constant({ recovery: 1, inheritance: 7 }),
+  targets: (life, days) =>
+    life.openClaims.length > 0 && life.items.some(({ policies }) => policies.at(-1)!.will?.waitingDays === null)
+      ? the.changeTerms.targets(life, days)
+      : [],
+};
+
 /** Draws several commands, of which the first that is possible runs. */
 function oneOf(menu: Menu, percent = 100) {
   const weighted = Object.entries(menu).flatMap(([weight, commands]) =>
@@ -103,13 +113,13 @@ const SIZE = fc.nat(19).map((draw): Size => (draw < 17 ? '2-of-3' : draw < 19 ? 
 
 /** Most faults need several events around one claim, which are rare in a long life. */
 export const SHORT_LIFE: fc.Arbitrary<Script> = fc
-  .tuple(SIZE, the.enrol.args, UNTIL_DUE, oneOf(AFTER, 60))
-  .map(([size, item, steps, last]) => ({
+  .tuple(SIZE, the.enrol.args, UNTIL_DUE, oneOf(AFTER, 60), oneOf({ 1: [SHORTEN_DEFAULTS] }, 40))
+  .map(([size, item, steps, last, terms]) => ({
     size,
     async play(life) {
       const take = async (drawn: typeof last) => drawn.find((each) => each.check(life))?.run(life, life);
       await perform(life, the.enrol, 'Ada', { ...item, withWill: true });
-      for (const step of steps) await take(step);
+      for (const step of [...steps, terms]) await take(step);
       await audit(life);
       await concludeClaims(life);
       await take(last);
