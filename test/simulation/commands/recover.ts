@@ -1,5 +1,6 @@
 import { ClientError, fetchPolicy, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
+import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
@@ -132,6 +133,16 @@ function checkKeptConditions(life: Life, claim: RealClaim, item: RealItem, signe
   if (!isRight) life.fail('defaults', `the recovery renewed ${item.name} with ${JSON.stringify(conditionsOf(signed))}`);
 }
 
+/** Whether t guardians have signed a release. They can, although the payload is damaged and the claimant gets no secret. */
+async function wasReleased(life: Life, { claimId }: RealClaim, { manifestId }: RealVersion): Promise<boolean> {
+  await life.settle();
+  const { timeline }: CaseView = await life.federation.up[0]!.operate('GET', `/cases/${claimId}`);
+  const releases = timeline.filter(
+    ({ type, statement }) => type === 'release' && parseEnvelopeOf(statement, 'release').body.manifestId === manifestId,
+  );
+  return new Set(releases.map(({ guardian }) => guardian)).size >= life.federation.size.t;
+}
+
 async function fetchSecret(
   life: Life,
   claim: RealClaim,
@@ -148,7 +159,7 @@ async function fetchSecret(
     // During a reshare, newcomers that are not listed yet may serve it.
     return all.length - bans.length < (life.reshare === null ? q : 1) ? bans[0] : undefined;
   };
-  const [wasDue, ban] = [isDue(), findBan()];
+  const [at, wasDue, ban] = [Date.now(), isDue(), findBan()];
   const input = {
     ...(needsWords(claim, version.item) && { memorable: version.phrases[path] }),
     backup: version.manifestId,
@@ -163,6 +174,10 @@ async function fetchSecret(
     });
 
   if (outcome instanceof ClientError) {
+    if (version.isLost && (await wasReleased(life, claim, version))) {
+      if (ban !== undefined) life.fail('safety', `${claim.name} got shares of ${version.name}; ${explain(ban)}`);
+      claim.releases.push({ at, item: version.item, version });
+    }
     // The claimable versions of a backup share one limit.
     const shared = version.item.versions.filter((each) => life.expect(claim, each).verdict !== 'never');
     const mayBeLocked = shared.reduce((sum, each) => sum + each.wrongGuesses[path], 0) >= limit;
