@@ -13,8 +13,8 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { BackupRow } from './backup.repository.js';
 
-/** More than the statement bounds allow for the backups of one identity. */
-const MAX_STATEMENTS = 10_000;
+/** Enough for a crowded identity. The scrub fills the cache, so it also sets memory use. */
+const MAX_STATEMENTS = 4096;
 const identify = memoize((text): { readonly id: string | null; readonly body: AnyBody | null } => {
   try {
     const { id, body } = parseEnvelope(text);
