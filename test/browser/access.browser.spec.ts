@@ -83,7 +83,7 @@ describe('when operators sign in and vote', () => {
       await expect(page.getByText('my phone', { exact: true })).toBeVisible();
       await page.getByRole('button', { name: 'Account: maria' }).click();
       await page.getByRole('menuitem', { name: 'Sign out' }).click();
-      await expect(passwordOf(page)).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Sign in with a passkey' })).toBeVisible();
     }
     await page.goto(accountAt(guardians[0]!));
     await page.getByRole('button', { name: 'Sign in with a passkey' }).click();

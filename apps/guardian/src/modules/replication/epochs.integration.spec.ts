@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
@@ -20,6 +20,7 @@ import {
   startTestNodes,
   type NodeFederation,
 } from '../../testing/test-federation.js';
+import { AcknowledgementWorker } from '../federation/instances/acknowledgement.worker.js';
 import { FederationService } from '../membership/federation.service.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { signPeerHeader } from '../peers/peer-header.js';
@@ -232,6 +233,9 @@ describe('when a guardian moves to a later generation', () => {
   });
 
   it('accepts its new key after enough acknowledgements, and rejects the old one', async () => {
+    // Peers acknowledge a claim as soon as it arrives, so the state before that is only visible while they are paused.
+    const workers = [first, fourth].map((node) => node.get(AcknowledgementWorker));
+    const paused = workers.map((worker) => jest.spyOn(worker, 'acknowledge').mockResolvedValue());
     const keystore = second.get(Keystore);
     const old = keystore.signingKey(3);
     await second.get(Database).write((tx) => keystore.createSigningKey(tx, { epoch: 3, generation: 2 }, Date.now()));
@@ -245,10 +249,8 @@ describe('when a guardian moves to a later generation', () => {
       await eventually(() => knowsClaim(node));
       expect(await generationOn(node)).toBe(1);
     }
-    for (const node of [first, fourth]) {
-      const fields = { claimId: claim.id, guardianIndex: 2, next: 2, nextKey };
-      await node.get(StatementService).publish(await signed(node, 'instance-acknowledgement', fields));
-    }
+    for (const spy of paused) spy.mockRestore();
+    for (const worker of workers) await worker.acknowledge();
     // The restored node already holds its next key, but may be the last to learn that it is in force.
     await keystore.refresh();
     for (const node of [first, fourth, second]) await eventually(async () => (await generationOn(node)) === 2);
