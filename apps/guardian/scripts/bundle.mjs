@@ -38,13 +38,9 @@ const optionalPackages = {
 };
 
 /** V8 keeps each file's source in memory, at two bytes per character if even one comment is not Latin-1. esbuild escapes only strings. */
-async function escapeComments(path) {
+function escapeComments(text) {
   const escape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  const text = await readFile(path, 'utf8');
-  await writeFile(
-    path,
-    text.replace(/^ *(?:\/\/|\/?\*).*/gm, (line) => line.replace(/[\u0080-\uffff]/g, escape)),
-  );
+  return text.replace(/^ *(?:\/\/|\/?\*).*/gm, (line) => line.replace(/[\u0080-\uffff]/g, escape));
 }
 
 for (const [folder, program] of Object.entries(PROGRAMS)) {
@@ -73,16 +69,14 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
     logLevel: 'warning',
   });
   for (const name of await readdir(outdir)) {
-    await escapeComments(join(outdir, name));
-    await skipArrowNames(join(outdir, name));
+    const file = join(outdir, name);
+    await writeFile(file, skipArrowNames(escapeComments(await readFile(file, 'utf8'))));
   }
   await chmod(join(outdir, `${program}.js`), 0o755);
 }
 
 /** `keepNames` also names each arrow function whenever it is created, which took 2 % of a node's time. */
-async function skipArrowNames(file) {
+function skipArrowNames(text) {
   const definition = 'var __name = (target, value) => ';
-  const text = await readFile(file, 'utf8');
-  if (text.includes(definition))
-    await writeFile(file, text.replace(definition, `${definition}!("prototype" in target) ? target : `));
+  return text.replace(definition, `${definition}!("prototype" in target) ? target : `);
 }

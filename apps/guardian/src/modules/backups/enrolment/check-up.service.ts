@@ -19,6 +19,7 @@ import { fromInput } from '../../../platform/problem/index.js';
 import { backupProblem } from '../storage/backup-problems.js';
 import { BackupRepository, type BackupRow } from '../storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { groupByBackup } from '../storage/stored-backup.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { HoldingProofService } from './holding-proof.service.js';
 import { OwnerChannels } from './owner-channels.js';
@@ -95,7 +96,8 @@ export class CheckUpService {
   /** The device may not know of a deletion: its responses were lost, or someone has a copy of the key. */
   private async listDeleted(rows: readonly BackupRow[]): Promise<NonNullable<CheckUpResponse['deleted']>> {
     const found = [];
-    for (const backupId of new Set(rows.filter((row) => row.delete_at !== null).map((row) => row.backup_id))) {
+    for (const [backupId, versions] of groupByBackup(rows.filter(({ status }) => status !== 'staged'))) {
+      if (backupId === null || versions.some((row) => row.delete_at === null)) continue;
       const [newest] = versionsOf((await this.columns.read(this.db, backupId)).item, this.clock.now());
       if (typeof newest?.deletedAt !== 'number') continue;
       found.push({
