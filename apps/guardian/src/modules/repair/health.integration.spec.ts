@@ -76,6 +76,13 @@ describe('scrub', () => {
     expect([refused.status, refused.body.code]).toEqual([409, 'NOTHING_TO_REPAIR']);
   });
 
+  it('corrects a wrong index column', async () => {
+    const right = await ada.rowOn(first);
+    await first.get(Database).write((tx) => tx.execute('UPDATE backups SET policy_number = 77'));
+    await scrub(first);
+    expect(await ada.rowOn(first)).toEqual(right);
+  });
+
   it('reports a payload that is corrupt on every node in check-up, restore and holders', async () => {
     for (const node of life.guardians) await flipBit(node, ada, 'payload');
     expect(await checkUps(ada)).toEqual(['damaged', 'damaged', 'damaged']);
