@@ -27,6 +27,7 @@ export const DECISION_CODE = Object.freeze(
     'release/guess-limit.ts',
     'release/release-decision.ts',
     'release/ticket.ts',
+    'replication/owner-history.ts',
   ].map((path) => `libs/protocol/src/${path}`),
 );
 

@@ -55,7 +55,7 @@ export const LISTED = Object.freeze({
       claims/former-guardian claims/intake/claim-quota claims/intake/claims claims/intake/practice
       claims/intake/withdrawals claims/owner-bounds claims/retention/erasure claims/retention/plan-erasure
       claims/statement-limits claims/status/missing-backups claims/status/promises claims/voting/votes events/events
-      claims/retention/wrong-clock
+      claims/retention/wrong-clock claims/status/kept-versions claims/status/owner-focus
       federation/ceremony/ceremony federation/federation-http federation/instances/duplicate-restore
       federation/invites/invites federation/terms federation/winding-down/winding-down inheritance/claim-progress
       inheritance/continued-claims inheritance/death-notices/death-notices inheritance/heirs
@@ -97,7 +97,7 @@ export const LISTED = Object.freeze({
     // The slowest unit and integration tests
     'libs/protocol/src/owner/long-histories.',
     ...modules(`
-      reshare/histories reshare/incomplete-histories reshare/mismatched-shares
+      records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
     // Only on PostgreSQL
     ...node(`

@@ -41,6 +41,7 @@ export type {
   VersionRecord,
 } from './owner/records.js';
 export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './owner/versions.js';
+export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './replication/owner-history.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';

@@ -1,5 +1,6 @@
 /** Peer API schemas for transferring the records of backups and claims (docs/protocol/replication.md). */
 import { canonicalize } from '@wardkeep/crypto/internal';
+import { ownerHistory } from '../replication/owner-history.js';
 import {
   backupIdField,
   digestField,
@@ -55,6 +56,8 @@ const recordReport = z.object({
   closedAt: timestampField.nullable().optional(),
   /** The versions of a backup that the guardian has erased. */
   erased: z.array(statementIdField).optional(),
+  /** Key changes and signs of life on the other items of a backup's owner. */
+  history: ownerHistory.optional(),
   entries: z.array(recordEntry),
 });
 export type RecordReport = z.infer<typeof recordReport>;

@@ -110,7 +110,7 @@ const reordering =
 
 const LOOSER = { ...willFor('notary', { waitingSeconds: 7 * 86_400 }), recovery: { delaySeconds: 0 } };
 
-/** What holds after every history, whatever its dates are. */
+/** Properties that are checked after each history. They need no expected dates. */
 export const PROPERTIES: [string, Check][] = Object.entries({
   'is unchanged by reversing the statements, given their times': unchangedBy(reordering((list) => list.reverse())),
   'is unchanged by rotating the statements, given their times': unchangedBy(

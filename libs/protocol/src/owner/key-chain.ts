@@ -1,4 +1,5 @@
 /** Links owner keys by take-overs, to tell which items belong to one person. */
+import type { KeyChange } from '../replication/owner-history.js';
 import type { ItemRecord, OwnerAct, TakeOverAct } from './records.js';
 
 /** The items of one owner, and which of her statements count for which. */
@@ -28,13 +29,12 @@ export function keyChainsOf(items: readonly ItemRecord[]): KeyChain[] {
 
 function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyChain {
   const holders = new Map(items.map((item) => [item, holdersOf(item)]));
-  const replacersOf = (key: string): string[] =>
-    [...holders.values()].flatMap((each) => each.filter((_, at) => each[at - 1]?.by === key).map(({ by }) => by));
-  const takeOvers = items.flatMap(takeOversOf);
+  const changes = items.flatMap(keyChangesOf);
+  const replacersOf = (key: string): string[] => changes.filter(({ from }) => from === key).map(({ to }) => to);
   // A recovery gives each item its own key, and one device holds them all.
   const keysBeside = (key: string): string[] => {
-    const installer = takeOvers.find(({ by }) => by === key)?.claimId;
-    return [key, ...takeOvers.filter(({ claimId }) => claimId === installer).map(({ by }) => by)];
+    const installer = changes.find(({ to }) => to === key)?.claimId;
+    return [key, ...changes.filter(({ claimId }) => claimId === installer).map(({ to }) => to)];
   };
   const successorsOf = (key: string): string[] => keysBeside(key).flatMap(replacersOf);
   return {
@@ -54,12 +54,25 @@ export const takeOversOf = ({ takeOvers }: ItemRecord): readonly TakeOverAct[] =
   takeOvers.filter((each) => takeOvers.find(({ claimId }) => claimId === each.claimId) === each);
 
 /** The first commit and the take-overs, oldest first. */
-function holdersOf(item: ItemRecord): readonly OwnerAct[] {
+function holdersOf(item: ItemRecord): readonly (OwnerAct | TakeOverAct)[] {
   const first = item.commits.toSorted((a, b) => a.backupVersion - b.backupVersion).slice(0, 1);
   return [...first, ...takeOversOf(item).toSorted((a, b) => a.receivedAt - b.receivedAt)];
 }
 
-const keysOf = (item: ItemRecord): string[] => [...new Set([item.ownerKey, ...holdersOf(item).map(({ by }) => by)])];
+/** An item's own take-overs, and those that were reported with it. */
+export function keyChangesOf(item: ItemRecord): KeyChange[] {
+  const own = holdersOf(item).flatMap((act, at, holders) =>
+    'claimId' in act
+      ? [{ backupId: item.backupId, claimId: act.claimId, from: (holders[at - 1] ?? act).by, to: act.by }]
+      : [],
+  );
+  return [...own, ...(item.history?.keyChanges ?? [])];
+}
+
+function keysOf(item: ItemRecord): string[] {
+  const reported = item.history?.keyChanges.flatMap(({ from, to }) => [from, to]) ?? [];
+  return [...new Set([item.ownerKey, ...holdersOf(item).map(({ by }) => by), ...reported])];
+}
 
 function reachable(start: string, next: (key: string) => readonly string[]): ReadonlySet<string> {
   const found = new Set([start]);

@@ -1,5 +1,6 @@
 /** The state of the owners under one identity (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { keyChainsOf, takeOversOf, type KeyChain } from './key-chain.js';
+import { joinHistories, type OwnerHistory } from '../replication/owner-history.js';
+import { keyChainsOf, takeOversOf, type KeyChain, keyChangesOf } from './key-chain.js';
 import type { ItemRecord, OwnerAct } from './records.js';
 import { isVoid, versionsOf, type VersionState } from './versions.js';
 
@@ -12,6 +13,8 @@ export interface ItemState {
   standing(acts: readonly OwnerAct[]): readonly OwnerAct[];
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
+  /** What a guardian that copies only this item must know about the owner's others. */
+  history(): OwnerHistory;
 }
 
 export interface OwnerState {
@@ -38,12 +41,28 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
     ),
     versions: versionsOf(record, now),
     standing,
+    history: () => historyOf(record, chain, now),
     signsOfLife: () =>
-      (signs ??= standing(chain.items.flatMap((item) => actsOf(item, now)))
+      (signs ??= standing([...chain.items.flatMap((item) => actsOf(item, now)), ...reportedActs(chain)])
         .map(signedAt)
         .sort((a, b) => a - b)),
   };
 }
+
+function historyOf({ backupId: own }: ItemRecord, chain: KeyChain, now: number): OwnerHistory {
+  const ended = chain.items.filter(({ versions, deletions }) => versions.length === 0 || deletions.length > 0);
+  const acts = [...ended.flatMap((item) => actsOf(item, now)), ...reportedActs(chain)];
+  const isOther = ({ backupId }: { readonly backupId: string }): boolean => backupId !== own;
+  const lastSigns = acts.filter(isOther).map((act) => ({ backupId: act.backupId, by: act.by, at: signedAt(act) }));
+  return joinHistories([{ keyChanges: chain.items.flatMap(keyChangesOf).filter(isOther), lastSigns }]);
+}
+
+/** A record of the item itself is more exact, because it shows whether an override has voided the sign since. */
+const reportedActs = ({ items }: KeyChain): OwnerAct[] =>
+  items
+    .flatMap(({ history }) => history?.lastSigns ?? [])
+    .filter(({ backupId }) => items.every((item) => item.backupId !== backupId))
+    .map(({ backupId, by, at }) => ({ backupId, by, issuedAt: at, notBefore: at, receivedAt: at }));
 
 const actsOf = (item: ItemRecord, now: number): OwnerAct[] =>
   [...item.commits, ...item.policies, ...item.deletions, ...takeOversOf(item), ...item.otherActs].filter(

@@ -8,6 +8,7 @@ import type { Match } from '../inheritance/heirs-certificate.js';
 import type { Certified, KnownHold } from '../inheritance/waiting.js';
 import type { GuardianIndex } from '../membership/federation-size.js';
 import type { OverriddenKey } from '../recovery/veto.js';
+import type { OwnerHistory } from '../replication/owner-history.js';
 import type { ManifestHeader } from '../statements/backups.js';
 import type { Body } from '../statements/registry.js';
 
@@ -68,6 +69,8 @@ export interface ItemRecord {
   readonly takeOvers: readonly TakeOverAct[];
   /** Check-ins, and vetoes of any claim. They count here only as signs of life, which no recovery depends on. */
   readonly otherActs: readonly OwnerAct[];
+  /** What other guardians reported about the owner's other items, which this node may never have had. */
+  readonly history?: OwnerHistory | undefined;
   /** By owner key, for the kind of claim in question. */
   readonly overrides: ReadonlyMap<string, OverriddenKey>;
 }

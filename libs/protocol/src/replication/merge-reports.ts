@@ -2,6 +2,7 @@
 import type { RecordEntry } from '../api/peer-records.js';
 import type { PeerStatement } from '../api/peer.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
+import { corroboratedHistory, unlessEmpty, type OwnerHistory } from './owner-history.js';
 
 /** One guardian's unverified report on one record. */
 export interface HistoryReport {
@@ -13,6 +14,7 @@ export interface HistoryReport {
   readonly closedAt?: number | null | undefined;
   /** Manifest ids of the versions that the guardian has erased. */
   readonly erased?: readonly string[] | undefined;
+  readonly history?: OwnerHistory | undefined;
   readonly entries: readonly RecordEntry[];
 }
 
@@ -53,6 +55,8 @@ export interface MergedHistory {
   readonly reportedKeys: readonly string[];
   /** Manifest ids of the versions that t witnesses have erased. */
   readonly erased: readonly string[];
+  /** What t witnesses report about the owner's other items. */
+  readonly history?: OwnerHistory;
   readonly claim: ReportedStatus;
   readonly entries: readonly MergedEntry[];
 }
@@ -80,7 +84,8 @@ export function mergeReports(reports: readonly HistoryReport[], size: Federation
   const erased = [...new Set(tombstones.flatMap(({ ids }) => [...ids]))].filter((id) =>
     size.hasRecoverQuorum(tombstones.filter(({ ids }) => ids.has(id)).map(({ index }) => index)),
   );
-  return { ownerKey: agreed ?? null, reportedKeys, erased, claim: statusOf(witnesses, size, now), entries };
+  const history = unlessEmpty(corroboratedHistory(witnesses, size));
+  return { ownerKey: agreed ?? null, reportedKeys, erased, claim: statusOf(witnesses, size, now), entries, ...history };
 }
 
 function mergeEntry(

@@ -8,6 +8,7 @@ import { RetirementService } from '../backups/retention/retirement.service.js';
 import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
 import { findCommitFacts, isStagedAsCommitted } from '../backups/storage/commit-facts.js';
+import { OwnerHistoryRepository } from '../backups/storage/owner-history.repository.js';
 import { VersionColumnsService, ERASURE_GRACE_MS } from '../backups/storage/version-columns.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
@@ -49,6 +50,7 @@ export class BackupRecordService {
     private readonly columns: VersionColumnsService,
     private readonly retirement: RetirementService,
     private readonly backupEntries: BackupEntryService,
+    private readonly histories: OwnerHistoryRepository,
   ) {}
 
   /**
@@ -64,6 +66,7 @@ export class BackupRecordService {
     const [newest] = versions;
     if (newest === undefined) return { isLocked: false, isSettled: true, record, rest: [] };
     const rest = await this.backupEntries.save(tx, record, newest, versions, now);
+    if (record.history !== undefined) await this.histories.add(tx, backupId, record.history);
     const lacksPolicy = await this.#deriveVersions(tx, backupId, versions);
     await this.#keepPlanKeys(tx, record);
     await this.columns.refresh(tx, backupId, now + ERASURE_GRACE_MS);

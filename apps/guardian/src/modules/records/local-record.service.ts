@@ -5,6 +5,7 @@ import {
   type RecordSubject,
   signingKeyField,
   statementIdField,
+  unlessEmpty,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -12,6 +13,7 @@ import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
+import { OwnerRecordService } from '../claims/status/owner-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRegistryService } from '../statements/statement-registry.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
@@ -28,6 +30,7 @@ export class LocalRecordService {
     private readonly backups: BackupRepository,
     private readonly claims: ClaimRepository,
     private readonly pending: PendingRecordService,
+    private readonly owners: OwnerRecordService,
   ) {}
 
   /** The state of a record that its statements do not show, because it depended on conditions at the time. */
@@ -37,7 +40,10 @@ export class LocalRecordService {
         (row) => row.committed_at !== null,
       );
       const erased = versions.filter((row) => !isLive(row)).map((row) => statementIdField.parse(row.manifest_id));
-      return { ownerKey: versions[0] === undefined ? null : signingKeyField.parse(versions[0].owner_key), erased };
+      const [newest] = versions;
+      if (newest === undefined) return { ownerKey: null, erased };
+      const history = unlessEmpty(await this.owners.getHistory(this.db, newest));
+      return { ownerKey: signingKeyField.parse(newest.owner_key), erased, ...history };
     }
     const claim = await this.claims.find(this.db, subject.id);
     const abstains = this.federation.lacksParts || (await this.pending.findLocked(this.db, [subject])).size > 0;

@@ -84,7 +84,9 @@ export class RecordReportService {
     for (const subject of subjects) {
       const entries: RecordEntry[] = [];
       const rows = (await this.local.listStatements(subject)).slice(reports.length === 0 ? skip : 0);
-      reports.push({ ...(await this.local.stateOf(subject)), entries });
+      const state = await this.local.stateOf(subject);
+      reports.push({ entries, ...state });
+      size += JSON.stringify(state.history ?? '').length;
       for (const row of rows) {
         if (size > RESPONSE_CHARACTERS) return { reports, isCut: true };
         const { id, type, text, attachments, shared, received_at: receivedAt } = row;

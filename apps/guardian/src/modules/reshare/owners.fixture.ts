@@ -87,10 +87,14 @@ export class Owner {
   #version = 0;
   #policy = 0;
 
-  /** @param name - Given name; each owner needs another. */
+  /**
+   * @param name - Given name; each owner needs another.
+   * @param item - Tells the backups of one owner apart: `A`, `Q`, `g` or `w`.
+   */
   constructor(
     private readonly life: Lifetime,
     private readonly name: string,
+    private readonly item?: string,
   ) {
     this.key = keyOf(name);
   }
@@ -101,6 +105,13 @@ export class Owner {
 
   get #identity() {
     return { surname: 'Löwe', givenNames: this.name, dateOfBirth: '1950-02-28' };
+  }
+
+  get #origin() {
+    if (this.#version > 0 && this.item !== undefined) return this.sealed.manifest.body.header.origin;
+    return this.item === undefined
+      ? originOf(keyOf(this.name))
+      : { ...originOf(this.key), nonce: this.item.repeat(22) as never };
   }
 
   #membership() {
@@ -117,7 +128,7 @@ export class Owner {
       {
         membership,
         ownerKey: this.key,
-        origin: originOf(keyOf(this.name)),
+        origin: this.#origin,
         backupVersion: ++this.#version,
         lookupId: await lookupId(canonical, decodeBase64url(config.federationId)),
         paths: {
@@ -155,12 +166,20 @@ export class Owner {
     return this;
   }
 
-  async delete(): Promise<this> {
+  delete(): Promise<this> {
+    return this.#sign('deletion', { nonce: textOf(this.key) });
+  }
+
+  veto({ built }: Claim): Promise<this> {
+    return this.#sign('veto', { claimId: built.claim.id });
+  }
+
+  async #sign(type: 'deletion' | 'veto', fields: object): Promise<this> {
     const { federationId, epoch } = (await this.#membership()).current;
     const signer = { role: 'owner', key: signingKeyField.parse(textOf(this.key)) } as const;
     const common = { version: 1, federationId, epoch, signer, issuedAt: this.life.clock.now() } as const;
-    const body = { ...common, type: 'deletion', backupId: this.backupId, nonce: textOf(this.key) as never } as const;
-    await this.#submit({ text: signStatement<'deletion'>(body, this.key).text });
+    const body = { ...common, type, backupId: this.backupId, ...fields };
+    await this.#submit({ text: signStatement(body as never, this.key).text });
     return this;
   }
 

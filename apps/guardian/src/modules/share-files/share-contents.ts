@@ -77,6 +77,8 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   health: 'not needed: a restored node scrubs and compares at once',
   'guardian-change': 'not needed: peers say whether the mail was sent',
   invitation: 'in the file',
+  'key-changes': 'in the file',
+  'last-signs': 'in the file',
   'lacks-parts': 'in the file',
   'last-write-check': 'not needed: the machine writes its own',
   mail: 'in the file',

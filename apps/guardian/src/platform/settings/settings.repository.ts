@@ -35,6 +35,9 @@ export type SettingName =
   | 'guardian-change'
   /** The federation that this node is invited to join, and whether its operators have accepted. */
   | 'invitation'
+  /** The reported history of the owner of a backup, by its id (docs/protocol/owner.md). */
+  | `key-changes/${string}`
+  | `last-signs/${string}`
   /** SMTP settings. */
   | 'mail'
   /** The last statement that was checked for mail notifications. */

@@ -69,6 +69,20 @@ export const queries = {
       .orderBy('backup_version'),
   ),
 
+  withNamesake: precompile((manifestId: string) =>
+    selectRows('backups', BACKUP)
+      .where('manifest_id', '=', manifestId)
+      .where((eb) =>
+        eb.exists(
+          eb
+            .selectFrom('backups as other')
+            .select('other.manifest_id')
+            .whereRef('other.lookup_tag', '=', 'backups.lookup_tag')
+            .whereRef('other.backup_id', '<>', 'backups.backup_id'),
+        ),
+      ),
+  ),
+
   handOvers: precompile((lookupTags: readonly Uint8Array[]) =>
     kysely
       .selectFrom('backups as b')

@@ -8,6 +8,7 @@ import { BackupRepository } from './backup.repository.js';
 import { CopyImportService } from './copy-import.service.js';
 import { DamageMarkService } from './damage-mark.service.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
+import { OwnerHistoryRepository } from './owner-history.repository.js';
 import { OwnerRepository } from './owner.repository.js';
 import { PayloadRepository } from './payload.repository.js';
 import { PendingRecordService } from './pending-record.service.js';
@@ -24,6 +25,7 @@ const EXPORTED = [
   CopyImportService,
   DamageMarkService,
   EpochPartRepository,
+  OwnerHistoryRepository,
   OwnerRepository,
   PayloadRepository,
   PendingRecordService,

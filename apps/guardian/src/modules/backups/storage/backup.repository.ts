@@ -47,6 +47,11 @@ export class BackupRepository {
     return reader.first(queries.byManifest(manifestId), BACKUP);
   }
 
+  /** A version, if its identity has or had another backup. */
+  findWithNamesake(reader: Reads, manifestId: string): Promise<BackupRow | null> {
+    return reader.first(queries.withNamesake(manifestId), BACKUP);
+  }
+
   /** Live versions of an owner key's backups. Every backup's current version comes before any backup's second one. */
   listOwned(reader: Reads, ownerKey: string): Promise<BackupRow[]> {
     return reader.all(queries.owned(ownerKey, MAX_OWNED), BACKUP);

@@ -24,6 +24,7 @@ interface ItemRows {
   readonly renamedAfter: number;
   readonly statements: readonly StatementRow[];
   readonly overrides: readonly Row<'owner_key_overrides'>[];
+  readonly history?: ItemRecord['history'];
 }
 
 /** A damaged text leaves the columns, so that a veto or a deletion still counts. */
@@ -46,6 +47,7 @@ export function itemRecordOf({
   versions,
   statements,
   overrides,
+  history,
 }: ItemRows): ItemRecord {
   const acts: ActLists = { commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [] };
   for (const row of statements) if (!isUnreadable(row)) addAct(acts, row);
@@ -53,6 +55,7 @@ export function itemRecordOf({
     backupId,
     ownerKey,
     renamedAfter,
+    history,
     versions: versions.map((row) => versionRecordOf(row, statements)),
     overrides: new Map(overrides.map((row) => [row.owner_key, { effectiveAt: row.effective_at, since: row.since }])),
     ...acts,

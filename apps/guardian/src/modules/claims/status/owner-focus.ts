@@ -1,5 +1,6 @@
 import { type Reads, together } from '../../../platform/database/index.js';
 import type { BackupRepository, OwnerFilter } from '../../backups/storage/backup.repository.js';
+import type { OwnerHistoryRepository } from '../../backups/storage/owner-history.repository.js';
 import { findBody } from '../../backups/storage/stored-backup.js';
 
 /**
@@ -11,6 +12,7 @@ export class OwnerFocus implements OwnerFilter {
 
   constructor(
     private readonly backups: BackupRepository,
+    private readonly histories: OwnerHistoryRepository,
     private readonly reader: Reads,
     private readonly tags: readonly Uint8Array[],
     private readonly manifestId: string,
@@ -26,15 +28,16 @@ export class OwnerFocus implements OwnerFilter {
   }
 
   async #read(): Promise<string[]> {
-    const [own, handOvers, released] = await together([
+    const [own, handOvers, released, reported] = await together([
       this.backups.find(this.reader, this.manifestId),
       this.backups.listHandOvers(this.reader, this.tags),
       this.backups.listReleasedKeys(this.reader, this.tags),
+      this.histories.listLinkedKeys(this.reader, this.tags),
     ]);
     const linked = handOvers.flatMap((row) => {
       const body = findBody(row.text);
       return [row.owner_key, body?.type === 'owner-key' ? body.newOwnerKey : row.signer_key];
     });
-    return [...new Set([own?.owner_key ?? '', ...linked, ...released])];
+    return [...new Set([own?.owner_key ?? '', ...linked, ...released, ...reported])];
   }
 }

@@ -5,11 +5,19 @@ import {
   type ItemRecord,
   type ItemState,
   type OwnerAct,
+  joinHistories,
+  type OwnerHistory,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
-import { BackupRepository, type BackupRow, type OwnerFilter } from '../../backups/storage/backup.repository.js';
+import {
+  BackupRepository,
+  type BackupRow,
+  type OwnerFilter,
+  type VersionRow,
+} from '../../backups/storage/backup.repository.js';
+import { OwnerHistoryRepository } from '../../backups/storage/owner-history.repository.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { isUnreadable, itemRecordOf, RELEASE_TYPES, ownerActOf } from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
@@ -35,10 +43,11 @@ export class OwnerRecordService {
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
     private readonly overrides: OwnerKeyOverrideRepository,
+    private readonly histories: OwnerHistoryRepository,
   ) {}
 
   focusOn(reader: Reads, tags: readonly Uint8Array[], manifestId: string): OwnerFocus {
-    return new OwnerFocus(this.backups, reader, tags, manifestId);
+    return new OwnerFocus(this.backups, this.histories, reader, tags, manifestId);
   }
 
   /** The committed versions under any of a person's names. */
@@ -63,9 +72,10 @@ export class OwnerRecordService {
     const keys = new Map([...former.flat(), ...rows].map((row) => [row.backup_id, row.owner_key]));
     const ids = [...keys.keys()];
     if (ids.length === 0) return { items: [], damaged: [] };
-    const [stored, overridden] = await together([
+    const [stored, overridden, histories] = await together([
       this.statements.list(reader, { backup_id: ids }, TYPES[kind]),
       this.overrides.list(reader, ids, kind),
+      formerTags.length === 0 ? undefined : this.histories.findEach(reader, ids),
     ]);
     const others = await this.#readOthers(reader, rows, stored);
     const versions = groupByBackup([...rows, ...others.committed]);
@@ -80,6 +90,7 @@ export class OwnerRecordService {
           renamedAfter: others.renamedAfter.get(backupId) ?? 0,
           statements: statements.get(backupId) ?? [],
           overrides: overrides.get(backupId) ?? [],
+          history: histories?.get(backupId),
         }),
       ),
       damaged: rows.filter((row) => !isRowIntact(row) || unreadable.has(row.backup_id)).map((row) => row.manifest_id),
@@ -122,6 +133,13 @@ export class OwnerRecordService {
     const item = (await this.derive(reader, isListed ? rows : [...rows, row], kind, tags, filter)).get(row.backup_id);
     if (item === undefined) throw new Error('a version belongs to no item');
     return item;
+  }
+
+  /** What to report about the other items of a version's owner. */
+  async getHistory(reader: Reads, { backup_id: backupId, manifest_id: manifestId }: VersionRow): Promise<OwnerHistory> {
+    const row = await this.backups.findWithNamesake(reader, manifestId);
+    if (row !== null) return (await this.getItem(reader, row, 'inheritance')).history();
+    return joinHistories([...(await this.histories.findEach(reader, [backupId])).values()]);
   }
 
   /** The times at which the owner of each backup signed anything, for any of her backups, oldest first. */

@@ -1,0 +1,53 @@
+import { Injectable } from '@nestjs/common';
+import { joinHistories, ownerHistory, type OwnerHistory } from '@wardkeep/protocol/internal';
+import { kysely, precompile, type Reads, type Tx } from '../../../platform/database/index.js';
+import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
+
+const VALUE = { value: 'text' } as const;
+const selectKeyChanges = precompile((lookupTags: readonly Uint8Array[]) =>
+  kysely
+    .selectFrom('backups as b')
+    .innerJoin('settings as s', (join) =>
+      join.on((eb) => eb('s.key', '=', eb(eb.val('key-changes/'), '||', eb.ref('b.backup_id')).$castTo<string>())),
+    )
+    .select('s.value')
+    .distinct()
+    .where('b.lookup_tag', 'in', lookupTags),
+);
+
+const parse = (keyChanges?: string | null, lastSigns?: string | null): OwnerHistory =>
+  ownerHistory.parse({
+    keyChanges: JSON.parse(keyChanges ?? '[]') as unknown,
+    lastSigns: JSON.parse(lastSigns ?? '[]') as unknown,
+  });
+
+/** What other guardians reported, with a backup's record, about its owner's other items. */
+@Injectable()
+export class OwnerHistoryRepository {
+  constructor(private readonly settings: SettingsRepository) {}
+
+  /** By backup id. Most backups have none. */
+  async findEach(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, OwnerHistory>> {
+    const names = backupIds.flatMap((id) => [`key-changes/${id}`, `last-signs/${id}`] as const);
+    const values = await this.settings.findEach(names, reader);
+    return new Map(
+      backupIds.flatMap((id, at) => {
+        const [changes, signs] = values.slice(2 * at, 2 * at + 2);
+        return changes === null && signs === null ? [] : [[id, parse(changes, signs)]];
+      }),
+    );
+  }
+
+  /** The owner keys that reported take-overs link under some identities. */
+  async listLinkedKeys(reader: Reads, lookupTags: readonly Uint8Array[]): Promise<string[]> {
+    const rows = await reader.all(selectKeyChanges(lookupTags), VALUE);
+    return rows.flatMap(({ value }) => parse(value).keyChanges).flatMap(({ from, to }) => [from, to]);
+  }
+
+  async add(tx: Tx, backupId: string, reported: OwnerHistory): Promise<void> {
+    const known = await this.findEach(tx, [backupId]);
+    const { keyChanges, lastSigns } = joinHistories([...known.values(), reported]);
+    if (keyChanges.length > 0) await this.settings.save(tx, `key-changes/${backupId}`, JSON.stringify(keyChanges));
+    if (lastSigns.length > 0) await this.settings.save(tx, `last-signs/${backupId}`, JSON.stringify(lastSigns));
+  }
+}

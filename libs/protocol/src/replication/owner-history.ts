@@ -1,0 +1,60 @@
+/** What a guardian must know of an owner's items that were erased before it joined (docs/protocol/owner.md). */
+import { z } from 'zod';
+import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
+import { timestampField } from '../statements/fields.js';
+
+/** Of each list in a report. */
+const MAX_HISTORY_ENTRIES = 128;
+
+const id = z.string().max(64);
+/** A take-over of one item: a claim replaced the owner key `from` with `to`. */
+const keyChange = z.object({ backupId: id, claimId: id, from: id, to: id });
+export type KeyChange = z.infer<typeof keyChange>;
+/** The last statement of an owner key about any deleted item. */
+const lastSign = z.object({ backupId: id, by: id, at: timestampField });
+type LastSign = z.infer<typeof lastSign>;
+
+export const ownerHistory = z.object({
+  keyChanges: z.array(keyChange).max(MAX_HISTORY_ENTRIES),
+  lastSigns: z.array(lastSign).max(MAX_HISTORY_ENTRIES),
+});
+export type OwnerHistory = z.infer<typeof ownerHistory>;
+
+const textOf = ({ backupId, claimId, from, to }: KeyChange): string => JSON.stringify([backupId, claimId, from, to]);
+
+/** Reports omit an empty history, which is the usual one. */
+export const unlessEmpty = (history: OwnerHistory): { history?: OwnerHistory } =>
+  history.keyChanges.length + history.lastSigns.length === 0 ? {} : { history };
+
+/** Every key change once, and each key's latest sign. The order is fixed, so that guardians truncate alike. */
+export function joinHistories(histories: readonly OwnerHistory[]): OwnerHistory {
+  const signs = histories.flatMap(({ lastSigns }) => lastSigns).sort((a, b) => a.at - b.at);
+  const changes = histories.flatMap(({ keyChanges }) => keyChanges);
+  return { keyChanges: lastOfEach(changes, textOf), lastSigns: lastOfEach(signs, ({ by }) => by) };
+}
+
+function lastOfEach<T>(entries: readonly T[], keyOf: (entry: T) => string): T[] {
+  const sorted = [...new Map(entries.map((entry) => [keyOf(entry), entry]))].sort(([a], [b]) => (a < b ? -1 : 1));
+  return sorted.slice(0, MAX_HISTORY_ENTRIES).map(([, entry]) => entry);
+}
+
+/** The key changes that t witnesses report, and for each key the latest time that t of them reach. */
+export function corroboratedHistory(
+  witnesses: readonly { readonly index: GuardianIndex; readonly history?: OwnerHistory | undefined }[],
+  size: FederationSize,
+): OwnerHistory {
+  const reports = witnesses.flatMap(({ index, history }) =>
+    history === undefined ? [] : [{ index, texts: new Set(history.keyChanges.map(textOf)), ...history }],
+  );
+  const isCorroborated = (agrees: (report: (typeof reports)[number]) => boolean): boolean =>
+    size.hasRecoverQuorum(reports.filter(agrees).map(({ index }) => index));
+  const reaches = (a: LastSign, b: LastSign): boolean => a.by === b.by && a.backupId === b.backupId && a.at >= b.at;
+  return joinHistories(
+    reports.map(({ keyChanges, lastSigns }) => ({
+      keyChanges: keyChanges.filter((change) => isCorroborated(({ texts }) => texts.has(textOf(change)))),
+      lastSigns: lastSigns.filter((sign) =>
+        isCorroborated((other) => other.lastSigns.some((each) => reaches(each, sign))),
+      ),
+    })),
+  );
+}
