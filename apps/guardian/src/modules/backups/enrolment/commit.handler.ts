@@ -23,6 +23,7 @@ import {
   isFromPeer,
   type StatementHandler,
 } from '../../statements/statement-handler.js';
+import { PendingRecordService } from '../storage/pending-record.service.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 
 /**
@@ -51,6 +52,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     private readonly rights: OwnerRightsService,
     private readonly retirement: RetirementService,
     private readonly columns: VersionColumnsService,
+    private readonly pending: PendingRecordService,
   ) {}
 
   /** @param context - Omitted for a commit that is already stored. */
@@ -71,7 +73,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
 
   async apply(
     tx: Tx,
-    { body }: VerifiedStatement<'commit'>,
+    { id: commitId, body }: VerifiedStatement<'commit'>,
     { receivedAt, origin }: Pick<ApplyContext, 'receivedAt' | 'origin'>,
   ): Promise<void> {
     const { backupId, manifestId } = body;
@@ -98,6 +100,9 @@ export class CommitHandler implements StatementHandler<'commit'> {
     // Erasure is delayed. Otherwise a stolen owner key could destroy the backup by committing another over it.
     if (older.some(({ status }) => status === 'committed' || status === 'quarantined')) {
       await this.columns.refresh(tx, backupId, receivedAt);
+    } else if (own.backup_version > 1) {
+      // Scans skipped the record while this node held no version, so it may lack earlier policies and owner keys.
+      await this.pending.add(tx, { kind: 'backup', id: backupId }, commitId);
     }
   }
 
