@@ -13,8 +13,8 @@ export interface ItemState {
   standing(acts: readonly OwnerAct[]): readonly OwnerAct[];
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
-  /** What a guardian that copies only this item must know about the owner's others. */
-  history(): OwnerHistory;
+  /** What a guardian that copies only this item must know about the owner's others. `named` are the manifest ids under this identity. */
+  history(named: ReadonlySet<string>): OwnerHistory;
 }
 
 export interface OwnerState {
@@ -41,7 +41,7 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
     ),
     versions: versionsOf(record, now),
     standing,
-    history: () => historyOf(record, chain, now),
+    history: (named) => historyOf(record, chain, named, now),
     signsOfLife: () =>
       (signs ??= standing([...chain.items.flatMap((item) => actsOf(item, now)), ...reportedActs(chain)])
         .map(signedAt)
@@ -49,12 +49,19 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
   };
 }
 
-function historyOf({ backupId: own }: ItemRecord, chain: KeyChain, now: number): OwnerHistory {
+function historyOf(
+  { backupId: own }: ItemRecord,
+  chain: KeyChain,
+  named: ReadonlySet<string>,
+  now: number,
+): OwnerHistory {
   const ended = chain.items.filter(({ versions, deletions }) => versions.length === 0 || deletions.length > 0);
   const acts = [...ended.flatMap((item) => actsOf(item, now)), ...reportedActs(chain)];
   const isOther = ({ backupId }: { readonly backupId: string }): boolean => backupId !== own;
   const lastSigns = acts.filter(isOther).map((act) => ({ backupId: act.backupId, by: act.by, at: signedAt(act) }));
-  return joinHistories([{ keyChanges: chain.items.flatMap(keyChangesOf).filter(isOther), lastSigns }]);
+  const moved = chain.items.filter(({ versions }) => versions.some(({ manifestId }) => !named.has(manifestId)));
+  const renamed = moved.filter(isOther).map(({ backupId }) => backupId);
+  return joinHistories([{ keyChanges: chain.items.flatMap(keyChangesOf).filter(isOther), lastSigns, renamed }]);
 }
 
 /** A record of the item itself is more exact, because it shows whether an override has voided the sign since. */

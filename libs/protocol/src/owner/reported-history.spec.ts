@@ -6,9 +6,9 @@ const VETOED = 'CLAIM_VETOED';
 const SILENT = willFor('notary', { silenceSeconds: 100 * 86_400 });
 
 /** Leaves what a newcomer gets: the items that still have a version, each with its reported history. */
-function join(story: Story): Story {
+function join(story: Story, named = story.claim().record.covers): Story {
   const items = deriveOwners([...story.items.values()], story.now).flatMap((owner) => owner.items);
-  for (const [{ backupId, versions }, history] of items.map((item) => [item.record, item.history()] as const)) {
+  for (const [{ backupId, versions }, history] of items.map((item) => [item.record, item.history(named)] as const)) {
     if (versions.length === 0) story.items.delete(backupId);
     else story.item(backupId).history = history;
   }
@@ -18,7 +18,7 @@ function join(story: Story): Story {
 
 describe.each([
   ['a founder', (story: Story) => story],
-  ['a newcomer', join],
+  ['a newcomer', (story: Story) => join(story)],
   ['a newcomer that copied from newcomers', (story: Story) => join(join(story))],
 ])('when a recovered backup has been erased, %s', (_, view) => {
   const recovered = () =>
@@ -53,12 +53,19 @@ describe.each([
 describe('an owner’s reported history', () => {
   it('is empty for an only item, and for items that were neither recovered nor deleted', () => {
     const story = new Story().enrol('a').recover('a', 'second').delete('a').enrol('x', 'other').enrol('y', 'other');
-    for (const { history } of join(story).items.values()) expect(history).toEqual({ keyChanges: [], lastSigns: [] });
+    for (const { history } of join(story).items.values())
+      expect(history).toEqual({ keyChanges: [], lastSigns: [], renamed: [] });
   });
 
   it('has a deletion that other guardians may already have carried out', () => {
     const story = join(new Story().enrol('a').enrol('w').wait(9).delete('a'));
     expect(story.item('w').history?.lastSigns).toEqual([{ backupId: 'a', by: 'phone', at: START + 9 * DAY }]);
+  });
+
+  it('lists her other items that have a version under another name', () => {
+    const story = new Story().enrol('a').renew('a').enrol('b').renew('b').enrol('w').enrol('x', 'stranger');
+    const { items } = join(story, new Set(['a1', 'b1', 'b2', 'w1', 'x1']));
+    expect([...items.values()].map(({ history }) => history?.renamed)).toEqual([[], ['a'], ['a'], []]);
   });
 
   it('gives way to the record of the item, in which the deletion may be void', () => {

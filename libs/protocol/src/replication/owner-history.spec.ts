@@ -4,7 +4,8 @@ import { mergeReports } from './merge-reports.js';
 import { joinHistories, ownerHistory, type OwnerHistory } from './owner-history.js';
 
 const CHANGE = { backupId: 'a', claimId: 'claim', from: 'phone', to: 'second' };
-const historyOf = (at: number, change = {}, sign = {}): OwnerHistory => ({
+const historyOf = (at: number, change = {}, sign = {}, renamed = ['r']): OwnerHistory => ({
+  renamed,
   keyChanges: [{ ...CHANGE, ...change }],
   lastSigns: [{ backupId: 'a', by: 'second', at, ...sign }],
 });
@@ -25,7 +26,7 @@ describe('when witnesses of a 3-of-4 federation report an owner’s history', ()
     [0, 10],
     [999, 20],
   ])('keeps an honest time and no invented key if one reports the time %d', (at, expected) => {
-    const liar = report(4, historyOf(at, { to: 'his own' }));
+    const liar = report(4, historyOf(at, { to: 'his own' }, {}, ['his']));
     expect(merge(liar, ...two, report(3, historyOf(30)))).toEqual(historyOf(expected));
   });
 
@@ -33,8 +34,8 @@ describe('when witnesses of a 3-of-4 federation report an owner’s history', ()
     ['has none', report(3)],
     ['is a repeat', report(2, historyOf(20))],
     ['is not from a witness', report(3, historyOf(20), false)],
-    ['names other keys', report(3, historyOf(20, { from: 'other' }, { by: 'other' }))],
-    ['names another item', report(3, historyOf(20, { backupId: 'b' }, { backupId: 'b' }))],
+    ['names other keys', report(3, historyOf(20, { from: 'other' }, { by: 'other' }, []))],
+    ['names another item', report(3, historyOf(20, { backupId: 'b' }, { backupId: 'b' }, ['b']))],
   ])('keeps nothing if the third report %s', (_, third) => {
     expect(merge(...two, third)).toBeUndefined();
   });

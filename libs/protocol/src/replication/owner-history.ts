@@ -1,4 +1,4 @@
-/** What a guardian must know of an owner's items that were erased before it joined (docs/protocol/owner.md). */
+/** What a guardian must know of an owner's items that were erased or renamed before it joined (docs/protocol/owner.md). */
 import { z } from 'zod';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { timestampField } from '../statements/fields.js';
@@ -17,6 +17,8 @@ type LastSign = z.infer<typeof lastSign>;
 export const ownerHistory = z.object({
   keyChanges: z.array(keyChange).max(MAX_HISTORY_ENTRIES),
   lastSigns: z.array(lastSign).max(MAX_HISTORY_ENTRIES),
+  /** Ids of the items that she has renewed under another name. */
+  renamed: z.array(id).max(MAX_HISTORY_ENTRIES),
 });
 export type OwnerHistory = z.infer<typeof ownerHistory>;
 
@@ -24,13 +26,18 @@ const textOf = ({ backupId, claimId, from, to }: KeyChange): string => JSON.stri
 
 /** Reports omit an empty history, which is the usual one. */
 export const unlessEmpty = (history: OwnerHistory): { history?: OwnerHistory } =>
-  history.keyChanges.length + history.lastSigns.length === 0 ? {} : { history };
+  Object.values(history).every(({ length }) => length === 0) ? {} : { history };
 
-/** Every key change once, and each key's latest sign. The order is fixed, so that guardians truncate alike. */
+/** Every key change and item once, and each key's latest sign. The order is fixed, so that guardians truncate alike. */
 export function joinHistories(histories: readonly OwnerHistory[]): OwnerHistory {
   const signs = histories.flatMap(({ lastSigns }) => lastSigns).sort((a, b) => a.at - b.at);
   const changes = histories.flatMap(({ keyChanges }) => keyChanges);
-  return { keyChanges: lastOfEach(changes, textOf), lastSigns: lastOfEach(signs, ({ by }) => by) };
+  const ids = histories.flatMap(({ renamed }) => renamed);
+  return {
+    keyChanges: lastOfEach(changes, textOf),
+    lastSigns: lastOfEach(signs, ({ by }) => by),
+    renamed: lastOfEach(ids, (each) => each),
+  };
 }
 
 function lastOfEach<T>(entries: readonly T[], keyOf: (entry: T) => string): T[] {
@@ -38,7 +45,7 @@ function lastOfEach<T>(entries: readonly T[], keyOf: (entry: T) => string): T[] 
   return sorted.slice(0, MAX_HISTORY_ENTRIES).map(([, entry]) => entry);
 }
 
-/** The key changes that t witnesses report, and for each key the latest time that t of them reach. */
+/** The key changes and items that t witnesses report, and for each key the latest time that t of them reach. */
 export function corroboratedHistory(
   witnesses: readonly { readonly index: GuardianIndex; readonly history?: OwnerHistory | undefined }[],
   size: FederationSize,
@@ -50,7 +57,8 @@ export function corroboratedHistory(
     size.hasRecoverQuorum(reports.filter(agrees).map(({ index }) => index));
   const reaches = (a: LastSign, b: LastSign): boolean => a.by === b.by && a.backupId === b.backupId && a.at >= b.at;
   return joinHistories(
-    reports.map(({ keyChanges, lastSigns }) => ({
+    reports.map(({ keyChanges, lastSigns, renamed }) => ({
+      renamed: renamed.filter((each) => isCorroborated((other) => other.renamed.includes(each))),
       keyChanges: keyChanges.filter((change) => isCorroborated(({ texts }) => texts.has(textOf(change)))),
       lastSigns: lastSigns.filter((sign) =>
         isCorroborated((other) => other.lastSigns.some((each) => reaches(each, sign))),

@@ -6,13 +6,17 @@ jest.setTimeout(300_000);
 
 const all = <T>(value: T): T[] => [value, value, value];
 
-describe('when every guardian joined after an owner’s recovered backup was erased', () => {
+describe('when every guardian joined after an owner’s backup was erased or renamed', () => {
   const life = new Lifetime();
   const [wallet, will, later] = ['A', 'Q', 'g'].map((item) => new Owner(life, 'Ada', item)) as [Owner, Owner, Owner];
+  const [renamed, hisWill] = ['A', 'Q'].map((item) => new Owner(life, 'Ben', item)) as [Owner, Owner];
   beforeAll(async () => {
     await life.found();
     await wallet.enrol();
-    await will.enrol({ ...willFor('heir', 30), silenceSeconds: 180 * 86_400 });
+    await renamed.enrol();
+    renamed.name = 'Bernd';
+    await renamed.enrol();
+    for (const each of [will, hisWill]) await each.enrol({ ...willFor('heir', 30), silenceSeconds: 180 * 86_400 });
     const recovery = await wallet.claim();
     await life.pass(1);
     await recovery.release();
@@ -35,5 +39,14 @@ describe('when every guardian joined after an owner’s recovered backup was era
     later.key = wallet.key;
     await (await later.enrol()).veto(claim);
     expect(await claim.release()).toEqual(all('CLAIM_VETOED'));
+  });
+
+  it('counts a check-in on the renamed backup for the will under the former name', async () => {
+    await renamed.checkIn();
+    const claim = await hisWill.claim('heir');
+    await life.pass(179);
+    expect(await claim.release()).toEqual(all('OWNER_NOT_SILENT'));
+    await life.pass(2);
+    expect(await claim.release()).toEqual(all('ok'));
   });
 });

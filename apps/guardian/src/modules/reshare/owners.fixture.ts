@@ -93,7 +93,7 @@ export class Owner {
    */
   constructor(
     private readonly life: Lifetime,
-    private readonly name: string,
+    public name: string,
     private readonly item?: string,
   ) {
     this.key = keyOf(name);
@@ -170,11 +170,15 @@ export class Owner {
     return this.#sign('deletion', { nonce: textOf(this.key) });
   }
 
+  checkIn(): Promise<this> {
+    return this.#sign('check-in', { nonce: textOf(this.key) });
+  }
+
   veto({ built }: Claim): Promise<this> {
     return this.#sign('veto', { claimId: built.claim.id });
   }
 
-  async #sign(type: 'deletion' | 'veto', fields: object): Promise<this> {
+  async #sign(type: 'check-in' | 'deletion' | 'veto', fields: object): Promise<this> {
     const { federationId, epoch } = (await this.#membership()).current;
     const signer = { role: 'owner', key: signingKeyField.parse(textOf(this.key)) } as const;
     const common = { version: 1, federationId, epoch, signer, issuedAt: this.life.clock.now() } as const;

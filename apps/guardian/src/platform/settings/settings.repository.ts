@@ -38,6 +38,7 @@ export type SettingName =
   /** The reported history of the owner of a backup, by its id (docs/protocol/owner.md). */
   | `key-changes/${string}`
   | `last-signs/${string}`
+  | `renamed-items/${string}`
   /** SMTP settings. */
   | 'mail'
   /** The last statement that was checked for mail notifications. */
@@ -99,7 +100,8 @@ export class SettingsRepository {
   /** @returns The values of several settings from one query, in the order of the names; null for each that is not set. */
   async findEach(names: readonly SettingName[], reader: Reads = this.database): Promise<(string | null)[]> {
     const rows = await reader.all(selectEach(names));
-    return names.map((name) => rows.find(({ key }) => key === name)?.value ?? null);
+    const values = new Map(rows.map(({ key, value }) => [key, value]));
+    return names.map((name) => values.get(name) ?? null);
   }
 
   /** Settings of one kind in the order of their names, after the one whose name ends in `after`. */

@@ -94,10 +94,11 @@ export class BackupRepository {
     return reader.all(queries.ended(lookupTag, LIMITS.backupsPerClaim), BACKUP);
   }
 
-  /** Those of some backups of which this node has, or had, a version. */
-  async findKnown(reader: Reads, backupIds: readonly string[]): Promise<ReadonlySet<string>> {
-    const query = kysely.selectFrom('backups').select('backup_id').distinct().where('backup_id', 'in', backupIds);
-    return new Set((await reader.all(query)).map((row) => row.backup_id));
+  /** The owner keys of those of some backups of which this node has, or had, a version. */
+  async listOwnerKeys(reader: Reads, backupIds: readonly string[]) {
+    if (backupIds.length === 0) return [];
+    const query = kysely.selectFrom('backups').select(['backup_id', 'owner_key']).distinct();
+    return reader.all(query.where('backup_id', 'in', backupIds));
   }
 
   /** Whether a backup has a live version under an identity. */

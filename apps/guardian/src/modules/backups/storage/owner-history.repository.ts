@@ -15,11 +15,15 @@ const selectKeyChanges = precompile((lookupTags: readonly Uint8Array[]) =>
     .where('b.lookup_tag', 'in', lookupTags),
 );
 
-const parse = (keyChanges?: string | null, lastSigns?: string | null): OwnerHistory =>
-  ownerHistory.parse({
-    keyChanges: JSON.parse(keyChanges ?? '[]') as unknown,
-    lastSigns: JSON.parse(lastSigns ?? '[]') as unknown,
-  });
+/** One setting for each list, so that key changes can be read without the others, which anyone can cause. */
+const KINDS = [
+  ['keyChanges', 'key-changes'],
+  ['lastSigns', 'last-signs'],
+  ['renamed', 'renamed-items'],
+] as const;
+
+const parse = (values: readonly (string | null)[]): OwnerHistory =>
+  ownerHistory.parse(Object.fromEntries(KINDS.map(([list], at) => [list, JSON.parse(values[at] ?? '[]')])));
 
 /** What other guardians reported, with a backup's record, about its owner's other items. */
 @Injectable()
@@ -28,12 +32,12 @@ export class OwnerHistoryRepository {
 
   /** By backup id. Most backups have none. */
   async findEach(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, OwnerHistory>> {
-    const names = backupIds.flatMap((id) => [`key-changes/${id}`, `last-signs/${id}`] as const);
+    const names = backupIds.flatMap((id) => KINDS.map(([, kind]) => `${kind}/${id}` as const));
     const values = await this.settings.findEach(names, reader);
     return new Map(
       backupIds.flatMap((id, at) => {
-        const [changes, signs] = values.slice(2 * at, 2 * at + 2);
-        return changes === null && signs === null ? [] : [[id, parse(changes, signs)]];
+        const own = values.slice(at * KINDS.length, (at + 1) * KINDS.length);
+        return own.every((value) => value === null) ? [] : [[id, parse(own)]];
       }),
     );
   }
@@ -41,13 +45,13 @@ export class OwnerHistoryRepository {
   /** The owner keys that reported take-overs link under some identities. */
   async listLinkedKeys(reader: Reads, lookupTags: readonly Uint8Array[]): Promise<string[]> {
     const rows = await reader.all(selectKeyChanges(lookupTags), VALUE);
-    return rows.flatMap(({ value }) => parse(value).keyChanges).flatMap(({ from, to }) => [from, to]);
+    return rows.flatMap(({ value }) => parse([value]).keyChanges).flatMap(({ from, to }) => [from, to]);
   }
 
   async add(tx: Tx, backupId: string, reported: OwnerHistory): Promise<void> {
     const known = await this.findEach(tx, [backupId]);
-    const { keyChanges, lastSigns } = joinHistories([...known.values(), reported]);
-    if (keyChanges.length > 0) await this.settings.save(tx, `key-changes/${backupId}`, JSON.stringify(keyChanges));
-    if (lastSigns.length > 0) await this.settings.save(tx, `last-signs/${backupId}`, JSON.stringify(lastSigns));
+    const joined = joinHistories([...known.values(), reported]);
+    for (const [list, kind] of KINDS)
+      if (joined[list].length > 0) await this.settings.save(tx, `${kind}/${backupId}`, JSON.stringify(joined[list]));
   }
 }

@@ -71,7 +71,7 @@ describeOnBothEngines('when backups are planted under an owner’s name', (datab
     await plant(0, 9);
     const change = { backupId: 'erased', claimId: 'ended', from: textOf(keyOf('ada')), to: textOf(keyOf('new phone')) };
     const histories = node.get(OwnerHistoryRepository);
-    await node.db.write((tx) => histories.add(tx, idOf(will), { keyChanges: [change], lastSigns: [] }));
+    await node.db.write((tx) => histories.add(tx, idOf(will), { keyChanges: [change], lastSigns: [], renamed: [] }));
     node.clock.time += 200 * DAY;
     const added = await node.enrol('new phone');
     await node.sayAs('new phone', 'check-in', { backupId: idOf(added), nonce: 'A'.repeat(43) });

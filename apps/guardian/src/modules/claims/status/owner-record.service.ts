@@ -59,7 +59,7 @@ export class OwnerRecordService {
   /**
    * Loads the backups of some committed versions.
    *
-   * @param formerTags - Also loads the erased backups under these names, whose statements and key changes still count.
+   * @param formerTags - Also loads the erased and renamed backups under these names, whose statements and key changes still count.
    */
   async read(
     reader: Reads,
@@ -70,12 +70,15 @@ export class OwnerRecordService {
   ): Promise<StoredItems> {
     const former = await together(formerTags.map((tag) => this.backups.listFormer(reader, tag, filter)));
     const keys = new Map([...former.flat(), ...rows].map((row) => [row.backup_id, row.owner_key]));
+    if (keys.size === 0) return { items: [], damaged: [] };
+    const histories = formerTags.length === 0 ? undefined : await this.histories.findEach(reader, [...keys.keys()]);
+    const renamed = [...(histories?.values() ?? [])].flatMap((each) => each.renamed).filter((id) => !keys.has(id));
+    for (const row of await this.backups.listOwnerKeys(reader, [...new Set(renamed)].slice(0, IDS_PER_QUERY)))
+      keys.set(row.backup_id, row.owner_key);
     const ids = [...keys.keys()];
-    if (ids.length === 0) return { items: [], damaged: [] };
-    const [stored, overridden, histories] = await together([
+    const [stored, overridden] = await together([
       this.statements.list(reader, { backup_id: ids }, TYPES[kind]),
       this.overrides.list(reader, ids, kind),
-      formerTags.length === 0 ? undefined : this.histories.findEach(reader, ids),
     ]);
     const others = await this.#readOthers(reader, rows, stored);
     const versions = groupByBackup([...rows, ...others.committed]);
@@ -102,7 +105,7 @@ export class OwnerRecordService {
     const acts = vetoes.map(ownerActOf);
     const others = acts.map(({ backupId }) => backupId).filter((id) => rows.every((row) => row.backup_id !== id));
     if (rows.length === 0 || others.length === 0) return acts;
-    const known = await this.backups.findKnown(reader, [...new Set(others)]);
+    const known = groupByBackup(await this.backups.listOwnerKeys(reader, [...new Set(others)]));
     const unknown = new Set(others.filter((id) => !known.has(id)));
     return acts.map((act) => ({ isUnplaced: unknown.has(act.backupId), ...act }));
   }
@@ -126,20 +129,28 @@ export class OwnerRecordService {
 
   /** The state of one version's item, with everything that its owner has signed about her other items. */
   async getItem(reader: Reads, row: BackupRow, kind: ClaimKind): Promise<ItemState> {
+    return (await this.#getWithRows(reader, row, kind)).item;
+  }
+
+  async #getWithRows(reader: Reads, row: BackupRow, kind: ClaimKind) {
     const tags = [row.lookup_tag];
     const filter = this.focusOn(reader, tags, row.manifest_id);
     const rows = await this.listVersions(reader, tags, filter);
     const isListed = rows.some((each) => each.backup_id === row.backup_id);
     const item = (await this.derive(reader, isListed ? rows : [...rows, row], kind, tags, filter)).get(row.backup_id);
     if (item === undefined) throw new Error('a version belongs to no item');
-    return item;
+    return { item, rows };
   }
 
   /** What to report about the other items of a version's owner. */
   async getHistory(reader: Reads, { backup_id: backupId, manifest_id: manifestId }: VersionRow): Promise<OwnerHistory> {
-    const row = await this.backups.findWithNamesake(reader, manifestId);
-    if (row !== null) return (await this.getItem(reader, row, 'inheritance')).history();
-    return joinHistories([...(await this.histories.findEach(reader, [backupId])).values()]);
+    const isReported = (await this.histories.findEach(reader, [backupId])).size > 0;
+    const row = await (isReported
+      ? this.backups.find(reader, manifestId)
+      : this.backups.findWithNamesake(reader, manifestId));
+    if (row === null) return joinHistories([]);
+    const { item, rows } = await this.#getWithRows(reader, row, 'inheritance');
+    return item.history(new Set(rows.map((each) => each.manifest_id)));
   }
 
   /** The times at which the owner of each backup signed anything, for any of her backups, oldest first. */
