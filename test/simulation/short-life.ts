@@ -1,5 +1,6 @@
 // A short random life: one owner, and random events before, during and after the wait of a claim on her.
 import fc from 'fast-check';
+import { VOTERS, type Voters } from './commands/approve.js';
 import { claimable, heirsOf, open } from './commands/claim.js';
 import { type Command, perform, toArbitrary, command, NO_ARGS } from './commands/command.js';
 import * as the from './commands/index.js';
@@ -93,12 +94,14 @@ function oneOf(menu: Menu, percent = 100) {
   return fc.tuple(fc.nat(100), drawn).map(([chance, commands]) => (chance > 100 - percent ? commands : []));
 }
 
-const UNTIL_DUE = fc.tuple(
+const UNTIL_CLAIM = fc.tuple(
   oneOf(BEFORE),
   oneOf(BEFORE, 50),
   oneOf({ 1: [byThief(the.die)] }, 50),
   oneOf({ 1: [the.changePlan, the.renew, the.remove].map(byThief) }),
-  oneOf({ ...CLAIM, 20: [byThief(the.claimAsOwner)] }),
+);
+const FIRST_CLAIM = oneOf({ ...CLAIM, 20: [byThief(the.claimAsOwner)] });
+const UNTIL_DUE = fc.tuple(
   oneOf(PAUSE),
   oneOf(DURING),
   oneOf(RESHARE, 20),
@@ -109,17 +112,37 @@ const UNTIL_DUE = fc.tuple(
   oneOf({ 1: [the.match] }),
 );
 
+const votersOf = (by: Voters['by']) => VOTERS.map((voters) => ({ ...voters, by }));
+const SLOW_HEIR = the.claimAsHeir.args.map((heirs) => ({ ...heirs, voters: { ...heirs.voters, by: 'one' } }));
+
+/** A node fails between a claim's first approval and its quorum. Other claims are mostly approved at once, which leaves no time for that. */
+const SLOW_CLAIM = fc.tuple(
+  oneOf({ 1: [{ ...the.claimAsHeir, args: SLOW_HEIR }], 2: [{ ...the.claimAsOwner, args: votersOf('one') }] }),
+  oneOf({ 1: [the.crash, the.partition], 4: [the.jumpClock] }),
+  oneOf({ 1: [{ ...the.approve, args: votersOf('all') }] }),
+);
+const SOMETIMES_SLOW = fc.tuple(fc.nat(5), SLOW_CLAIM).map(([draw, steps]) => (draw === 5 ? steps : null));
+
 const SIZE = fc.nat(19).map((draw): Size => (draw < 17 ? '2-of-3' : draw < 19 ? '3-of-4' : '3-of-5'));
 
 /** Most faults need several events around one claim, which are rare in a long life. */
 export const SHORT_LIFE: fc.Arbitrary<Script> = fc
-  .tuple(SIZE, the.enrol.args, UNTIL_DUE, oneOf(AFTER, 60), oneOf({ 1: [SHORTEN_DEFAULTS] }, 40))
-  .map(([size, item, steps, last, terms]) => ({
+  .tuple(
+    SIZE,
+    the.enrol.args,
+    UNTIL_CLAIM,
+    FIRST_CLAIM,
+    UNTIL_DUE,
+    oneOf(AFTER, 60),
+    oneOf({ 1: [SHORTEN_DEFAULTS] }, 40),
+    SOMETIMES_SLOW,
+  )
+  .map(([size, item, before, claim, during, last, terms, slowClaim]) => ({
     size,
     async play(life) {
       const take = async (drawn: typeof last) => drawn.find((each) => each.check(life))?.run(life, life);
       await perform(life, the.enrol, 'Ada', { ...item, withWill: true });
-      for (const step of [...steps, terms]) await take(step);
+      for (const step of [...before, ...(slowClaim ?? [claim]), ...during, terms]) await take(step);
       await audit(life);
       await concludeClaims(life);
       await take(last);
