@@ -61,6 +61,13 @@ export class ClaimRecordService {
     return { isLocked, isSettled: isComplete || (reported.status === 'closed' && isDated && isOffered) };
   }
 
+  /** A take-over that arrives with a backup's record shows that its claim was released. */
+  async settleTakeOvers(tx: Tx, { entries }: CheckedRecord): Promise<void> {
+    const bodies = entries.filter(({ basis }) => basis === 'corroborated').map(({ statement }) => statement.body);
+    for (const { claimId } of bodies.filter((body) => body.type === 'owner-key'))
+      if ((await this.claims.find(tx, claimId)) !== null) await this.settling.settle(tx, claimId);
+  }
+
   async #save(tx: Tx, entry: CheckedEntry): Promise<void> {
     if (!(await this.entries.save(tx, entry))) return;
     const { text, body } = entry.statement;

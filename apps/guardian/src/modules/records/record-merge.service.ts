@@ -55,9 +55,11 @@ export class RecordMergeService {
     const record = await this.entries.check(subject, all, config);
     if (subject.kind === 'backup') {
       const planKeys = await this.backups.openPlanKeys(record);
-      const merged = await this.db.write((tx) =>
-        this.backups.merge(tx, { ...record, planKeys }, isLocked, this.clock.now()),
-      );
+      const merged = await this.db.write(async (tx) => {
+        const outcome = await this.backups.merge(tx, { ...record, planKeys }, isLocked, this.clock.now());
+        await this.claims.settleTakeOvers(tx, record);
+        return outcome;
+      });
       return { ...merged, isSettled: (await this.backups.finish(merged)) && merged.isSettled };
     }
     const merged = await this.claims.merge(
