@@ -6,6 +6,7 @@ import {
   type ReleaseRecord,
   type VersionRecord,
   type AnyBody,
+  isProtocolError,
 } from '@wardkeep/protocol/internal';
 import type { Row } from '../../../platform/database/index.js';
 import type { BackupRow } from './backup-rows.js';
@@ -38,7 +39,18 @@ function actOf(row: StatementRow, body: AnyBody | null): OwnerAct {
 
 /** Whether the versions or conditions of a backup cannot be known, because of this statement. */
 export const isUnreadable = (row: StatementRow): boolean =>
-  row.type === 'policy' ? !isIntact(row) : row.type === 'commit' && findBody(row.text)?.type !== 'commit';
+  row.type === 'policy' ? !isIntact(row) : row.type === 'commit' && !isCommit(row.text);
+
+/** A commit can parse although a receipt inside it does not. */
+function isCommit(text: string): boolean {
+  try {
+    commitFactsOf(text);
+    return true;
+  } catch (error) {
+    if (isProtocolError(error)) return false;
+    throw error;
+  }
+}
 
 export function itemRecordOf({
   backupId,

@@ -223,6 +223,16 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await ada.daysLeft(again, will)).toBe(180);
   });
 
+  it('refuses only the item whose commit has a damaged receipt', async () => {
+    const damaged = await ada.addItem();
+    const built = await ada.approvedClaim();
+    const sql =
+      "UPDATE statements SET text = replace(text, 'policyId', 'policyIe') WHERE type = 'commit' AND backup_id = ?";
+    await node.db.write((tx) => tx.execute(sql, [idOf(damaged)]));
+    expect((await node.standing.get(node.db, built.claim.id)).damaged).toEqual([damaged.manifest.id]);
+    expect(await ada.release(built, first)).toBe('ok');
+  });
+
   it('counts a veto whose backup this node never had, but not a stranger’s', async () => {
     const unknown = await node.enrol('new phone');
     const built = await ada.approvedClaim();
