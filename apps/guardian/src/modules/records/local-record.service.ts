@@ -8,7 +8,7 @@ import {
   unlessEmpty,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
-import { Database } from '../../platform/database/index.js';
+import { Database, type Reads } from '../../platform/database/index.js';
 import { isLive } from '../backups/storage/backup-rows.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
@@ -33,8 +33,12 @@ export class LocalRecordService {
     private readonly owners: OwnerRecordService,
   ) {}
 
-  /** The state of a record that its statements do not show, because it depended on conditions at the time. */
-  async stateOf(subject: RecordSubject): Promise<Omit<RecordReport, 'entries'>> {
+  /**
+   * The state of a record that its statements do not show, because it depended on conditions at the time.
+   *
+   * @param shared - Lets the backups of a crowded identity share the queries about it.
+   */
+  async stateOf(subject: RecordSubject, shared: Reads = this.db): Promise<Omit<RecordReport, 'entries'>> {
     if (subject.kind === 'backup') {
       const versions = (await this.backups.listVersions(this.db, subject.id)).filter(
         (row) => row.committed_at !== null,
@@ -42,7 +46,7 @@ export class LocalRecordService {
       const erased = versions.filter((row) => !isLive(row)).map((row) => statementIdField.parse(row.manifest_id));
       const [newest] = versions;
       if (newest === undefined) return { ownerKey: null, erased };
-      const history = unlessEmpty(await this.owners.getHistory(this.db, newest));
+      const history = unlessEmpty(await this.owners.getHistory(shared, newest));
       return { ownerKey: signingKeyField.parse(newest.owner_key), erased, ...history };
     }
     const claim = await this.claims.find(this.db, subject.id);

@@ -10,7 +10,7 @@ import {
   reportSigningText,
   statementIdField,
 } from '@wardkeep/protocol/internal';
-import { Database } from '../../platform/database/index.js';
+import { Database, MemoizedReads } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -80,11 +80,12 @@ export class RecordReportService {
     recipient: string,
   ): Promise<ReportPage> {
     const reports: RecordReport[] = [];
+    const reads = new MemoizedReads(this.db);
     let size = 0;
     for (const subject of subjects) {
       const entries: RecordEntry[] = [];
       const rows = (await this.local.listStatements(subject)).slice(reports.length === 0 ? skip : 0);
-      const state = await this.local.stateOf(subject);
+      const state = await this.local.stateOf(subject, reads);
       reports.push({ entries, ...state });
       size += JSON.stringify(state.history ?? '').length;
       for (const row of rows) {
