@@ -115,6 +115,12 @@ describe('a node that receives records late', () => {
     expect(story.claim().approve().veto('c').outlook()).toMatchObject({ a2: 3, b1: 'CLAIM_VETOED' });
   });
 
+  it('counts a veto for an item that another of her devices has recovered twice', () => {
+    const story = new Story().enrol('a').enrol('b').wait(1).recover('a', 'tablet').recover('b', 'laptop');
+    story.wait(1).recover('a', 'new tablet');
+    expect(story.claim().approve().veto('b').outlook().a1).toBe('CLAIM_VETOED');
+  });
+
   it('counts silence from her latest sign of life, on whichever item', () => {
     const story = new Story().enrol('a', 'phone', willFor('notary', { silenceSeconds: 100 * 86_400 })).enrol('b');
     expect(story.wait(9).checkIn('a').heirs().outlook().a1).toBe(109);

@@ -39,6 +39,12 @@ describe.each([
     expect(story.heirs().veto('c').outlook().w1).toBe(VETOED);
   });
 
+  it('tells the keys of successive recoveries apart', () => {
+    const story = erased(recovered().enrol('b', 'second').wait(1).recover('a', 'third')).enrol('c', 'third');
+    expect(story.heirs().veto('c').outlook()).toMatchObject({ b1: VETOED, c1: VETOED });
+    expect(story.heirs().veto('b').outlook()).toMatchObject({ b1: VETOED, c1: 71 });
+  });
+
   it('counts silence from her deletion, or from a later check-in with the new key', () => {
     expect(erased().heirs().outlook()).toEqual({ w1: 110, x1: 100 });
     expect(erased().enrol('c', 'second').wait(5).checkIn('c').heirs().outlook().w1).toBe(145);
@@ -60,6 +66,11 @@ describe('an owner’s reported history', () => {
   it('has a deletion that other guardians may already have carried out', () => {
     const story = join(new Story().enrol('a').enrol('w').wait(9).delete('a'));
     expect(story.item('w').history?.lastSigns).toEqual([{ backupId: 'a', by: 'phone', at: START + 9 * DAY }]);
+  });
+
+  it('has her last statement about an item that a reshare left behind', () => {
+    const story = join(new Story().enrol('a').enrol('w', 'phone', SILENT).wait(9).checkIn('a').erase('a'));
+    expect(story.heirs().outlook().w1).toBe(109);
   });
 
   it('lists her other items that have a version under another name', () => {

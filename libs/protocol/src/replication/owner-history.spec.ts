@@ -40,6 +40,12 @@ describe('when witnesses of a 3-of-4 federation report an owner’s history', ()
     expect(merge(...two, third)).toBeUndefined();
   });
 
+  it('keeps several entries of a list, also if another list is empty', () => {
+    const lastSigns = ['phone', 'second'].map((by) => ({ backupId: 'a', by, at: 10 }));
+    const history = { keyChanges: [], lastSigns, renamed: ['b', 'c'] };
+    expect(merge(...[1, 2, 3].map((index) => report(index, history)))).toEqual(history);
+  });
+
   it('truncates a long history alike in any order, to a size that peers accept', () => {
     const many = Array.from({ length: 200 }, (_, at) => historyOf(at, { to: `key ${at}` }, { by: `key ${at}` }));
     const joined = ownerHistory.parse(joinHistories(many));
