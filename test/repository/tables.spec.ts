@@ -23,6 +23,7 @@ const JOINS = new Map([
   ['backups/storage/backup.repository.ts', ['owners', 'statements']],
   ['backups/retention/due-versions.repository.ts', ['backups']],
   ['backups/storage/epoch-part.repository.ts', ['backups']],
+  ['backups/storage/owner-history.repository.ts', ['backups', 'settings']],
   ['backups/policies/plan-key.repository.ts', ['backups', 'statements']],
   ['backups/storage/stored-version.repository.ts', ['backup_parts', 'backups', 'epoch_parts', 'settings']],
   ['auth/logins.repository.ts', ['operators']],
