@@ -13,7 +13,7 @@ export interface ItemState {
   standing(acts: readonly OwnerAct[]): readonly OwnerAct[];
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
-  /** What a guardian that copies only this item must know about the owner's others. `named` are the manifest ids under this identity. */
+  /** The history of the owner's other items, for this item's report. `named` are the manifest ids under this identity. */
   history(named: ReadonlySet<string>): OwnerHistory;
 }
 

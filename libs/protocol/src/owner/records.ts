@@ -69,7 +69,7 @@ export interface ItemRecord {
   readonly takeOvers: readonly TakeOverAct[];
   /** Check-ins, and vetoes of any claim. They count here only as signs of life, which no recovery depends on. */
   readonly otherActs: readonly OwnerAct[];
-  /** What other guardians reported about the owner's other items, which this node may never have had. */
+  /** The reported history of the owner's other items, which this node may never have had. */
   readonly history?: OwnerHistory | undefined;
   /** By owner key, for the kind of claim in question. */
   readonly overrides: ReadonlyMap<string, OverriddenKey>;

@@ -55,7 +55,7 @@ export interface MergedHistory {
   readonly reportedKeys: readonly string[];
   /** Manifest ids of the versions that t witnesses have erased. */
   readonly erased: readonly string[];
-  /** What t witnesses report about the owner's other items. */
+  /** The history of the owner's other items, according to t witnesses. */
   readonly history?: OwnerHistory;
   readonly claim: ReportedStatus;
   readonly entries: readonly MergedEntry[];

@@ -1,9 +1,9 @@
-/** What a guardian must know of an owner's items that were erased or renamed before it joined (docs/protocol/owner.md). */
+/** The history of an owner's erased and renamed items, for guardians that join later (docs/protocol/owner.md). */
 import { z } from 'zod';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { timestampField } from '../statements/fields.js';
 
-/** Of each list in a report. */
+/** Maximum length of each list in a report. */
 const MAX_HISTORY_ENTRIES = 128;
 
 const id = z.string().max(64);

@@ -25,7 +25,7 @@ const KINDS = [
 const parse = (values: readonly (string | null)[]): OwnerHistory =>
   ownerHistory.parse(Object.fromEntries(KINDS.map(([list], at) => [list, JSON.parse(values[at] ?? '[]')])));
 
-/** What other guardians reported, with a backup's record, about its owner's other items. */
+/** Stores the owner's history that other guardians reported with a backup's record. */
 @Injectable()
 export class OwnerHistoryRepository {
   constructor(private readonly settings: SettingsRepository) {}

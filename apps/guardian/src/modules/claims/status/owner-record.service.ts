@@ -142,7 +142,7 @@ export class OwnerRecordService {
     return { item, rows };
   }
 
-  /** What to report about the other items of a version's owner. */
+  /** The history of the owner's other items, for a version's report. */
   async getHistory(reader: Reads, { backup_id: backupId, manifest_id: manifestId }: VersionRow): Promise<OwnerHistory> {
     const isReported = (await this.histories.findEach(reader, [backupId])).size > 0;
     const row = await (isReported
