@@ -16,11 +16,13 @@ import {
   claimStatus,
   deleteBackup,
 } from '@wardkeep/client/internal';
+import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, parseEnvelopeOf, withOwnerContact } from '@wardkeep/protocol/internal';
 import { drop, lie, withFaults, type Fault, dropResponse } from '@wardkeep/testing';
 import { claimAs, findCase, newIdentity, SharedTime, untilApproved, untilReleasable } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
+import { wardkeep } from './wardkeep.js';
 
 const ALL = [1, 2, 3];
 const DAY = 86_400_000;
@@ -59,14 +61,14 @@ async function enrolled() {
 }
 
 describe("when guardians have overridden a thief's policy", () => {
-  async function overridden(act: 'policy' | 'version' | 'same conditions' = 'policy') {
+  async function overridden(act: 'policy' | 'version' | 'same conditions' = 'policy', deviceOptions = {}) {
     const owner = await enrolled();
     const { backupId, identity } = owner;
     const his = await conditions(owner.device, 'thief@example.org', 0);
     const plan = withOwnerContact(owner.hers.plan, { mail: 'thief@example.org' });
     if (act === 'policy') await changePolicy(owner.device, { backupId, ...his });
     else await rotate(owner.device, { ...owner.renewal, ...(act === 'version' && { plan }) });
-    const claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+    const claim = await claimAs(federation, identity, { device: await time.device(deviceOptions), approvedBy: [1, 2] });
     await untilApproved(federation, claim, ALL, 2);
     const override = { backupId, identity, method: 'in-person', documents: ['passport'] };
     for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claim.claimId}/override`, override);
@@ -106,6 +108,19 @@ describe("when guardians have overridden a thief's policy", () => {
     ['its conditions are unchanged', 'same conditions', false],
   ] as const)('takes over the newer version if %s', async (_name, act, isOwnVersion) => {
     expect(await open((await overridden(act)).device, 2, isOwnVersion)).toMatchObject({ status: 'rotated' });
+  });
+
+  it('takes over the newer version when `claim recover` is repeated with --own-version', async () => {
+    const folder = federation.world.path('own-version');
+    const store = await fileStore(folder);
+    const { device } = await overridden('version', { store });
+    const { manifestId } = (await claimStatus(device)).backups.find(({ backupVersion }) => backupVersion === 2)!;
+    await store.release();
+    const command = ['claim', 'recover', '--state', folder, `--backup=${manifestId}`, '--memorable-file', '-'];
+    const first = await time.during(() => wardkeep([...command, '--out', `${folder}-1`], memorable));
+    expect(first.json).toMatchObject({ ownership: 'unchanged', ownershipError: 'CONDITIONS_UNCONFIRMED' });
+    const second = await time.during(() => wardkeep([...command, '--out', `${folder}-2`, '--own-version'], memorable));
+    expect(second.json).toMatchObject({ backupVersion: 2, ownership: 'rotated', ownershipError: null });
   });
 
   it("bases later changes on the owner's conditions if the recovery only installed the key", async () => {

@@ -25,6 +25,19 @@ export class SharedTime {
     return joinedDevice(this.federation, { ...options, clock: this.clock });
   }
 
+  /** Shifts this process's own clock while a command runs in it. The nodes must run in this process too. */
+  async during<T>(command: () => Promise<T>): Promise<T> {
+    const [realNow, shiftMs] = [Date.now.bind(Date), this.#shiftMs];
+    Date.now = () => realNow() + shiftMs;
+    await this.pass(-shiftMs);
+    try {
+      return await command();
+    } finally {
+      Date.now = realNow;
+      await this.pass(shiftMs);
+    }
+  }
+
   /** Moves all clocks ahead. */
   async pass(ms: number): Promise<void> {
     this.#shiftMs += ms;
