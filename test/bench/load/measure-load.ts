@@ -12,7 +12,8 @@ import { type Recovery, type WorkloadName, Workloads } from './workloads.js';
 
 /** Operations that let the node's code be optimised before anything is measured. */
 const WARM_UP: Readonly<Record<WorkloadName, number>> = { enrolment: 300, 'check-up': 500, recovery: 150 };
-const ROUNDS = 3;
+/** Recoveries take more rounds, because a round has few of them and their ratio to the bare loop is a goal. */
+const ROUNDS: Readonly<Record<WorkloadName, number>> = { enrolment: 3, 'check-up': 3, recovery: 15 };
 /** Mean time between two vetoes, idle and under overload. */
 const VETO_GAP_MS = 60;
 const WARM_UP_VETOES = 40;
@@ -152,7 +153,7 @@ class LoadRun {
   /** Finds the closed-loop rate. For recoveries, the node and the bare loop take turns on the same requests. */
   async #saturate(workload: WorkloadName): Promise<Pick<Curve, 'saturation' | 'cpuMs' | 'floor'>> {
     const [rates, costs, floors]: [number[], number[], number[]] = [[], [], []];
-    for (let round = 0, count = WARM_UP[workload] * this.plan.warmUp; round <= ROUNDS; round++) {
+    for (let round = 0, count = WARM_UP[workload] * this.plan.warmUp; round <= ROUNDS[workload]; round++) {
       const operations = await this.#workloads.make(workload, count);
       collectGarbage();
       const before = this.#cpuTime();
