@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type CasesQuery, CLAIM_STATUSES, type ClaimState, type ClaimStatus, PATHS } from '@wardkeep/protocol/internal';
 import { columnsOf, countRows, kysely, precompile, selectRows, TABLES } from '../../platform/database/index.js';
-import type { Ask, Database, NewRow, Reads, RowOf, Tx } from '../../platform/database/index.js';
+import type { Ask, Changes, Database, NewRow, Reads, RowOf, Tx } from '../../platform/database/index.js';
 import { claimIds, LIVE, queries } from './claim-queries.js';
 
 const IDENTITY_STATUSES = ['pending', 'matches', 'differs'] as const;
@@ -31,6 +31,9 @@ const MAX_DUE = 500;
 const REOPENED_MS = 60_000;
 const selectClaim = precompile((claimId: string) => selectRows('claims').where('claim_id', '=', claimId));
 const updateClaim = (claimId: string) => kysely.updateTable('claims').where('claim_id', '=', claimId);
+const moveClaim = precompile((claimId: string, from: ClaimStatus, changes: Changes<'claims'>) =>
+  updateClaim(claimId).set(changes).where('status', '=', from),
+);
 
 @Injectable()
 export class ClaimRepository {
@@ -246,7 +249,7 @@ export class ClaimRepository {
     closedAt: number | null,
   ): Promise<boolean> {
     const changes = { status, approved_at: approvedAt, expires_at: expiresAt, closed_at: closedAt };
-    return (await tx.run(updateClaim(claimId).set(changes).where('status', '=', from))) === 1;
+    return (await tx.run(moveClaim(claimId, from, changes))) === 1;
   }
 
   async dropLookupTags(tx: Tx): Promise<void> {

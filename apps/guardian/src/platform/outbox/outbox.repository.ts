@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import type { Compilable } from 'kysely';
 import { columnsOf, countRows, Database, insertIfAbsent, kysely, precompile, selectRows } from '../database/index.js';
-import type { RowOf, Tx } from '../database/index.js';
+import type { NewRow, RowOf, Tx } from '../database/index.js';
 
 /** A message to be delivered at least once. */
 export type OutboxMessage = {
@@ -38,6 +38,30 @@ const unexpired = (kinds: readonly string[], now: number) =>
 const leasable = (kinds: readonly string[], now: number) =>
   unexpired(kinds, now).select('id').where('due_at', '<=', now).where('leased_until', '<=', now);
 const selectLeasable = precompile(leasable);
+const selectExpired = precompile((now: number) =>
+  kysely.selectFrom('outbox').select('id').where('expires_at', '<=', now),
+);
+const selectNextDue = precompile((kinds: readonly string[], now: number) =>
+  unexpired(kinds, now).select((eb) => {
+    const due = eb
+      .case()
+      .when('leased_until', '>', eb.ref('due_at'))
+      .then(eb.ref('leased_until'))
+      .else(eb.ref('due_at'));
+    return eb.fn.min(due.end()).as('due');
+  }),
+);
+const insertMessage = precompile((row: NewRow<'outbox'>) => insertIfAbsent('outbox', row));
+const leaseDue = precompile((owner: string, kinds: readonly string[], now: number, until: number, count: number) =>
+  kysely
+    .updateTable('outbox')
+    .set({ leased_by: owner, leased_until: until })
+    .where('id', 'in', leasable(kinds, now).orderBy('due_at').orderBy('id').limit(count))
+    .returning(columnsOf(MESSAGE)),
+);
+const deleteLeased = precompile((owner: string, id: number) =>
+  kysely.deleteFrom('outbox').where('id', '=', id).where('leased_by', '=', owner),
+);
 
 /** Queued outgoing messages. Times are Unix milliseconds. */
 @Injectable()
@@ -54,7 +78,7 @@ export class OutboxRepository {
       due_at: Math.max(now, message.notBefore ?? now),
       expires_at: message.expiresAt ?? null,
     };
-    await tx.run(insertIfAbsent('outbox', row));
+    await tx.run(insertMessage(row));
   }
 
   /** The number of queued messages of a kind, and the error of the newest one that failed. */
@@ -106,15 +130,14 @@ export class OutboxRepository {
   ): Promise<LeasedMessage[]> {
     if (kinds.length === 0 || count < 1) return [];
     if (!(await this.database.exists(selectLeasable(kinds, now)))) return [];
-    const due = leasable(kinds, now).orderBy('due_at').orderBy('id').limit(Math.trunc(count));
-    const query = kysely.updateTable('outbox').set({ leased_by: owner, leased_until: until }).where('id', 'in', due);
-    const rows = await this.database.write((tx) => tx.all(query.returning(columnsOf(MESSAGE)), MESSAGE));
+    const query = leaseDue(owner, kinds, now, until, Math.trunc(count));
+    const rows = await this.database.write((tx) => tx.all(query, MESSAGE));
     return rows.sort((a, b) => a.id - b.id);
   }
 
   /** @returns Whether this process still had the lease. */
   async remove(owner: string, id: number): Promise<boolean> {
-    return (await this.#write(kysely.deleteFrom('outbox').where('id', '=', id).where('leased_by', '=', owner))) === 1;
+    return (await this.#write(deleteLeased(owner, id))) === 1;
   }
 
   /** Ends a lease and schedules a retry. A message that {@link resetFailed} reset during the attempt stays due. */
@@ -148,7 +171,7 @@ export class OutboxRepository {
   }
 
   async removeExpired(now: number): Promise<void> {
-    if (!(await this.database.exists(kysely.selectFrom('outbox').select('id').where('expires_at', '<=', now)))) return;
+    if (!(await this.database.exists(selectExpired(now)))) return;
     await this.#write(kysely.deleteFrom('outbox').where('expires_at', '<=', now).where('leased_until', '<=', now));
   }
 
@@ -168,15 +191,7 @@ export class OutboxRepository {
   /** @returns When the next message is due, or null if none is queued. */
   async findNextDue(kinds: readonly string[], now: number): Promise<number | null> {
     if (kinds.length === 0) return null;
-    const query = unexpired(kinds, now).select((eb) => {
-      const due = eb
-        .case()
-        .when('leased_until', '>', eb.ref('due_at'))
-        .then(eb.ref('leased_until'))
-        .else(eb.ref('due_at'));
-      return eb.fn.min(due.end()).as('due');
-    });
-    return (await this.database.first(query, DUE))?.due ?? null;
+    return (await this.database.first(selectNextDue(kinds, now), DUE))?.due ?? null;
   }
 
   #write(query: Compilable): Promise<number> {

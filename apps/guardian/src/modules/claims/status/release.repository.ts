@@ -1,12 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { insertIfAbsent, kysely, type Reads, type Row, type Tx } from '../../../platform/database/index.js';
+import { insertIfAbsent, kysely, precompile, type Reads, type Row, type Tx } from '../../../platform/database/index.js';
+
+const insertRelease = precompile((row: Row<'releases'>) => insertIfAbsent('releases', row));
 
 /** This node's releases, one row per claim, version and path. Other guardians' releases exist only as statements. */
 @Injectable()
 export class ReleaseRepository {
   /** Idempotent. */
   async insert(tx: Tx, row: Row<'releases'>): Promise<void> {
-    await tx.run(insertIfAbsent('releases', row));
+    await tx.run(insertRelease(row));
   }
 
   /** Whether this node has released any version of a backup to a claim, first at `since` or later. */

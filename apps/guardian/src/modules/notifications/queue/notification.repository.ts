@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { CLAIM_NOTIFICATION_EVENTS, DEATH_NOTICE_STATUSES, type Reminder } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
-import { insertIfAbsent, kysely, selectRows } from '../../../platform/database/index.js';
+import { insertIfAbsent, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tables, Tx } from '../../../platform/database/index.js';
 
 /** Events of a claim, of a death notice, and of a federation that is winding down. */
@@ -36,6 +36,13 @@ const isDropped = (eb: ExpressionBuilder<Tables, 'notices'>) =>
     eb('refusal', 'not like', 'RCPT TO: %'),
     eb('recipient', 'not like', 'push/%'),
   ]);
+const selectEvents = precompile((subjectId: string) =>
+  selectRows('notices', EVENT).where('subject_id', '=', subjectId).where('recipient', '=', ''),
+);
+const selectRecipients = precompile((subjectId: string) =>
+  kysely.selectFrom('notices').select('recipient').where('subject_id', '=', subjectId),
+);
+const insertNotice = precompile((row: NewRow<'notices'>) => insertIfAbsent('notices', row));
 const updateNotices = (subjectId: string, event: string, recipient: string) =>
   kysely
     .updateTable('notices')
@@ -50,13 +57,12 @@ const CLAIMANT = 'claimant';
 @Injectable()
 export class NotificationRepository {
   listEvents(reader: Reads, subjectId: string): Promise<RowOf<typeof EVENT>[]> {
-    const query = selectRows('notices', EVENT).where('subject_id', '=', subjectId).where('recipient', '=', '');
-    return reader.all(query, EVENT);
+    return reader.all(selectEvents(subjectId), EVENT);
   }
 
   /** Everybody who was notified of any event of a subject. */
   async listRecipients(reader: Reads, subjectId: string): Promise<ReadonlySet<string>> {
-    const rows = await reader.all(kysely.selectFrom('notices').select('recipient').where('subject_id', '=', subjectId));
+    const rows = await reader.all(selectRecipients(subjectId));
     return new Set(rows.map(({ recipient }) => recipient).filter((recipient) => recipient !== ''));
   }
 
@@ -67,7 +73,7 @@ export class NotificationRepository {
     let added = 0;
     for (const backupId of backupIds) {
       const row = { subject_id: subjectId, event, backup_id: backupId, recipient, created_at: now };
-      const isNew = (await tx.run(insertIfAbsent('notices', row))) === 1;
+      const isNew = (await tx.run(insertNotice(row))) === 1;
       if (isNew || (dueAt !== undefined && (await this.renew(tx, row, dueAt)))) added += 1;
     }
     return added > 0;
@@ -92,7 +98,7 @@ export class NotificationRepository {
   /** @returns Whether this node sees the claimant's step for the first time. */
   async insertStep(tx: Tx, claimId: string, key: string, now: number): Promise<boolean> {
     const row = { subject_id: claimId, event: key, backup_id: '', recipient: CLAIMANT, created_at: now };
-    return (await tx.run(insertIfAbsent('notices', row))) === 1;
+    return (await tx.run(insertNotice(row))) === 1;
   }
 
   /** Records that some guardian has mailed a step to the claimant, or found that the mailbox does not exist. */
