@@ -6,10 +6,8 @@ export function memoize<T extends object>(compute: (text: string) => T, capacity
     // Moved to the end on every use: a Map keeps order, so the first entry is the least recently used.
     cache.delete(text);
     cache.set(text, value);
-    for (const oldest of cache.keys()) {
-      if (cache.size <= capacity) break;
-      cache.delete(oldest);
-    }
+    const oldest = cache.size > capacity ? cache.keys().next().value : undefined;
+    if (oldest !== undefined) cache.delete(oldest);
     return value;
   };
 }

@@ -248,7 +248,7 @@ export class Membership {
 
   /** @throws ProtocolError GUARDIAN_UNKNOWN if the index is not among {@link members} */
   getMember(index: number): Member {
-    const found = this.members.find(({ guardian }) => guardian.index === index);
+    const [found] = this.#memberAt(index);
     if (found === undefined) throw new ProtocolError('GUARDIAN_UNKNOWN', `federation has no guardian ${index}`);
     return found;
   }

@@ -37,7 +37,7 @@ export class NodeClient {
    * @throws PeerRejectedError for an error response; PeerUnreachableError if no URL responds.
    */
   async call(urls: readonly string[], path: string, call: NodeCall): Promise<PeerResponse> {
-    let last = new PeerUnreachableError('NO_URL', 'node has announced no url');
+    let last: PeerUnreachableError | undefined;
     for (const url of this.#ordered(urls)) {
       try {
         const response = await this.#send(url, path, call);
@@ -48,7 +48,7 @@ export class NodeClient {
         last = error;
       }
     }
-    throw last;
+    throw last ?? noUrl();
   }
 
   /**
@@ -58,7 +58,7 @@ export class NodeClient {
    */
   async download(urls: readonly string[], path: string, signal?: AbortSignal): Promise<Uint8Array | null> {
     const [url] = this.#ordered(urls);
-    if (url === undefined) throw new PeerUnreachableError('NO_URL', 'node has announced no url');
+    if (url === undefined) throw noUrl();
     const { status, bytes } = await this.#send(url, path, { method: 'GET', signal }, MAX_FILE_BYTES);
     return status === 200 ? (bytes ?? null) : null;
   }
@@ -94,3 +94,5 @@ function requireSuccess(response: PeerResponse): PeerResponse {
   if (problem.success) throw new PeerRejectedError(problem.data.code, response.status, problem.data);
   throw new PeerUnreachableError('CONNECTION_FAILED', `response with status ${response.status} is not from a node`);
 }
+
+const noUrl = () => new PeerUnreachableError('NO_URL', 'node has announced no url');

@@ -35,9 +35,10 @@ export function cors(request: Request, response: Response, next: NextFunction): 
 }
 
 /** Logs each response, never with headers, bodies or queries. Health checks and peer successes are `debug`. */
-export const requestLog =
-  (log: Log): RequestHandler =>
-  (request, response, next) => {
+export function requestLog(parent: Log): RequestHandler {
+  // The fields below are fixed and flat, so the costly search for secret names could find none.
+  const log = parent.child({}, { redact: [] });
+  return (request, response, next) => {
     const start = performance.now();
     const { id, listener } = contextOf(request);
     response.setHeader('X-Request-Id', id);
@@ -59,6 +60,7 @@ export const requestLog =
     });
     next();
   };
+}
 
 /** API responses are JSON, so nothing may be loaded or framed. Web pages set their own policy. */
 export const securityHeaders: RequestHandler = helmet({
