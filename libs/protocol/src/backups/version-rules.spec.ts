@@ -4,6 +4,7 @@ import { LIMITS } from '../limits.js';
 import type { Verdict } from '../verdict.js';
 import {
   BACKUP_STATUSES,
+  deletionTakesEffectAt,
   isBackupTransition,
   isDeletionEffective,
   policyDecision,
@@ -20,6 +21,13 @@ const JUMP = LIMITS.numberJump;
 type WithPaths = Parameters<typeof retirementDueAt>[1];
 const RECOVERY = { paths: { recovery: {} } } as WithPaths;
 const WILL = { paths: { inheritance: {} } } as WithPaths;
+
+describe('deletionTakesEffectAt', () => {
+  it('is 7 days after acceptance, or 30 with an inheritance path', () => {
+    expect(deletionTakesEffectAt(DAY, RECOVERY)).toBe(8 * DAY);
+    expect(deletionTakesEffectAt(DAY, WILL)).toBe(31 * DAY);
+  });
+});
 
 describe('versionDecision', () => {
   it.each<[string, number[], number]>([
