@@ -40,10 +40,13 @@ async function reopenUnder(file: string): Promise<Worker> {
   await waitFor(`${file} to be installed`, () => page.evaluate(isWaiting, file));
   const devTools = await owner.context.newCDPSession(page);
   await devTools.send('ServiceWorker.enable');
-  // The active worker keeps itself busy for a minute.
-  await devTools.send('ServiceWorker.stopAllWorkers');
   await devTools.send('ServiceWorker.skipWaiting', { scopeURL: start() });
-  await waitFor(`${file} to take over`, async () => !(await page.evaluate(isWaiting, file)));
+  await waitFor(`${file} to take over`, async () => {
+    if (!(await page.evaluate(isWaiting, file))) return true;
+    // The active worker keeps itself busy for a minute, and the open page can wake it again.
+    await devTools.send('ServiceWorker.stopAllWorkers');
+    return false;
+  });
   await page.goto(start());
   await page.reload();
   return owner.context.serviceWorkers().findLast((worker) => worker.url().endsWith(file))!;
