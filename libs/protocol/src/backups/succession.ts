@@ -45,7 +45,7 @@ export interface UnheldVersion {
   readonly erased: 'uncommitted' | 'committed' | null;
   /** Whether a reshare has carried the version out of the commit's epoch. */
   readonly wasReshared: boolean;
-  /** Whether the commit arrived after this guardian froze for that reshare, or became active in a later epoch. */
+  /** Whether the commit arrived after this guardian froze for that reshare (a newcomer: after the freeze call), or became active. */
   readonly isCommitLate: boolean;
 }
 

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { findRow, listRows, updateRows } from '../../testing/tables.js';
@@ -6,6 +6,7 @@ import { eventually, type FederationNode } from '../../testing/test-federation.j
 import { DroppedVersionService } from '../backups/retention/dropped-version.service.js';
 import { RecordWorker } from '../records/record.worker.js';
 import { StatementStoreService } from '../statements/statement-store.service.js';
+import { RecordHandoverService } from './dealing/record-handover.service.js';
 import { type Enrolled, enrolOn } from './enrolled.fixture.js';
 import { Lifetime } from './lifetime.fixture.js';
 
@@ -13,6 +14,7 @@ describe('when a reshare to two newcomers has not carried a renewal', () => {
   const life = new Lifetime();
   let late: Record<'old' | 'renewal', Enrolled>;
   let timely: typeof late;
+  let frozen: typeof late;
 
   async function stageRenewal(): Promise<typeof late> {
     const old = await enrolOn(life.guardians);
@@ -32,13 +34,22 @@ describe('when a reshare to two newcomers has not carried a renewal', () => {
 
   beforeAll(async () => {
     await life.found();
-    [late, timely] = [await stageRenewal(), await stageRenewal()];
+    [late, timely, frozen] = [await stageRenewal(), await stageRenewal(), await stageRenewal()];
     for (const node of life.guardians) {
       await timely.renewal.commitOn(node);
       const lost = { manifest_id: timely.renewal.manifest.id };
       await node.get(Database).write((tx) => updateRows(tx, 'backups', { status: 'quarantined' }, lost));
     }
-    await life.replace();
+    let logged: Promise<unknown> | undefined;
+    const spreadDuringFreeze = (node: FederationNode) => {
+      const handover = node.get(RecordHandoverService);
+      const fetchFinal = handover.fetchFinal.bind(handover);
+      jest.spyOn(handover, 'fetchFinal').mockImplementation(async (record) => {
+        await (logged ??= Promise.all(life.guardians.map((old) => logCommit(old, frozen.renewal))));
+        return fetchFinal(record);
+      });
+    };
+    await life.replace(undefined, { before: (newcomers) => newcomers.forEach(spreadDuringFreeze) });
   }, 120_000);
   afterAll(() => life.stop());
 
@@ -49,6 +60,16 @@ describe('when a reshare to two newcomers has not carried a renewal', () => {
       await eventually(async () => (await count(node, 'version-dropped', late.renewal)) >= 2);
       expect(await count(node, 'commit', late.renewal)).toBe(0);
       expect(await rowOf(node, late.old)).toMatchObject({ status: 'committed', delete_at: null });
+    }
+  });
+
+  it('disregards a commit that first spread during the freeze, within a day', async () => {
+    await life.pass(1);
+    for (const node of life.newcomers) await node.get(RecordWorker).catchUp();
+    for (const node of life.guardians) {
+      await eventually(async () => (await count(node, 'version-dropped', frozen.renewal)) >= 2);
+      expect(await count(node, 'commit', frozen.renewal)).toBe(0);
+      expect(await rowOf(node, frozen.old)).toMatchObject({ status: 'committed', delete_at: null });
     }
   });
 

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { droppedVersions, type Membership, parseEnvelopeOf, wasDroppedUncommitted } from '@wardkeep/protocol/internal';
+import {
+  droppedVersions,
+  hasGuardian,
+  type Membership,
+  parseEnvelopeOf,
+  wasDroppedUncommitted,
+} from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -55,7 +61,11 @@ export class DroppedVersionService {
     const self = this.federation.findSelf(membership.current);
     const versions = await this.backups.listVersions(this.db, backupId);
     const held = await this.#newestHeld(versions, membership.current.epoch);
-    if (self === null || held === null) return true;
+    const unknown = findUnknownCommit(stored, versions);
+    // A newcomer can judge a commit from the freeze only after the transition.
+    if (self === null)
+      return unknown === undefined || !(await this.#followsFreezeCall(unknown, membership.current.epoch));
+    if (held === null) return true;
     const own = stored.filter((row) => row.signer_index === self.index && row.config_id === membership.current.id);
     const signed = new Set(own.map((row) => row.manifest_id));
     let isDone = true;
@@ -67,7 +77,9 @@ export class DroppedVersionService {
       const isDropped = wasDroppedUncommitted({
         erased: row === undefined || isLive(row) ? null : row.committed_at === null ? 'uncommitted' : 'committed',
         wasReshared: (await this.epochParts.listAll(this.db, manifestId)).some((part) => part.epoch > epoch),
-        isCommitLate: await this.#isLate(commit, epoch, membership),
+        isCommitLate:
+          (await this.#isLate(commit, epoch, membership)) ||
+          (commit === unknown && (await this.#isLateForNewcomer(commit, membership))),
       });
       if (!isDropped) continue;
       isDone = false;
@@ -98,4 +110,38 @@ export class DroppedVersionService {
       }
     return false;
   }
+
+  /** A newcomer does not freeze, and may fetch an old commit late, so the courses must show that no freeze had the version. */
+  async #isLateForNewcomer(commit: StatementRow, membership: Membership): Promise<boolean> {
+    const { backupId, manifestId, epoch } = parseEnvelopeOf(commit.text, 'commit').body;
+    const { index } = this.federation.self(membership);
+    const before = membership.chain.findLast(({ config }) => !hasGuardian(config, index))?.config;
+    if (before === undefined || before.epoch < epoch || !(await this.#followsFreezeCall(commit, before.epoch)))
+      return false;
+    // A deleted version can be erased sooner than the one before it.
+    const deletions = await this.statements.list(this.db, { backup_id: backupId }, 'deletion');
+    if (deletions.some((row) => row.received_at >= commit.received_at)) return false;
+    const courses = await this.statements.listOnFederation(this.db, 'reshare-course');
+    return membership.chain
+      .filter(({ config }) => config.epoch > epoch)
+      .map(({ certificate }) => courses.find(({ id }) => id === certificate?.courseId))
+      .every(
+        (row) => row !== undefined && !parseEnvelopeOf(row.text, 'reshare-course').body.leftBehind.includes(manifestId),
+      );
+  }
+
+  /** Whether a commit entered this node's log after an epoch's last freeze call. */
+  async #followsFreezeCall(commit: StatementRow, epoch: number): Promise<boolean> {
+    const calls = (await this.statements.listOnFederation(this.db, 'reshare-freeze-call')).filter(
+      ({ text }) => parseEnvelopeOf(text, 'reshare-freeze-call').body.epoch === epoch,
+    );
+    return calls.length > 0 && calls.every((call) => (call.log_index ?? Infinity) < (commit.log_index ?? Infinity));
+  }
+}
+
+/** A backup's newest commit, if this node never had its version. */
+function findUnknownCommit(stored: readonly StatementRow[], versions: readonly VersionRow[]): StatementRow | undefined {
+  const numberOf = ({ text }: StatementRow): number => parseEnvelopeOf(text, 'commit').body.backupVersion;
+  const [newest] = stored.filter(({ type }) => type === 'commit').sort((a, b) => numberOf(b) - numberOf(a));
+  return versions.some((row) => row.manifest_id === newest?.manifest_id) ? undefined : newest;
 }
