@@ -3,9 +3,10 @@ import type { KnownPolicy } from '../backups/applicable-policies.js';
 import { deletionCovers } from '../backups/backup-history.js';
 import type { NumberedPolicy } from '../backups/version-rules.js';
 import { isVoidedByOverride } from '../recovery/veto.js';
-import { claimableVersions } from '../release/claimable-versions.js';
+import { claimableVersions, type HeldVersion } from '../release/claimable-versions.js';
 import { PATHS } from '../statements/fields.js';
-import type { CommitAct, ItemRecord, VersionRecord, OwnerAct } from './records.js';
+import { takeOversOf } from './key-chain.js';
+import type { CommitAct, ItemRecord, OwnerAct, TakeOverAct, VersionRecord } from './records.js';
 
 export interface StandingPolicy extends KnownPolicy {
   readonly id: string;
@@ -68,7 +69,26 @@ function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
     .filter(({ manifestId }) => held.every((each) => each.manifestId !== manifestId))
     .filter(({ backupVersion }) => held.some((each) => each.backupVersion < backupVersion))
     .map((commit) => ({ ...commit, madeBy: commit.by }));
-  return new Set(claimableVersions([...held, ...absent], item.overrides, now).map(({ manifestId }) => manifestId));
+  const candidates = [...held, ...absent].filter(
+    (version) => isVoid(item, version.madeBy, version.committedAt, now) || !isPassedOver(item, version, now),
+  );
+  return new Set(claimableVersions(candidates, item.overrides, now).map(({ manifestId }) => manifestId));
+}
+
+/**
+ * Whether the owner has recovered an earlier version instead of this one. Her override does not count for heirs, who would
+ * otherwise find only the thief's version. It takes a policy by her new key, so that his conditions never open her secret.
+ */
+function isPassedOver(item: ItemRecord, version: HeldVersion, now: number): boolean {
+  const stands = ({ by, notBefore }: OwnerAct): boolean => !isVoid(item, by, notBefore, now);
+  const later = takeOversOf(item).filter(
+    (each) => stands(each) && each.by !== version.madeBy && each.notBefore > version.committedAt,
+  );
+  const numberOf = ({ manifestId }: TakeOverAct) =>
+    item.versions.find((each) => each.manifestId === manifestId)?.backupVersion;
+  const hasPolicy = ({ by }: TakeOverAct) =>
+    item.policies.some((each) => each.by === by && each.isChange && stands(each));
+  return later.some(hasPolicy) && later.every((each) => (numberOf(each) ?? Infinity) < version.backupVersion);
 }
 
 /** By policy id: when a version that was staged with it was first committed. */
