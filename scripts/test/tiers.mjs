@@ -72,7 +72,7 @@ export const LISTED = Object.freeze({
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
       federation/portal/portal-monitor.worker inheritance/heirs-claim-intake monitoring/metrics/metrics.integration
       notifications/webhooks/webhook.integration release/races release/shares/peer-releases
-      records/slow-witness reshare/different-epoch-parts
+      records/missed-items records/slow-witness reshare/different-epoch-parts
       reshare/faulty-proposer reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),
     // Main flows, rules and samples of crashes

@@ -192,6 +192,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /peer/v1/push | public | peer (header)', api.pushResponse, 'Push statements'],
   ['POST /peer/v1/records/changes | public | peer (header)', signedReportOf(api.recordChanges), 'List record changes'],
   ['POST /peer/v1/records/evidence | public | peer (header)', api.evidenceCopy, 'Get a chunk of an evidence file'],
+  ['POST /peer/v1/records/related | public | peer (header)', api.relatedItems, 'List related backups'],
   ['POST /peer/v1/records/reports | public | peer (header)', signedReportOf(api.recordReports), 'Get records'],
   ['POST /peer/v1/reshare/backups | public | peer (header)', api.backupCopiesResponse, 'Get backups without parts'],
   ['POST /peer/v1/reshare/consent | public | peer (header)', api.reshareConsentResponse, 'Ask for operator consent'],

@@ -44,6 +44,7 @@ export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './
 export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './replication/owner-history.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
+export { RELATED_LIMITS, relatedItems, relatedItemsBody } from './api/peer-records.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
 export { committedPartId } from './backups/backup-history.js';
 export { successorSize, successorThresholds } from './membership/federation-size.js';

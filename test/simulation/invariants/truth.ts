@@ -50,8 +50,14 @@ export function checkOwnersView(life: Life, item: RealItem, { claims }: CheckUpR
     const isThreat =
       life.openClaims.includes(claim) && claim.vetoes.length === 0 && claim.approvals.length > claim.rejections.length;
     if (isThreat && shown.length === 0) life.fail('status', `the check-up of ${item.name} omits ${claim.name}`);
-    for (const { status } of shown.flatMap(({ reports }) => [...reports.values()]))
-      checkStatus(life, claim, [item], `the check-up of ${item.name}`, status);
+    for (const { status, isForOtherItem } of shown.flatMap(({ reports }) => [...reports.values()]))
+      checkStatus(
+        life,
+        claim,
+        isForOtherItem === true ? item.owner.items : [item],
+        `the check-up of ${item.name}`,
+        status,
+      );
   }
 }
 

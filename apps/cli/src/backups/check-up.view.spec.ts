@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkUpLines } from './check-up.view.js';
+import { checkUpLines, claimViews } from './check-up.view.js';
 
 /** A check-up that reached enough guardians and has no findings. */
 const NO_FINDINGS: Parameters<typeof checkUpLines>[0] = {
@@ -122,4 +122,14 @@ describe('when a guardian was restored on its operator’s attestation alone', (
     expect(linesOf(10)).toContain('an attacker may have had up to 10 extra guesses');
     expect(linesOf(0)).not.toContain('guesses');
   });
+});
+
+it.each([true, false])('says whether a claim is for an item of the former device: %s', (isForOtherItem) => {
+  const report = { ...claim('waiting'), claim: '', isForOtherItem };
+  const claims = claimViews([{ ...report, claimId: 'A'.repeat(43), reports: new Map([[1, report]]) }]);
+  expect(
+    checkUpLines({ ...NO_FINDINGS, claims })
+      .join()
+      .includes('former device'),
+  ).toBe(isForOtherItem);
 });

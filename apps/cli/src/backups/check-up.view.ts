@@ -27,16 +27,21 @@ export function checkUpLines({
     ...deaths.filter(({ isAnswered }) => !isAnswered).flatMap(deathLines),
     ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
-    ...claims.flatMap(({ words, claimId, backupId, kind, status, openedAt, approvals, releasableAt }) => [
-      `CLAIM ${claimId}: ${status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
-      `  on backup ${backupId}`,
-      ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
-      ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
-      ...(status === 'released'
-        ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']
-        : []),
-      ...(isOver(status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
-    ]),
+    ...claims.flatMap(
+      ({ words, claimId, backupId, kind, status, openedAt, approvals, releasableAt, isForOtherItem }) => [
+        `CLAIM ${claimId}: ${status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
+        `  on backup ${backupId}`,
+        ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
+        ...(isForOtherItem === true
+          ? ['  it would open not this backup, but an item that your former device holds']
+          : []),
+        ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
+        ...(status === 'released'
+          ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']
+          : []),
+        ...(isOver(status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
+      ],
+    ),
   ];
 }
 
@@ -98,6 +103,8 @@ export interface OwnerClaimView {
   readonly openedAt: number;
   readonly approvals: number;
   readonly releasableAt: number | null;
+  /** Present if the status and date are those of an item that a former key holds. */
+  readonly isForOtherItem?: true;
   /** Guardians that report it. */
   readonly guardians: readonly number[];
 }
@@ -122,7 +129,8 @@ export function claimViews(claims: CheckUpResult['claims']): OwnerClaimView[] {
     const { status = '', openedAt = 0, approvals = 0, releasableAt = null } = first ?? {};
     const guardians = [...reports.keys()].sort((a, b) => a - b);
     const words = verificationWords(claimId);
-    return { claimId, words, backupId, kind, status, openedAt, approvals, releasableAt, guardians };
+    const other = first?.isForOtherItem === true && { isForOtherItem: true as const };
+    return { claimId, words, backupId, kind, status, openedAt, approvals, releasableAt, guardians, ...other };
   });
 }
 

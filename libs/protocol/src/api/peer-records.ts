@@ -22,10 +22,18 @@ const recordSubject = z.discriminatedUnion('kind', [
 /** The backup or the claim that a record is about. */
 export type RecordSubject = z.infer<typeof recordSubject>;
 
+const recordChange = z.object({
+  id: statementIdField,
+  subject: recordSubject,
+  receivedAt: timestampField,
+  /** The backup that a veto names. */
+  backupId: backupIdField.optional(),
+});
+
 /** POST /peer/v1/records/changes: the statements of records in a guardian's log, from an index on. */
 export const recordChangesBody = z.strictObject({ nonce: nonceField, after: z.int().min(0) });
 export const recordChanges = z.object({
-  entries: z.array(z.object({ id: statementIdField, subject: recordSubject, receivedAt: timestampField })).max(1000),
+  entries: z.array(recordChange).max(1000),
   /** Index to continue from. */
   next: z.int().min(0),
   /** Whether `next` is the end of the log. */
@@ -81,6 +89,13 @@ export const signedReport = z.object({ content: z.unknown(), epoch: epochField, 
 export function reportSigningText(request: { readonly nonce: string }, content: unknown): string {
   return `wardkeep/1/record-report\n${canonicalize({ request, content })}`;
 }
+
+export const RELATED_LIMITS = { backups: 16, itemsEach: 60 } as const;
+/** POST /peer/v1/records/related: the other items of some backups' owners. It only says which reports to fetch, so it is unsigned. */
+export const relatedItemsBody = z.strictObject({ backupIds: z.array(backupIdField).max(RELATED_LIMITS.backups) });
+export const relatedItems = z.object({
+  backupIds: z.array(backupIdField).max(RELATED_LIMITS.backups * RELATED_LIMITS.itemsEach),
+});
 
 /** POST /peer/v1/records/evidence: a piece of an encrypted evidence file, from a byte on. */
 export const evidenceCopyBody = z.strictObject({

@@ -93,6 +93,8 @@ export const checkUpResponse = z.object({
         openedAt: timestampField,
         approvals: z.int().min(0),
         releasableAt: timestampField.nullable(),
+        /** The status and date are those of an item that a former key holds. A veto that names `backupId` stops the claim. */
+        isForOtherItem: z.boolean().optional(),
       }),
     )
     .max(256),

@@ -43,7 +43,7 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
     standing,
     history: (named) => historyOf(record, chain, named, now),
     signsOfLife: () =>
-      (signs ??= standing([...chain.items.flatMap((item) => actsOf(item, now)), ...reportedActs(chain)])
+      (signs ??= standing(allActsOf(chain, now))
         .map(signedAt)
         .sort((a, b) => a - b)),
   };
@@ -55,8 +55,7 @@ function historyOf(
   named: ReadonlySet<string>,
   now: number,
 ): OwnerHistory {
-  const ended = chain.items.filter(({ versions, deletions }) => versions.length === 0 || deletions.length > 0);
-  const acts = [...ended.flatMap((item) => actsOf(item, now)), ...reportedActs(chain)];
+  const acts = allActsOf(chain, now);
   const isOther = ({ backupId }: { readonly backupId: string }): boolean => backupId !== own;
   const lastSigns = acts.filter(isOther).map((act) => ({ backupId: act.backupId, by: act.by, at: signedAt(act) }));
   const moved = chain.items.filter(({ versions }) => versions.some(({ manifestId }) => !named.has(manifestId)));
@@ -64,12 +63,18 @@ function historyOf(
   return joinHistories([{ keyChanges: chain.items.flatMap(keyChangesOf).filter(isOther), lastSigns, renamed }]);
 }
 
-/** A record of the item itself is more exact, because it shows whether an override has voided the sign since. */
-const reportedActs = ({ items }: KeyChain): OwnerAct[] =>
-  items
+function allActsOf({ items }: KeyChain, now: number): OwnerAct[] {
+  const records = new Map(items.map((item) => [item.backupId, item]));
+  const reported = items
     .flatMap(({ history }) => history?.lastSigns ?? [])
-    .filter(({ backupId }) => items.every((item) => item.backupId !== backupId))
+    .filter(({ backupId, by, at }) => {
+      const item = records.get(backupId);
+      // An item's own record is more exact, but it stops growing when this node erases its last version.
+      return item === undefined || (item.versions.length === 0 && !isVoid(item, by, at, now));
+    })
     .map(({ backupId, by, at }) => ({ backupId, by, issuedAt: at, notBefore: at, receivedAt: at }));
+  return [...items.flatMap((item) => actsOf(item, now)), ...reported];
+}
 
 const actsOf = (item: ItemRecord, now: number): OwnerAct[] =>
   [...item.commits, ...item.policies, ...item.deletions, ...takeOversOf(item), ...item.otherActs].filter(

@@ -57,8 +57,8 @@ describe.each([
 });
 
 describe('an owner’s reported history', () => {
-  it('is empty for an only item, and for items that were neither recovered nor deleted', () => {
-    const story = new Story().enrol('a').recover('a', 'second').delete('a').enrol('x', 'other').enrol('y', 'other');
+  it('is empty for an only item', () => {
+    const story = new Story().enrol('a').recover('a', 'second').delete('a').enrol('x', 'other');
     for (const { history } of join(story).items.values())
       expect(history).toEqual({ keyChanges: [], lastSigns: [], renamed: [] });
   });
@@ -77,6 +77,16 @@ describe('an owner’s reported history', () => {
     const story = new Story().enrol('a').renew('a').enrol('b').renew('b').enrol('w').enrol('x', 'stranger');
     const { items } = join(story, new Set(['a1', 'b1', 'b2', 'w1', 'x1']));
     expect([...items.values()].map(({ history }) => history?.renamed)).toEqual([[], ['a'], ['a'], []]);
+  });
+
+  it('has her last statement about a live item, for a guardian that lacks it or has erased it', () => {
+    const story = join(new Story().enrol('a').enrol('w', 'phone', SILENT).wait(9).checkIn('a'));
+    story.item('a').otherActs = [];
+    expect(story.heirs().outlook().w1).toBe(100);
+    expect(story.erase('a').heirs().outlook().w1).toBe(109);
+    expect(story.override('a', 'phone', START).heirs().outlook().w1).toBe(100);
+    story.items.delete('a');
+    expect(story.heirs().outlook().w1).toBe(109);
   });
 
   it('gives way to the record of the item, in which the deletion may be void', () => {

@@ -47,9 +47,12 @@ describe('when witnesses of a 3-of-4 federation report an owner’s history', ()
   });
 
   it('truncates a long history alike in any order, to a size that peers accept', () => {
-    const many = Array.from({ length: 200 }, (_, at) => historyOf(at, { to: `key ${at}` }, { by: `key ${at}` }));
+    const many = Array.from({ length: 200 }, (_, at) =>
+      historyOf(at, { to: `key ${at}` }, { backupId: `${at}` }, [`${at}`]),
+    );
     const joined = ownerHistory.parse(joinHistories(many));
     expect([joined.keyChanges.length, joined.lastSigns.length]).toEqual([128, 128]);
+    expect(Math.min(...joined.lastSigns.map(({ at }) => at))).toBe(72);
     expect(joinHistories(many.toReversed())).toEqual(joined);
   });
 });

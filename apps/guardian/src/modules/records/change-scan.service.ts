@@ -1,9 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { RecordChanges } from '@wardkeep/protocol/internal';
+import { type RecordChanges, RELATED_LIMITS } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
-import { Database, type Tx } from '../../platform/database/index.js';
+import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { PullService } from '../replication/pull.service.js';
@@ -37,6 +38,7 @@ export class ChangeScanService {
     private readonly sources: SourceClient,
     private readonly records: RecordLogRepository,
     private readonly pending: PendingRecordService,
+    private readonly backups: BackupRepository,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -60,6 +62,9 @@ export class ChangeScanService {
       const page = await this.client.changes(peer, after, witnesses);
       const isOutdated = this.sources.findProblem(peer, 'records/changes')?.cause === 'outdated';
       if (page === null) return isPulled && isOutdated ? 'statements' : 'failed';
+      const related = await this.#queueRelated(peer, page.entries, witnesses);
+      if (related === null) return 'failed';
+      queued += related;
       if (page.next !== after)
         queued += await this.db.write(async (tx) => {
           await this.settings.save(tx, name, JSON.stringify({ instances, next: page.next }));
@@ -85,15 +90,50 @@ export class ChangeScanService {
     }
   }
 
-  /** @returns How many records were queued. */
-  async #queue(tx: Tx, entries: RecordChanges['entries']): Promise<number> {
-    if (entries.length === 0) return 0;
+  /**
+   * A statement about a backup that this node lacks still counts for its owner's other items, whose reports carry it.
+   *
+   * @returns How many of those were queued; null if the peer did not name them.
+   */
+  async #queueRelated(peer: number, entries: RecordChanges['entries'], witnesses: Witnesses): Promise<number | null> {
+    const causes = new Map<string, string>();
+    for (const { id, subject, backupId } of await this.#selectDiffering(this.db, entries)) {
+      const named = subject.kind === 'backup' ? subject.id : backupId;
+      if (named !== undefined) causes.set(named, id);
+    }
+    if (causes.size === 0 || !(await this.backups.hasCommitted(this.db))) return 0;
+    const held = await this.records.findHeld(this.db, [...causes.keys()]);
+    const lacking = [...causes.keys()].filter((id) => !held.has(id));
+    let queued = 0;
+    while (lacking.length > 0) {
+      const asked = lacking.splice(0, RELATED_LIMITS.backups);
+      const related = await this.client.related(peer, asked, witnesses);
+      if (related === null) return null;
+      if (related.length === 0) continue;
+      const cause = causes.get(asked[0] ?? '') ?? '';
+      queued += await this.db.write(async (tx) => {
+        const ids = await this.records.findHeld(tx, related);
+        for (const id of ids) await this.pending.add(tx, { kind: 'backup', id }, cause);
+        return ids.size;
+      });
+    }
+    return queued;
+  }
+
+  /** The statements that this node lacks or received late. */
+  async #selectDiffering(reader: Reads, entries: RecordChanges['entries']): Promise<RecordChanges['entries']> {
+    if (entries.length === 0) return [];
     const ids = entries.map(({ id }) => id);
-    const own = new Map((await this.records.listTimes(tx, ids)).map((row) => [row.id, row]));
-    const differing = entries.filter(({ id, receivedAt }) => {
+    const own = new Map((await this.records.listTimes(reader, ids)).map((row) => [row.id, row]));
+    return entries.filter(({ id, receivedAt }) => {
       const row = own.get(id);
       return row === undefined || row.received_at - Math.min(receivedAt, row.not_before ?? Infinity) > SLACK_MS;
     });
+  }
+
+  /** @returns How many records were queued. */
+  async #queue(tx: Tx, entries: RecordChanges['entries']): Promise<number> {
+    const differing = await this.#selectDiffering(tx, entries);
     const backupIds = differing.flatMap(({ subject }) => (subject.kind === 'backup' ? [subject.id] : []));
     const held = backupIds.length === 0 ? new Set() : await this.records.findHeld(tx, backupIds);
     // The record of any other backup comes with the backup.

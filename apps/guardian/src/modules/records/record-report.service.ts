@@ -7,6 +7,7 @@ import {
   type RecordReport,
   type RecordSubject,
   type RecordReports as ReportPage,
+  RELATED_LIMITS,
   reportSigningText,
   statementIdField,
 } from '@wardkeep/protocol/internal';
@@ -16,6 +17,7 @@ import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { LogService } from '../log/log.service.js';
 import { DetailsTransferService } from '../claims/identity/details-transfer.service.js';
+import { RelatedItemsService } from '../claims/status/related-items.service.js';
 import { notBeforeOf } from '../statements/accepted-statements.js';
 import { StatementRegistryService } from '../statements/statement-registry.service.js';
 import { parseParcels } from '../replication/shared-statement.service.js';
@@ -45,6 +47,7 @@ export class RecordReportService {
     private readonly planKeys: PlanKeyService,
     private readonly people: DetailsTransferService,
     private readonly local: LocalRecordService,
+    private readonly related: RelatedItemsService,
   ) {}
 
   /** Signs a response. Only requests are authenticated by the transport, and reports are counted as votes. */
@@ -68,10 +71,20 @@ export class RecordReportService {
       const subject: RecordSubject = isOfClaim
         ? { kind: 'claim', id: statementIdField.parse(claimId) }
         : { kind: 'backup', id: backupIdField.parse(backupId) };
-      return [{ id: statementIdField.parse(id), subject, receivedAt }];
+      const named = type === 'veto' ? { backupId: backupIdField.parse(backupId) } : {};
+      return [{ id: statementIdField.parse(id), subject, receivedAt, ...named }];
     });
     const last = rows[CHANGES_AT_ONCE - 1];
     return { entries, next: last === undefined ? size : last.log_index + 1, end: last === undefined };
+  }
+
+  /** The other items of some backups' owners. */
+  async listRelated(backupIds: readonly string[]): Promise<string[]> {
+    const reads = new MemoizedReads(this.db);
+    const found: string[] = [];
+    for (const id of backupIds)
+      found.push(...(await this.related.listIds(reads, id)).slice(0, RELATED_LIMITS.itemsEach));
+    return [...new Set(found)];
   }
 
   /** Returns as many of the records as fit in one response, in order. `recipient` is a sealing key, base64url. */

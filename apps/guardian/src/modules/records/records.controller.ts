@@ -1,5 +1,11 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
-import { type EvidenceCopy, evidenceCopyBody, recordChangesBody, recordReportsBody } from '@wardkeep/protocol/internal';
+import {
+  type EvidenceCopy,
+  evidenceCopyBody,
+  recordChangesBody,
+  recordReportsBody,
+  relatedItemsBody,
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, Caller, ZodBody } from '../../platform/http/index.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
@@ -28,6 +34,12 @@ export class RecordsController {
     @ZodBody(recordReportsBody) body: z.infer<typeof recordReportsBody>,
   ): Promise<SignedReport> {
     return this.reports.sign(body, await this.reports.page(body, guardian.sealingKey));
+  }
+
+  @Post('related')
+  @HttpCode(200)
+  async related(@ZodBody(relatedItemsBody) body: z.infer<typeof relatedItemsBody>): Promise<{ backupIds: string[] }> {
+    return { backupIds: await this.reports.listRelated(body.backupIds) };
   }
 
   @Post('evidence')

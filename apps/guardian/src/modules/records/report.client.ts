@@ -11,6 +11,7 @@ import {
   type RecordReport,
   recordReports,
   type RecordSubject,
+  relatedItems,
   reportSigningText,
   type SealedConfig,
   signedReport,
@@ -54,6 +55,14 @@ export class ReportClient {
   /** @returns One page of a guardian's log; null after a failure. */
   changes(index: number, after: number, witnesses: Witnesses): Promise<RecordChanges | null> {
     return this.#ask(index, 'records/changes', { after }, recordChanges, witnesses);
+  }
+
+  /** @returns The other items of some backups' owners; none if the guardian's release cannot tell, and null after a failure. */
+  async related(index: number, backupIds: readonly string[], { signal }: Witnesses): Promise<readonly string[] | null> {
+    const response = await this.sources.post(index, 'records/related', { backupIds }, relatedItems, signal);
+    if (response === null && this.sources.findProblem(index, 'records/related')?.cause !== 'outdated') return null;
+    this.sources.succeed(index, 'records/related');
+    return response?.backupIds ?? [];
   }
 
   /**

@@ -7,7 +7,9 @@ import { LOG, type Log } from '../../platform/logging/logger.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
 
-type Route = `reshare/${'backups' | 'payload' | 'people'}` | `records/${'changes' | 'reports' | 'evidence'}`;
+type Route =
+  | `reshare/${'backups' | 'payload' | 'people'}`
+  | `records/${'changes' | 'related' | 'reports' | 'evidence'}`;
 
 const TIMEOUT_MS = 60_000;
 /** A response time that is not held against a guardian, and the sum of delays beyond it that moves one back. */
@@ -49,7 +51,7 @@ export class SourceClient {
   /** Records a problem. It is logged when it is new, because requests are repeated every few seconds. */
   fail(index: number, route: Route, cause: SourceProblem['cause'], code: string, details: object = {}): void {
     // Changes are polled all the time, and a peer that is down is reported elsewhere.
-    const level = route === 'records/changes' && cause !== 'invalid' ? 'info' : 'warn';
+    const level = ['records/changes', 'records/related'].includes(route) && cause !== 'invalid' ? 'info' : 'warn';
     if (this.#problems.get(keyOf(index, route))?.code !== code)
       this.log[level]({ peer: index, route, cause, code, ...details }, 'guardian cannot supply a backup or record');
     this.#problems.set(keyOf(index, route), { index: parseGuardianIndex(index), cause, code });

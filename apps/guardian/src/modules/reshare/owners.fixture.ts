@@ -42,6 +42,7 @@ import { APPROVE, DEATH, HEIR } from '../../testing/heirs.fixture.js';
 import { heldPayload } from '../../testing/held-payload.js';
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { CommitService } from '../backups/enrolment/commit.service.js';
+import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
 import { StagingService } from '../backups/enrolment/staging.service.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
@@ -190,6 +191,11 @@ export class Owner {
   /** Status of the newest version on each guardian. */
   statuses(): Promise<(string | undefined)[]> {
     return this.#onEach(async (node) => (await this.rowOn(node))?.status);
+  }
+
+  /** The claims that each guardian lists in a check-up by a device that holds only this backup. */
+  listedClaims() {
+    return this.#onEach(async (node) => node.get(OwnerClaimsRegistry).find([(await this.rowOn(node))!]));
   }
 
   /** Instruction of the plan in force, as each guardian reads it. */

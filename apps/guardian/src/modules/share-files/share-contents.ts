@@ -80,6 +80,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'key-changes': 'in the file',
   'last-signs': 'in the file',
   'renamed-items': 'in the file',
+  'former-namesakes': 'in the file',
   'lacks-parts': 'in the file',
   'last-write-check': 'not needed: the machine writes its own',
   mail: 'in the file',

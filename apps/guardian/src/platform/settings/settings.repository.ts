@@ -39,6 +39,7 @@ export type SettingName =
   | `key-changes/${string}`
   | `last-signs/${string}`
   | `renamed-items/${string}`
+  | `former-namesakes/${string}`
   /** SMTP settings. */
   | 'mail'
   /** The last statement that was checked for mail notifications. */

@@ -69,6 +69,17 @@ export const queries = {
       .orderBy('backup_version'),
   ),
 
+  tags: precompile((backupIds: readonly string[], limit: number) =>
+    kysely
+      .selectFrom('backups')
+      .select('lookup_tag')
+      .where('backup_id', 'in', backupIds)
+      .where('committed_at', 'is not', null)
+      .groupBy('lookup_tag')
+      .orderBy(kysely.fn.min('committed_at'))
+      .limit(limit),
+  ),
+
   withNamesake: precompile((manifestId: string) =>
     selectRows('backups', BACKUP)
       .where('manifest_id', '=', manifestId)

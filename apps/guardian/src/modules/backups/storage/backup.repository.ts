@@ -101,6 +101,11 @@ export class BackupRepository {
     return reader.all(query.where('backup_id', 'in', backupIds));
   }
 
+  /** The identities under which some backups were ever committed, oldest first. */
+  async listTags(reader: Reads, backupIds: readonly string[], limit: number): Promise<Uint8Array[]> {
+    return (await reader.all(queries.tags(backupIds, limit))).map((row) => row.lookup_tag);
+  }
+
   /** Whether a backup has a live version under an identity. */
   async hasIdentity(reader: Reads, backupId: string, lookupTag: Uint8Array): Promise<boolean> {
     return reader.exists(liveVersions(backupId).select('manifest_id').where('lookup_tag', '=', lookupTag));

@@ -3,6 +3,7 @@ import { joinHistories, ownerHistory, type OwnerHistory } from '@wardkeep/protoc
 import { kysely, precompile, type Reads, type Tx } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 
+const MAX_NAMESAKES = 64;
 const VALUE = { value: 'text' } as const;
 const selectKeyChanges = precompile((lookupTags: readonly Uint8Array[]) =>
   kysely
@@ -48,10 +49,20 @@ export class OwnerHistoryRepository {
     return rows.flatMap(({ value }) => parse([value]).keyChanges).flatMap(({ from, to }) => [from, to]);
   }
 
+  /** The backups whose history lists this one as renamed. */
+  async listFormerNamesakes(reader: Reads, backupId: string): Promise<string[]> {
+    const value = await this.settings.find(`former-namesakes/${backupId}`, reader);
+    return ownerHistory.shape.renamed.parse(JSON.parse(value ?? '[]'));
+  }
+
   async add(tx: Tx, backupId: string, reported: OwnerHistory): Promise<void> {
     const known = await this.findEach(tx, [backupId]);
     const joined = joinHistories([...known.values(), reported]);
     for (const [list, kind] of KINDS)
       if (joined[list].length > 0) await this.settings.save(tx, `${kind}/${backupId}`, JSON.stringify(joined[list]));
+    for (const id of reported.renamed) {
+      const namesakes = new Set([...(await this.listFormerNamesakes(tx, id)), backupId]);
+      await this.settings.save(tx, `former-namesakes/${id}`, JSON.stringify([...namesakes].slice(0, MAX_NAMESAKES)));
+    }
   }
 }

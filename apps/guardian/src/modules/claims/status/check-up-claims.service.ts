@@ -2,7 +2,7 @@ import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { agreedNames, claimRules, isClosedStatus, itemsAtStake, itemStatusOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database, together } from '../../../platform/database/index.js';
+import { Database, MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
@@ -10,11 +10,22 @@ import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
 import type { ClaimSnapshot } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
+import { RelatedItemsService } from './related-items.service.js';
 
 /** Claims considered per identity. */
 const MAX_CLAIMS = 32;
 /** Capacity of a check-up response. */
 const MAX_LISTED = 256;
+/** Identities considered, which is one for each version that a check-up lists. */
+const MAX_NAMES = 64;
+
+type Item = Pick<OwnerClaim, 'backupId' | 'status' | 'releasableAt' | 'isForOtherItem'>;
+
+/** An identity, and a version of one of the owner's backups that is or was filed under it. */
+interface Name {
+  readonly tag: Uint8Array;
+  readonly row: BackupRow;
+}
 
 /** Lists the claims on an owner's backups in a check-up, for a veto. */
 @Injectable()
@@ -27,6 +38,7 @@ export class CheckUpClaimsService implements OnModuleInit {
     private readonly claimStatus: ClaimStatusService,
     private readonly names: ClaimNameRepository,
     private readonly clock: Clock,
+    private readonly related: RelatedItemsService,
   ) {}
 
   onModuleInit(): void {
@@ -35,19 +47,37 @@ export class CheckUpClaimsService implements OnModuleInit {
 
   async findOn(rows: readonly BackupRow[]): Promise<OwnerClaim[]> {
     const own = rows.filter(({ status }) => status === 'committed');
-    const identities = new Map(own.map(({ lookup_tag: tag }) => [encodeBase64url(tag), tag]));
-    const found: OwnerClaim[] = [];
-    for (const [name, tag] of identities) {
-      const under = own.filter((row) => encodeBase64url(row.lookup_tag) === name);
-      const claims = await this.listClaims(tag);
+    const reads = new MemoizedReads(this.db);
+    const found = new Map<string, OwnerClaim[]>();
+    for (const name of await this.listNames(own)) {
+      const claims = (await this.listClaims(name.tag)).filter((claim) => !found.has(claim.claim_id));
       if (claims.length === 0) continue;
       const texts = await this.statements.list(this.db, { id: claims.map((claim) => claim.claim_id) });
-      for (const snapshot of await this.claimStatus.snapshotsOf(this.db, claims, under[0]?.manifest_id)) {
-        const text = texts.find(({ id }) => id === snapshot.claim.claim_id)?.text;
-        if (text !== undefined) found.push(...(await this.describe(snapshot, text, under)));
+      for (const snapshot of await this.claimStatus.snapshotsOf(this.db, claims, name.row.manifest_id)) {
+        const { claim_id: claimId, opened_at: openedAt } = snapshot.claim;
+        const claim = texts.find(({ id }) => id === claimId)?.text;
+        if (claim === undefined) continue;
+        const about = { claim, openedAt, approvals: snapshot.tally.approvals.size };
+        const entries = (await this.listOwnItems(reads, snapshot, own, name)).map((item) => ({ ...about, ...item }));
+        if (entries.length > 0) found.set(claimId, entries);
       }
     }
-    return found.slice(0, MAX_LISTED).sort((a, b) => b.openedAt - a.openedAt);
+    return [...found.values()]
+      .flat()
+      .slice(0, MAX_LISTED)
+      .sort((a, b) => b.openedAt - a.openedAt);
+  }
+
+  /** The present names of some versions, and then the former ones. */
+  private async listNames(own: readonly BackupRow[]): Promise<Name[]> {
+    const names = new Map<string, Name>(
+      own.map((row) => [encodeBase64url(row.lookup_tag), { tag: row.lookup_tag, row }]),
+    );
+    const renewed = new Map(own.filter((row) => row.backup_version > 1).map((row) => [row.backup_id, row]));
+    for (const [backupId, row] of renewed)
+      for (const tag of await this.related.listNames(this.db, backupId))
+        if (!names.has(encodeBase64url(tag))) names.set(encodeBase64url(tag), { tag, row });
+    return [...names.values()].slice(0, MAX_NAMES);
   }
 
   private async listClaims(tag: Uint8Array): Promise<readonly ClaimRow[]> {
@@ -63,17 +93,30 @@ export class CheckUpClaimsService implements OnModuleInit {
     return [...found.values()];
   }
 
-  /** Returns one entry for each of the owner's backups that the claim covers. */
-  private async describe(snapshot: ClaimSnapshot, text: string, own: readonly BackupRow[]): Promise<OwnerClaim[]> {
-    const about = { claim: text, openedAt: snapshot.claim.opened_at, approvals: snapshot.tally.approvals.size };
-    return (await this.listItems(snapshot))
-      .filter(({ backupId }) => own.some((row) => row.backup_id === backupId))
-      .map((item) => ({ ...about, ...item }));
+  /**
+   * One entry for each of the key's backups that the claim covers. If it covers only items that she left with a former key,
+   * the most urgent is listed under a backup through which she can veto. A release is not, because devices would apply it
+   * to that backup.
+   */
+  private async listOwnItems(
+    reads: Reads,
+    snapshot: ClaimSnapshot,
+    own: readonly BackupRow[],
+    { row, tag }: Name,
+  ): Promise<Item[]> {
+    const items = await this.listItems(snapshot);
+    const held = items.filter(({ backupId }) => own.some((each) => each.backup_id === backupId));
+    const live = items.filter(({ status }) => status !== 'released' && !isClosedStatus(status));
+    if (held.length > 0 || live.length === 0) return held;
+    const hers = await this.related.listVetoable(reads, row, tag, snapshot.claim.kind);
+    return live
+      .filter(({ backupId }) => hers.includes(backupId))
+      .sort((a, b) => (a.releasableAt ?? Number.MAX_VALUE) - (b.releasableAt ?? Number.MAX_VALUE))
+      .slice(0, 1)
+      .map((item) => ({ ...item, backupId: row.backup_id, isForOtherItem: true }));
   }
 
-  private async listItems(
-    snapshot: ClaimSnapshot,
-  ): Promise<Pick<OwnerClaim, 'backupId' | 'status' | 'releasableAt'>[]> {
+  private async listItems(snapshot: ClaimSnapshot): Promise<Item[]> {
     const { claim, facts, ballots, state, backups } = snapshot;
     const { isForHeirs } = claimRules(claim.kind);
     // Before an approval, even a revoked one, this would tell anyone who planted a backup that the person has asked for help.

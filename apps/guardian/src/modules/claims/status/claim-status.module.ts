@@ -10,6 +10,7 @@ import { ClaimStatusService } from './claim-status.service.js';
 import { KeptVersionsService } from './kept-versions.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
 import { OwnerRecordService } from './owner-record.service.js';
+import { RelatedItemsService } from './related-items.service.js';
 import { ReleaseRepository } from './release.repository.js';
 
 const EXPORTED = [
@@ -20,6 +21,7 @@ const EXPORTED = [
   ClaimSettlementService,
   ClaimStatusService,
   OwnerRecordService,
+  RelatedItemsService,
   ReleaseRepository,
 ];
 

@@ -6,6 +6,7 @@ import { statementProblem } from '../../statements/statement-problems.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import type { ClaimRow } from '../claim.repository.js';
+import { RelatedItemsService } from '../status/related-items.service.js';
 
 /** Statements per signer and backup while this node does not know the claimed identity. */
 const MAX_UNKNOWN = 2;
@@ -17,10 +18,12 @@ export class ClaimScopeService {
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
     private readonly names: ClaimNameRepository,
+    private readonly related: RelatedItemsService,
   ) {}
 
   /**
-   * Requires that the backup is under the claimed identity. While that is unknown, allows a few statements.
+   * Requires that the backup is under the claimed identity, or for a veto that it once was: her other items may still be.
+   * While the identity is unknown, allows a few statements.
    *
    * @throws ProblemError BACKUP_NOT_CLAIMED, STATEMENTS_TOO_MANY
    */
@@ -34,6 +37,8 @@ export class ClaimScopeService {
     if (claim.identity_status === 'matches') {
       if (lookupTag !== null && (await this.backups.hasIdentity(reader, backupId, lookupTag))) return;
       if (await this.names.areOn(reader, claimId, backupId)) return;
+      const tags = [claim, ...(await this.names.list(reader, claimId))].flatMap((name) => name.lookup_tag ?? []);
+      if (type === 'veto' && (await this.related.wasUnder(reader, backupId, tags))) return;
       throw claimProblem('BACKUP_NOT_CLAIMED', 'the claim does not cover this backup');
     }
     const about = { claim_id: claimId, backup_id: backupId, signer_key: signerKey };
