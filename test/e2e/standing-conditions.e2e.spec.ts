@@ -61,12 +61,13 @@ async function enrolled() {
 }
 
 describe("when guardians have overridden a thief's policy", () => {
-  async function overridden(act: 'policy' | 'version' | 'same conditions' = 'policy', deviceOptions = {}) {
+  async function overridden(act: 'policy' | 'version' | 'same conditions' | 'no heirs' = 'policy', deviceOptions = {}) {
     const owner = await enrolled();
     const { backupId, identity } = owner;
     const his = await conditions(owner.device, 'thief@example.org', 0);
     const plan = withOwnerContact(owner.hers.plan, { mail: 'thief@example.org' });
     if (act === 'policy') await changePolicy(owner.device, { backupId, ...his });
+    else if (act === 'no heirs') await rotate(owner.device, { ...owner.renewal, inheritance: null });
     else await rotate(owner.device, { ...owner.renewal, ...(act === 'version' && { plan }) });
     const claim = await claimAs(federation, identity, { device: await time.device(deviceOptions), approvedBy: [1, 2] });
     await untilApproved(federation, claim, ALL, 2);
@@ -101,6 +102,13 @@ describe("when guardians have overridden a thief's policy", () => {
     expect(await open(device, 2)).toMatchObject({ status: 'unchanged', error: { code: 'CONDITIONS_UNCONFIRMED' } });
     expect(await open(device, 1)).toMatchObject({ status: 'rotated' });
     expect(await fetchPolicy(device, backupId)).toMatchObject(hers);
+  });
+
+  it("signs her conditions for the version that she took over, although the thief's has other paths", async () => {
+    const { device, backupId, hers } = await overridden('no heirs');
+    const { manifestId } = (await claimStatus(device)).backups.find(({ backupVersion }) => backupVersion === 1)!;
+    await recover(device, { memorable, backup: manifestId, afterwards: 'install' });
+    expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number: 3 });
   });
 
   it.each([

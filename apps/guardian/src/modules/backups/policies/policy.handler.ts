@@ -16,7 +16,8 @@ import {
   type StatementBound,
   type StatementHandler,
 } from '../../statements/statement-handler.js';
-import { BackupRepository } from '../storage/backup.repository.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
+import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { backupProblem } from '../storage/backup-problems.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { OwnerRightsService } from './owner-rights.service.js';
@@ -54,6 +55,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     private readonly quotas: QuotaService,
     private readonly pending: PendingRecordService,
     private readonly columns: VersionColumnsService,
+    private readonly statements: StatementRepository,
   ) {}
 
   async verify(
@@ -64,9 +66,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     const versions = await this.rights.getLive(this.db, backupId, signer.key, this.clock.now());
     // A staged renewal may have other paths, and changes nothing until it is committed.
     const newest = versions.find(({ status }) => status !== 'staged') ?? versions[0];
-    const row = await this.backups.find(this.db, newest.manifest_id);
-    if (row === null) throw backupProblem('BACKUP_NOT_FOUND', 'this node has no such backup');
-    const { paths } = parseEnvelopeOf(row.manifest, 'manifest').body.header;
+    const { paths } = await this.#getOwnHeader(newest);
     const expected = { backupId, ownerKey: newest.owner_key, paths };
     const membership = await this.federation.current();
     const verified = verifyPolicy(policy, wire.parcels ?? [], membership, expected);
@@ -86,5 +86,18 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     await this.quotas.reserveForStatement(tx, body.signer.key, text.length);
     await this.columns.refresh(tx, body.backupId, this.clock.now());
     if (body.plan !== null) await this.pending.addIfUnreadable(tx, { kind: 'backup', id: body.backupId }, policy);
+  }
+
+  /** Until it renews, a new owner key has the version that it took over. A thief's newer one may have other paths. */
+  async #getOwnHeader({ manifest_id: newestId, backup_id: backupId, owner_key: ownerKey }: VersionRow) {
+    const manifest = await this.backups.findManifest(this.db, newestId);
+    if (manifest === null) throw backupProblem('BACKUP_NOT_FOUND', 'this node has no such backup');
+    const { header } = parseEnvelopeOf(manifest, 'manifest').body;
+    if (header.ownerKey === ownerKey) return header;
+    const takeOver = (await this.statements.list(this.db, { backup_id: backupId }, 'owner-key'))
+      .map(({ text }) => parseEnvelopeOf(text, 'owner-key').body)
+      .findLast(({ newOwnerKey }) => newOwnerKey === ownerKey);
+    const opened = takeOver === undefined ? null : await this.backups.findCommitted(this.db, takeOver.manifestId);
+    return opened === null ? header : parseEnvelopeOf(opened.manifest, 'manifest').body.header;
   }
 }
