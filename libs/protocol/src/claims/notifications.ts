@@ -48,6 +48,8 @@ interface BackupFacts {
   readonly overriddenAt: number | null;
   /** Whether the claim has ended for this backup, although it may have opened another. */
   readonly hasEnded?: boolean;
+  /** Equal for the items of one owner. */
+  readonly ownerId?: string;
 }
 
 /** Input to {@link dueClaimNotifications}. Times are milliseconds since 1970. */
@@ -81,7 +83,20 @@ export function dueClaimNotifications(facts: NotificationFacts): readonly ClaimN
     eventsOf(backup, facts).map((event) => ({ ...event, backupId: backup.backupId })),
   );
   const isOvertaken = own.length > 0 || (status !== 'open' && status !== 'approved');
-  return isOvertaken ? own : [{ ...once('opened'), backupId: null }];
+  return isOvertaken ? withoutFalseEnds(own, backups) : [{ ...once('opened'), backupId: null }];
+}
+
+/** `ended` tells an owner that she need do nothing, so it must hold for all her items. Her veto is confirmed even after a release. */
+function withoutFalseEnds(due: readonly ClaimNotification[], backups: readonly BackupFacts[]): ClaimNotification[] {
+  const ended = new Set(due.filter(({ event }) => event === 'ended').map(({ backupId }) => backupId));
+  const others = backups.filter(({ backupId, ownerId }) => ownerId !== undefined && !ended.has(backupId));
+  const isFalse = ({ backupId, ownerId, state }: BackupFacts): boolean =>
+    ended.has(backupId) &&
+    others.some(
+      (other) => other.ownerId === ownerId && (other.state.status !== 'released' || state.status !== 'vetoed'),
+    );
+  const withheld = new Set<string | null>(backups.filter(isFalse).map(({ backupId }) => backupId));
+  return due.filter(({ backupId }) => !withheld.has(backupId));
 }
 
 type EventOfBackup = Omit<ClaimNotification, 'backupId'>;

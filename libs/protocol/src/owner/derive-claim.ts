@@ -22,6 +22,8 @@ export interface ClaimedVersion
     Pick<Target, 'on' | 'path'>,
     Pick<VersionState, 'manifestId' | 'backupVersion' | 'policies' | 'lacksPolicy' | 'deletedAt'> {
   readonly backupId: string;
+  /** Equal for the items of one owner. */
+  readonly ownerId: string;
   /** When the item's first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly state: BackupState;
@@ -196,6 +198,7 @@ function describe(
     state: found.state,
     terms: found.terms,
     backupId: item.record.backupId,
+    ownerId: item.ownerId,
     enrolledAt: item.enrolledAt,
     overriddenAt: overrideFor(item, claim),
     isClaimable: unclaimable === null,

@@ -4,6 +4,7 @@ import type { ItemRecord, OwnerAct, TakeOverAct } from './records.js';
 
 /** The items of one owner, and which of her statements count for which. */
 export interface KeyChain {
+  readonly id: string;
   readonly items: readonly ItemRecord[];
   /**
    * A statement by any of her keys counts for all her items, except those that a successor of that key already held. A
@@ -38,6 +39,7 @@ function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyCh
   };
   const successorsOf = (key: string): string[] => keysBeside(key).flatMap(replacersOf);
   return {
+    id: [...keys].sort().join(),
     items,
     countsFor({ by, backupId, notBefore, isUnplaced = false }, item) {
       // Guardians accept a statement only from the key that holds the item which it names.

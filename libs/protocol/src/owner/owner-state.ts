@@ -6,6 +6,8 @@ import { isVoid, versionsOf, type VersionState } from './versions.js';
 
 export interface ItemState {
   readonly record: ItemRecord;
+  /** Equal for the items of one owner. */
+  readonly ownerId: string;
   /** When its first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly versions: readonly VersionState[];
@@ -35,6 +37,7 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
   let signs: readonly number[] | undefined;
   return {
     record,
+    ownerId: chain.id,
     enrolledAt: Math.min(
       ...record.commits.filter(isUnderName).map(({ receivedAt }) => receivedAt),
       ...record.versions.filter(isUnderName).map(({ committedAt }) => committedAt),
