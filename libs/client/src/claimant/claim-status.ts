@@ -22,6 +22,7 @@ import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './clai
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished } from './claim/erased-secrets.js';
+import { withoutExpired } from './claim/heirs-status.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { describeVersion, selectBackup } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
@@ -92,15 +93,16 @@ export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): Cl
   const { size } = claim.federation.config;
   const summary = summarizeClaim(claim, queried);
   const ends = [...queried.responses.values()].map((response) => response.delayEndsAt);
-  const [selected, ...others] = selectBackup(queried.backups, undefined, size);
+  const backups = withoutExpired(queried.backups, summary.heirs);
+  const [selected, ...others] = selectBackup(backups, undefined, size);
   const { kind } = parseEnvelopeOf(claim.stored.claim, 'claim').body;
   return {
     ...summary,
     words: verificationWords(claim.claimId),
     sent: sentDetailsOf(claim.stored),
     delayEndsAt: thresholdTime(ends, size.approvalThreshold),
-    backups: queried.backups.map((backup) => ({
-      ...describeVersion(backup, queried.backups),
+    backups: backups.map((backup) => ({
+      ...describeVersion(backup, backups),
       ...statusOf(backup, size.approvalThreshold),
       unlock: unlockOf(kind, backup),
       isMeant: backup === selected && others.length === 0,

@@ -33,6 +33,7 @@ import { collectTickets } from './recovery/collect-tickets.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { prepareGuess, type Guess } from './recovery/guess.js';
 import { describeVersion, selectBackup } from './claim/select-backup.js';
+import { heirsIn, withoutExpired } from './claim/heirs-status.js';
 import { agreedBackups, queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { settleOwnership, type Ownership } from './recovery/take-over.js';
 
@@ -203,7 +204,11 @@ function chooseBackup(
   wanted: string | undefined,
   askedAt: number,
 ): AgreedBackup {
-  const { backups, responses, outcomes } = queried;
+  const { responses, outcomes } = queried;
+  const backups =
+    wanted === undefined
+      ? withoutExpired(queried.backups, heirsIn(responses, claim.federation.config))
+      : queried.backups;
   const selected = selectBackup(backups, wanted, claim.federation.config.size);
   if (selected.length > 1) throw new SeveralVersionsError(selected.map((version) => describeVersion(version, backups)));
   const [chosen] = selected;
@@ -220,6 +225,8 @@ function chooseBackup(
   const approvals = approvers.length;
   const isOver = backups.length > 0 || (delayEndsAt !== null && delayEndsAt + SETTLING_MS <= askedAt);
   const standing = { approvals, approvalsNeeded, delayEndsAt, ...(heirs === null ? {} : { heirs }) };
+  const blocked = heirs?.find(({ backupId }) => backupId === wanted);
+  if (blocked !== undefined) throw new NotApprovedError({ ...standing, heirs: [blocked] });
   if (approvals < approvalsNeeded || !isOver) throw new NotApprovedError(standing);
   throw new InputError('BACKUP_NOT_FOUND', 'there is no such backup under the claimed identity');
 }

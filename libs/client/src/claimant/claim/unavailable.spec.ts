@@ -82,3 +82,35 @@ describe('when the claim has expired for a backup that guardians still list', ()
     expect(unavailable.map(({ reason }) => reason)).toEqual(reasons);
   });
 });
+
+describe('when an heir’s claim covers two items with different waits', () => {
+  const will = {
+    backupId: 'Q'.repeat(22),
+    committedAt: 1,
+    missing: 'DELAY_NOT_OVER',
+    at: 9,
+    joined: null,
+    together: null,
+  };
+  const progress = (missing: string | null) => ({
+    joins: [],
+    backups: [{ ...will, backupId, missing, at: null }, will],
+  });
+
+  it('gives the date of the later one while the other is ready', async () => {
+    respond('queryClaim', Infinity, { heirs: progress(null) });
+    const failure = { code: 'NOT_APPROVED', standing: { heirs: [will] } };
+    await expect(recover(device(), { backup: will.backupId })).rejects.toMatchObject(failure);
+  });
+
+  it('neither shows an expired one as waiting nor picks it', async () => {
+    for (const { index } of kept.federation.guardians)
+      opened.nodes.corrupt(index, 'queryClaim', async (honest) => {
+        const response = (await honest()) as { backups: object[] };
+        const backups = response.backups.map((each) => ({ ...each, status: 'waiting' }));
+        return { ...response, backups, delayEndsAt: null, heirs: progress('CLAIM_EXPIRED') };
+      });
+    expect((await claimStatus(device())).backups).toEqual([]);
+    await expect(runRecover()).rejects.toMatchObject({ code: 'NOT_APPROVED' });
+  });
+});
