@@ -132,3 +132,25 @@ describe('the order in which guardians mail a claimant', () => {
     expect(claimantMailTurns('AAAA', [5, 4, 2, 1])).toEqual(order.filter((index) => index !== 3));
   });
 });
+
+it('mails the second item as ready, and no new wait, after the first has expired', () => {
+  const first = { backupId: 'a', opensAt: 10, expiresAt: Infinity, isOpened: false };
+  const approved = { kind: 'inheritance', status: 'approved', isAdmitted: true, isApproved: true } as const;
+  const rest = {
+    approvals: 3,
+    approvalsNeeded: 3,
+    delayEndsAt: null,
+    expiresAt: Infinity,
+    holds: 0,
+    hasOverride: false,
+  };
+  const keyAt = (now: number, missing: string | null = null) => {
+    const items = [
+      { ...first, missing },
+      { ...first, backupId: 'w', opensAt: 30, missing: null },
+    ];
+    return findClaimantStep({ ...approved, ...rest, items }, now)?.key;
+  };
+  const keys = [keyAt(0), keyAt(10), keyAt(20, 'CLAIM_EXPIRED'), keyAt(30, 'CLAIM_EXPIRED')];
+  expect(keys).toEqual(['waiting/2', 'ready/1', 'waiting/2', 'ready/2']);
+});

@@ -147,6 +147,8 @@ function findWaitingStep(facts: ClaimantFacts, isLengthened: boolean, now: numbe
       : [{ ...item, opensAt }],
   );
   const total = certified.length;
+  // Keys count expired items too. Otherwise an expiry would repeat `waiting`, and suppress the next item's `ready`.
+  const expired = items.filter(({ opensAt, missing }) => opensAt !== null && missing === 'CLAIM_EXPIRED').length;
   const waiting = certified.filter(({ opensAt, isOpened }) => !isOpened && opensAt > now);
   const ready = certified.filter(({ opensAt, isOpened }) => !isOpened && opensAt <= now);
   if (ready.length > 0) {
@@ -154,14 +156,14 @@ function findWaitingStep(facts: ClaimantFacts, isLengthened: boolean, now: numbe
     const date = Math.min(...ready.map(({ expiresAt }) => expiresAt));
     if (now >= date - LAST_WEEK_MS) return step('expiring', { date });
     // The last item always gets its mail, however many came before it.
-    const repeat = waiting.length === 0 && total >= MAX_REPEATS ? {} : { repeat: count };
+    const repeat = waiting.length === 0 && total + expired >= MAX_REPEATS ? {} : { repeat: count + expired };
     return step('ready', { ...repeat, date, count, total });
   }
   if (waiting.length === 0) return null;
   const date = Math.min(...waiting.map(({ opensAt }) => opensAt));
   // A recovery shows a waiting backup only if the owner's delay outlasts the federation's, which was reported first.
   if (kind === 'recovery' || holds > 0 || isLengthened) return step('extended', { repeat: holds, date });
-  return step('waiting', { repeat: hasOverride ? 0 : total, date });
+  return step('waiting', { repeat: hasOverride ? 0 : total + expired, date });
 }
 
 /** One node's view of a backup's wait. */
