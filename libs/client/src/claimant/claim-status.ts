@@ -22,9 +22,8 @@ import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './clai
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished } from './claim/erased-secrets.js';
-import { withoutExpired } from './claim/heirs-status.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
-import { describeVersion, selectBackup } from './claim/select-backup.js';
+import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 

@@ -32,8 +32,8 @@ import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { prepareGuess, type Guess } from './recovery/guess.js';
-import { describeVersion, selectBackup } from './claim/select-backup.js';
-import { heirsIn, withoutExpired } from './claim/heirs-status.js';
+import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
+import { heirsIn } from './claim/heirs-status.js';
 import { agreedBackups, queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { settleOwnership, type Ownership } from './recovery/take-over.js';
 

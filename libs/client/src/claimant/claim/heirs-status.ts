@@ -9,7 +9,6 @@ import {
 } from '@wardkeep/protocol/internal';
 import { groupByAgreement, thresholdTime, median } from '../../internal/index.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
-import type { AgreedBackup } from './query-claim.js';
 
 /** The release conditions of one backup under an inheritance claim. */
 export interface HeirsBackupStatus extends Omit<HeirsBackup, 'committedAt'> {
@@ -64,20 +63,6 @@ export function heirsIn(
       const at = thresholdTime(dates, size.approvalThreshold);
       return [{ backupId, committedAt: median(times), missing, at, joined, together, ...claimAgainIn(values, size) }];
     });
-}
-
-/** Omits the unopened backups for which heirs are too late. Guardians list them as waiting while another keeps the claim alive. */
-export function withoutExpired(
-  backups: readonly AgreedBackup[],
-  heirs: readonly HeirsBackupStatus[] | null,
-): AgreedBackup[] {
-  const expired = new Set<string>(
-    heirs?.filter(({ missing }) => missing === 'CLAIM_EXPIRED').map(({ backupId }) => backupId),
-  );
-  return backups.filter(
-    ({ manifest, views }) =>
-      !expired.has(manifest.body.header.backupId) || [...views.values()].some(({ status }) => status !== 'waiting'),
-  );
 }
 
 const MINUTE_MS = 60_000;

@@ -1,6 +1,7 @@
 /** Selects the backup to recover when guardians list several. */
 import type { FederationSize } from '@wardkeep/protocol/internal';
 import type { ClaimableVersion } from '../../internal/index.js';
+import type { HeirsBackupStatus } from './heirs-status.js';
 import type { AgreedBackup } from './query-claim.js';
 
 const headerOf = ({ manifest }: AgreedBackup) => manifest.body.header;
@@ -19,6 +20,20 @@ export function describeVersion(backup: AgreedBackup, backups: readonly AgreedBa
   const makers = versionsOf(backup, backups).map((each) => headerOf(each).ownerKey);
   const device = [...new Set(makers.reverse())].indexOf(ownerKey) + 1;
   return { manifestId: backup.manifest.id, backupVersion, committedAt: backup.committedAt, device };
+}
+
+/** Omits the unopened backups for which heirs are too late. Guardians list them as waiting while another keeps the claim alive. */
+export function withoutExpired(
+  backups: readonly AgreedBackup[],
+  heirs: readonly HeirsBackupStatus[] | null,
+): AgreedBackup[] {
+  const expired = new Set<string>(
+    heirs?.filter(({ missing }) => missing === 'CLAIM_EXPIRED').map(({ backupId }) => backupId),
+  );
+  return backups.filter(
+    ({ manifest, views }) =>
+      !expired.has(manifest.body.header.backupId) || [...views.values()].some(({ status }) => status !== 'waiting'),
+  );
 }
 
 /**
