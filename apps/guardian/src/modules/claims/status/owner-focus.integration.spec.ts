@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import type { SealedBackup } from '@wardkeep/protocol/internal';
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { keyOf, textOf } from '../../../testing/claimants.fixture.js';
 import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
@@ -29,17 +30,23 @@ describeOnBothEngines('when backups are planted under an owner’s name', (datab
     const built = await ada.approvedClaim();
     await mail.start();
     await mail.read();
-    const rowsRead = async () => {
-      const lists = jest.spyOn(node.get(OwnerRecordService), 'read');
-      expect(await heirs.ticket(built, first, 11, 'recovery')).toBe('PATH_LOCKED');
-      expect(await ada.statusesShown()).toEqual(['releasable']);
-      const most = Math.max(...lists.mock.calls.map(([, rows]) => rows.length));
-      lists.mockRestore();
-      return most;
+    // Background tasks, such as the operator's mail, load all owners and must not be counted.
+    const request = new AsyncLocalStorage<number[]>();
+    const records = node.get(OwnerRecordService);
+    const read = records.read.bind(records);
+    jest.spyOn(records, 'read').mockImplementation((reader, rows, ...rest) => {
+      request.getStore()?.push(rows.length);
+      return read(reader, rows, ...rest);
+    });
+    const rowsRead = async (call: () => Promise<unknown>) => {
+      const counts: number[] = [];
+      return [await request.run(counts, call), Math.max(...counts)];
     };
-    expect(await rowsRead()).toBe(1);
-    await plant(9, 12);
-    expect(await rowsRead()).toBe(1);
+    for (const planted of [9, 12]) {
+      await plant(9, planted);
+      expect(await rowsRead(() => heirs.ticket(built, first, 11, 'recovery'))).toEqual(['PATH_LOCKED', 1]);
+      expect(await rowsRead(ada.statusesShown)).toEqual([['releasable'], 1]);
+    }
   });
 
   it('follows her keys through two recoveries among planted backups', async () => {
