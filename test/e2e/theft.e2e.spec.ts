@@ -19,7 +19,8 @@ describe("when a thief copies the guardians' disks", () => {
 
   beforeAll(async () => {
     federation = await RunningFederation.found({ inProcess: true });
-    person = await enrolPerson(federation);
+    // A surname of three or four letters can occur in ciphertext by chance.
+    person = await enrolPerson(federation, { identity: { ...newIdentity(), surname: 'Schwarzenbach' } });
     // An open claim: the nodes hold the identity as the claimant sealed it to them, too.
     await claimAs(federation, person.identity, { approvedBy: [1, 2] });
     await enrolPerson(federation, { identity: newIdentity(), seed: 'of somebody else' });
