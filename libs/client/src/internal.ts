@@ -5,4 +5,3 @@
  * @packageDocumentation
  */
 export * from './current.js';
-export { canonicalPhrase } from './secret-phrase.js';

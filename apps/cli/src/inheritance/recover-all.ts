@@ -21,7 +21,7 @@ function reasonOf({ manifestId, guessesLeft }: ClaimedBackupStatus, result: Open
 }
 
 /**
- * Runs `claim recover --all`: opens every releasable backup of an inheritance, at the cost of at most one wrong guess.
+ * Runs `claim recover --all`: opens every releasable backup of an inheritance, and stops at the first that the phrase does not open.
  *
  * @param ask - reads the phrase; called only if a backup needs one
  * @returns null if no backup is releasable, or none could be tried

@@ -1,4 +1,4 @@
-/** Opens all backups of an inheritance with one phrase, at the cost of at most one wrong guess. */
+/** Opens all backups of an inheritance with one phrase, and stops at the first that it does not open. */
 import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { RecalledGuess } from '../claimant/recall-guess.js';
 import { WrongMemorableError } from '../internal/errors.js';

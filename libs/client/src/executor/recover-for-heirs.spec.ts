@@ -1,7 +1,25 @@
 import { describe, expect, it } from '@jest/globals';
-import { cryptoReady, decodeBase64url, fromUtf8 } from '@wardkeep/crypto/internal';
-import { encodeInvite } from '@wardkeep/protocol/internal';
-import { EPOCHS } from '@wardkeep/testing';
+import {
+  cryptoReady,
+  decodeBase64url,
+  encodeBase64url,
+  fromUtf8,
+  generateSigningKeyPair,
+  SecretBytes,
+  systemRng,
+  utf8,
+} from '@wardkeep/crypto/internal';
+import {
+  DEFAULT_INHERITANCE,
+  encodeInvite,
+  lookupId,
+  newOrigin,
+  normalizeIdentity,
+  normalizeMemorable,
+  sealBackup,
+  type SigningKeyText,
+} from '@wardkeep/protocol/internal';
+import { EPOCHS, type TestFederation } from '@wardkeep/testing';
 import { claimStatus } from '../claimant/claim-status.js';
 import { clientContext, memoryStore } from '../internal/index.js';
 import { join } from '../join.js';
@@ -11,12 +29,38 @@ import { recover } from '../claimant/recover.js';
 import { IDENTITY, MEMORABLE, releasingNodes, SECRET, sealFor } from '../claimant/recovery/releasing-nodes.fixture.js';
 
 const HEIR = { surname: 'Löwe', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
+const BARE = 'acquire edit melt solve basket first option tragic';
+const NUMBERED = BARE.split(' ')
+  .map((word, at) => `${at + 1}. ${word}\n`)
+  .join('');
+
+/** Seals a will with exactly this phrase, as releases before 0.5.1 did. */
+async function sealWill({ membership, config, now }: TestFederation, phrase: string) {
+  const ownerKey = generateSigningKeyPair(systemRng);
+  return sealBackup(
+    {
+      membership,
+      ownerKey,
+      origin: newOrigin(encodeBase64url(ownerKey.publicKey) as SigningKeyText, systemRng),
+      backupVersion: 1,
+      lookupId: await lookupId(normalizeIdentity(IDENTITY, now).canonical, decodeBase64url(config.federationId)),
+      paths: { inheritance: { unlock: 'phrase', memorable: normalizeMemorable(phrase) } },
+      secrets: [{ label: 'will', kind: 'will', bytes: SecretBytes.from(utf8(SECRET)) }],
+      policy: { number: 1, paths: { inheritance: DEFAULT_INHERITANCE } },
+      issuedAt: now,
+    },
+    systemRng,
+  );
+}
 
 describe.each(EPOCHS)('when heirs recover in %s', (_name, build) => {
-  async function claimAsHeir() {
+  async function claimAsHeir(phrase?: string) {
     await cryptoReady();
     const federation = build({ guardians: 5 });
-    const nodes = await releasingNodes(federation, await sealFor(federation));
+    const nodes = await releasingNodes(
+      federation,
+      await (phrase === undefined ? sealFor(federation) : sealWill(federation, phrase)),
+    );
     const { config, guardians } = federation;
     const context = clientContext({ store: memoryStore(), transport: nodes.transport });
     const about = { federationId: decodeBase64url(config.federationId), configHash: decodeBase64url(config.id) };
@@ -33,6 +77,29 @@ describe.each(EPOCHS)('when heirs recover in %s', (_name, build) => {
     const { secrets, ownership } = await recover(context, { memorable: MEMORABLE });
     expect(secrets.map(({ bytes }) => fromUtf8(bytes.reveal()))).toEqual([SECRET]);
     expect(ownership).toEqual({ status: 'unchanged' });
+  });
+
+  it.each([
+    ['bare', 1, BARE],
+    ['numbered', 2, NUMBERED],
+  ])(
+    'opens a will with a %s phrase from the numbered text in %i guesses, and again in none',
+    async (_, guesses, phrase) => {
+      const { context, claimId, nodes } = await claimAsHeir(phrase);
+      await recover(context, { memorable: NUMBERED });
+      expect(await recallGuess(context, { claimId, memorable: NUMBERED })).toMatchObject([{ status: 'right' }]);
+      const { secrets } = await recover(context, { memorable: NUMBERED });
+      expect(secrets.map(({ bytes }) => fromUtf8(bytes.reveal()))).toEqual([SECRET]);
+      expect(Math.max(...[...nodes.guardians.values()].map(({ counter }) => counter.last))).toBe(guesses);
+    },
+  );
+
+  it('spends the last guess on the numbered form only when asked again', async () => {
+    const { context, claimId, nodes } = await claimAsHeir(NUMBERED);
+    for (const guardian of nodes.guardians.values()) guardian.counter = { ...guardian.counter, limit: 2 };
+    await expect(recover(context, { memorable: NUMBERED })).rejects.toMatchObject({ guessesLeft: 1 });
+    expect(await recallGuess(context, { claimId, memorable: NUMBERED })).toEqual([]);
+    expect((await recover(context, { memorable: NUMBERED })).secrets).toHaveLength(1);
   });
 
   it('recalls wrong and right guesses from the stored state, without spending one', async () => {

@@ -67,6 +67,18 @@ describe('when an owner tests a secret phrase', () => {
     expect(enrolled).not.toContain(PHRASE);
   });
 
+  it('enrols a numbered phrase as its bare words, and accepts both forms', async () => {
+    const device = copyOfDevice();
+    const bare = 'acquire edit melt solve basket first option tragic';
+    const numbered = bare
+      .split(' ')
+      .map((word, at) => `${at + 1}. ${word}\n`)
+      .join('');
+    const added = await enrol(device, will(numbered));
+    for (const phrase of [bare, numbered])
+      expect(await testSecretPhrase(device, { backupId: added.backupId, phrase })).toBe('match');
+  });
+
   it('follows a renewal with a new phrase', async () => {
     const device = copyOfDevice();
     await rotate(device, { ...will('under the old elm'), backupId });

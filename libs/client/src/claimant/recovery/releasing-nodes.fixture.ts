@@ -179,7 +179,8 @@ function scriptOf(scene: Scene, federation: TestFederation, held: HeldBackup, in
   const { backup, approving, claims } = scene;
   const { membership, config } = federation;
   const played = scene.guardians.get(index)!;
-  const parts = held.parcels.get(index)!.paths.get('recovery')!;
+  const heldPath = backup.manifest.body.header.paths.recovery === undefined ? 'inheritance' : 'recovery';
+  const parts = held.parcels.get(index)!.paths.get(heldPath)!;
   const attemptOf = (request: string): AttemptFields => {
     const { body } = parseEnvelopeOf(request, 'attempt-request');
     membership.requireCurrent(body.configId);
@@ -223,7 +224,7 @@ function scriptOf(scene: Scene, federation: TestFederation, held: HeldBackup, in
     evaluate: ({ request, alpha, tickets }: { request: string; alpha: string; tickets: string[] }) => {
       const fields = attemptOf(request);
       verifyTickets(tickets, { membership, attempt: fields });
-      const commitments = verifyEpochPart(held.epochPart, held.manifest, membership).paths.get('recovery')!;
+      const commitments = verifyEpochPart(held.epochPart, held.manifest, membership).paths.get(heldPath)!;
       const point = parsePoint(decodeBase64url(alpha));
       const { beta, proof } = evaluate(parts.oprfPart, commitmentAt(commitments.oprf, index), point, systemRng);
       played.evaluations++;
