@@ -156,7 +156,27 @@ function check<S extends z.ZodType>(value: unknown, schema: S): z.infer<S> {
 
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
+/** Far more than any table has columns. A parsed value takes many times the memory of its text. */
+const MAX_LINE_VALUES = 65_536;
+const [QUOTE, BACKSLASH, COMMA, OPEN_LIST, OPEN_OBJECT] = [0x22, 0x5c, 0x2c, 0x5b, 0x7b];
+
+/** Counts the commas and opening brackets outside strings, which bounds both the width and the depth of a line. */
+function hasTooManyValues(line: Uint8Array): boolean {
+  if (line.length <= MAX_LINE_VALUES) return false;
+  let values = 0;
+  let isInString = false;
+  for (let at = 0; at < line.length && values <= MAX_LINE_VALUES; at++) {
+    const byte = line[at];
+    if (byte === BACKSLASH) at++;
+    else if (byte === QUOTE) isInString = !isInString;
+    else if (!isInString && (byte === COMMA || byte === OPEN_LIST || byte === OPEN_OBJECT)) values++;
+  }
+  return values > MAX_LINE_VALUES;
+}
+
 function parse(line: Uint8Array): unknown {
+  if (hasTooManyValues(line))
+    throw new ProtocolError('SHARE_FILE_ALTERED', 'share file has a line with too many values: use another copy');
   try {
     return JSON.parse(decoder.decode(line));
   } catch {

@@ -230,3 +230,31 @@ describe('when a share file is armored or was saved by a shell', () => {
     expect(await codeFor(Buffer.from(`\uFEFF${text}`, 'utf16le'), null)).toBe('none');
   });
 });
+
+describe('when a line of a share file is long', () => {
+  async function firstRow(line: string) {
+    const head = [HEADER, { rootKey: 'A'.repeat(43) }, { table: 'settings', columns: { value: 'text' } }];
+    const text = [...head.map((each) => JSON.stringify(each)), line, ''].join('\n');
+    async function* chunks() {
+      yield Promise.resolve(utf8(text));
+    }
+    return (await (await openShareFile(chunks(), null)).rows.next()).value;
+  }
+
+  it.each([
+    ['values', `[${'0,'.repeat(70_000)}0]`],
+    ['values after an escaped backslash', `["\\\\",${'0,'.repeat(70_000)}0]`],
+    ['nested lists', '['.repeat(70_000)],
+    ['nested objects', '{"a":'.repeat(70_000)],
+  ])('rejects too many %s before parsing them', async (_, line) => {
+    await expect(firstRow(line)).rejects.toMatchObject({
+      code: 'SHARE_FILE_ALTERED',
+      message: expect.stringContaining('too many values'),
+    });
+  });
+
+  it('reads a text with as many commas, brackets and quotes', async () => {
+    const text = '",[{'.repeat(70_000);
+    expect(await firstRow(JSON.stringify([text]))).toMatchObject({ cells: [text] });
+  });
+});
