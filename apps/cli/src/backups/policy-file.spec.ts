@@ -25,6 +25,11 @@ describe('when a policy file is read', () => {
     });
   });
 
+  it('reads a month as 30 days and a year as 365, and prints them in days', async () => {
+    const { heirs } = await read({ heirs: { waiting: '6 months', silence: '1 year' } });
+    expect([heirs!.waiting!, heirs!.silence].map(formatDuration)).toEqual(['180 days', '365 days']);
+  });
+
   it('reads an address that was pasted with spaces around it', async () => {
     expect(await read({ owner: { mail: ' anna@example.org ' } })).toEqual({ owner: { mail: 'anna@example.org' } });
   });

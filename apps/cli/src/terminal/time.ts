@@ -1,6 +1,8 @@
 import { z } from 'zod';
 
 const UNITS = [
+  ['year', 365 * 86_400],
+  ['month', 30 * 86_400],
   ['week', 604_800],
   ['day', 86_400],
   ['hour', 3600],
@@ -19,7 +21,10 @@ export const durationField = z.string('must be text such as "30 days"').transfor
 
 /** Formats seconds in the largest whole unit up to days, as {@link durationField} parses them. */
 export function formatDuration(seconds: number): string {
-  const [unit, length] = UNITS.slice(1).find(([, each]) => seconds >= each && seconds % each === 0) ?? ['second', 1];
+  const [unit, length] = UNITS.find(([, each]) => each <= Math.min(seconds, 86_400) && seconds % each === 0) ?? [
+    'second',
+    1,
+  ];
   const count = seconds / length;
   return `${String(count)} ${unit}${count === 1 ? '' : 's'}`;
 }

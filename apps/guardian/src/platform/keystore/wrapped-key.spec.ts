@@ -42,6 +42,16 @@ describe('when a root key is split among operators', () => {
     expect(await opened(changed, unsealKeys)).toBeNull();
   });
 
+  it.each(['Key 1: ', 'Key 2, shown only now: ', 'Clave 1:', '1. '])('ignores the label %j', async (label) => {
+    const { wrapped, unsealKeys } = await split(2, 2);
+    expect(
+      await opened(
+        wrapped,
+        unsealKeys.map((key) => label + key),
+      ),
+    ).toEqual(new Uint8Array(32).fill(9));
+  });
+
   it('ignores case and separators in a key, and throws UNSEAL_KEY_MALFORMED for a typo', async () => {
     const [key = ''] = (await split(2, 2)).unsealKeys;
     const written = key.toUpperCase().replace(/(.{5})/g, '$1-\n');

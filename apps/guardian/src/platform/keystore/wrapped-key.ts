@@ -85,15 +85,21 @@ export async function wrapKey(
 }
 
 /**
- * Parses a passphrase or unseal key as typed. Spaces, dashes and case in an unseal key are ignored. A passphrase that
- * nobody could type is read as empty, which unwraps nothing.
+ * Parses a passphrase or unseal key as typed. Spaces, dashes, case and a label such as `Key 1:` in an unseal key are
+ * ignored. A passphrase that nobody could type is read as empty, which unwraps nothing.
  *
  * @throws ProblemError `UNSEAL_KEY_MALFORMED`.
  */
 export function readSecret(kind: WrappedKey['kind'], text: string): SecretBytes {
   if (kind === 'passphrase') return SecretBytes.from(utf8(typedForm(text)));
   try {
-    const shard = decodeBech32m(PREFIX, normalizePassphrase(text).replace(/[\s-]/g, '').toLowerCase());
+    const shard = decodeBech32m(
+      PREFIX,
+      normalizePassphrase(text)
+        .replace(/^(?:[^:]{1,40}:|\d{1,2}[.)])/, '')
+        .replace(/[\s-]/g, '')
+        .toLowerCase(),
+    );
     if (shard.length === KEY_BYTES + 1) return SecretBytes.from(shard);
   } catch (error) {
     if (!(error instanceof CryptoError)) throw error;

@@ -97,7 +97,7 @@ export function parseInvite(text: string): Invite {
 /** Like {@link parseInvite}, but also returns every field, including those that an invite does not use. */
 export function parseInviteParts(text: string): { readonly invite: Invite; readonly parts: readonly TaggedPart[] } {
   if (text.length > TEXT_CHARACTERS) throw tooLong();
-  const code = findCode(text, `${INVITE_PREFIX}1`, charactersOf);
+  const code = foldLookalikes(findCode(text, `${INVITE_PREFIX}1`, (start) => charactersOf(foldLookalikes(start))));
   if (!code.startsWith(`${INVITE_PREFIX}1`)) throw notAnInvite(text);
   if (code.length > INVITE_LIMITS.codeCharacters) throw tooLong();
   const bytes = decodeChecked(code);
@@ -108,6 +108,12 @@ export function parseInviteParts(text: string): { readonly invite: Invite; reado
   const invite = readParts(parts.slice(1));
   requireInvite(invite);
   return { invite, parts };
+}
+
+/** Bech32 has no `o`, `i` or `1` after its prefix, so they stand for the characters that they resemble on paper. */
+function foldLookalikes(code: string): string {
+  const start = INVITE_PREFIX.length + 1;
+  return code.slice(0, start) + code.slice(start).replaceAll('o', '0').replace(/[i1]/g, 'l');
 }
 
 function tooLong(): ProtocolError {

@@ -28,6 +28,8 @@ describe('when a paper code is parsed', () => {
 
   it.each([
     ['a link', scanned],
+    ['a copy with o for 0 and 1 for l', code.replaceAll('0', 'o').replaceAll('l', '1')],
+    ['a copy with I for l', code.replaceAll('l', 'I')],
     ['upper case', code.toUpperCase()],
     ['lines copied from a PDF', `Type this code:\n${code.replace(/.{70}/g, '$&\n')}\nPage 1 of 1`],
     ['a link to a host that resembles a code', `https://wk1qqqqqqqqqqqqqqqqqqqqqqqq.example/#/letter/${code}`],
