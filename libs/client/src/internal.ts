@@ -5,3 +5,4 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { canonicalPhrase } from './secret-phrase.js';

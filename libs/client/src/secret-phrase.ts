@@ -1,5 +1,6 @@
 /** Generates secret phrases and finds typos in them (docs/protocol/inheritance.md). */
 import { ENGLISH_MNEMONICS, systemRng, type Rng } from '@wardkeep/crypto/internal';
+import { normalizeMemorableText, type PathHeader } from '@wardkeep/protocol/internal';
 
 const WORDS = 8;
 const LIST_SIZE = 2048;
@@ -10,7 +11,7 @@ const MAX_UNKNOWN_WORDS = 2;
 
 /**
  * The result of {@link checkSecretPhrase}.
- * - `valid`: a generated phrase. Use `phrase`, which has no numbering, punctuation or abbreviations.
+ * - `valid`: a generated phrase. `phrase` has no numbering, punctuation or abbreviations.
  * - `unknown-words`, `wrong-count`, `wrong-checksum`: probably a generated phrase with a mistake. `places` count from 1.
  * - `other`: a six-word or free-form phrase, which has no checksum. Use it as typed.
  */
@@ -51,7 +52,7 @@ export function generateSecretPhrase(rng: Rng = systemRng): string {
  * ```ts
  * const check = checkSecretPhrase(typed);
  * if (check.status === 'wrong-checksum') warn('One word is wrong, or two are swapped.');
- * const memorable = check.status === 'valid' ? check.phrase : typed;
+ * else await recover(context, { memorable: typed });
  * ```
  */
 export function checkSecretPhrase(typed: string): SecretPhraseCheck {
@@ -64,4 +65,22 @@ export function checkSecretPhrase(typed: string): SecretPhraseCheck {
   if (places.length > 0) return { status: 'unknown-words', places };
   const sum = weightedSum(known.map((word) => ENGLISH_MNEMONICS.words.indexOf(word)));
   return sum === 0 ? { status: 'valid', phrase: known.join(' ') } : { status: 'wrong-checksum' };
+}
+
+/** The text that a new version is encrypted with: the bare words of a generated phrase, and any other phrase as typed. */
+export function canonicalPhrase(typed: string): string {
+  const check = checkSecretPhrase(typed);
+  return check.status === 'valid' ? check.phrase : typed;
+}
+
+/**
+ * The distinct texts to try on a path, the likeliest first. Earlier releases encrypted with a generated phrase as it was
+ * given, numbering included.
+ *
+ * @throws ProtocolError as `normalizeMemorableText`
+ */
+export function textsToTry(unlock: PathHeader['unlock'], typed: string): readonly [string, ...string[]] {
+  if (unlock !== 'phrase') return [typed];
+  const canonical = canonicalPhrase(typed);
+  return normalizeMemorableText(canonical) === normalizeMemorableText(typed) ? [typed] : [canonical, typed];
 }

@@ -138,7 +138,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARES_OF_EPOCHS:
     'Use files from one epoch only. Each file name includes the epoch; guardians may have kept files from other epochs.',
   SHARE_UNFIT: "Replace that file with another guardian's.",
-  WRONG_MEMORABLE: 'Try another spelling or another phrase.',
+  WRONG_MEMORABLE: 'Try another spelling or another phrase. If it was saved with numbers or commas, include them.',
   MEMORABLE_MISSING: 'Enter it at the prompt, or pass a file with --memorable-file.',
   BACKUP_NOT_FOUND: 'Check that the name and date of birth are those under which the backup was made.',
   BACKUP_INCOMPLETE:

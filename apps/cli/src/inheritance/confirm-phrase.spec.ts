@@ -13,9 +13,9 @@ function terminalOf(answer: string | null) {
 }
 
 describe('when an heir enters a phrase', () => {
-  it('drops the numbering of a generated phrase, and leaves a free-form one alone', async () => {
+  it('passes on a numbered or free-form phrase as typed, without a warning', async () => {
     const terminal = terminalOf('no');
-    expect(await confirmPhrase(`1. ${PHRASE}`, terminal)).toBe(PHRASE);
+    expect(await confirmPhrase(`1. ${PHRASE}`, terminal)).toBe(`1. ${PHRASE}`);
     expect(await confirmPhrase('1. the ferry', terminal)).toBe('1. the ferry');
     expect(terminal.warnings).toEqual([]);
   });

@@ -20,8 +20,7 @@ export async function confirmPhrase(
   terminal: Pick<Terminal, 'isInteractive' | 'ask' | 'err'>,
 ): Promise<string> {
   const check = checkSecretPhrase(typed);
-  if (check.status === 'valid') return check.phrase;
-  if (check.status === 'other') return typed;
+  if (check.status === 'valid' || check.status === 'other') return typed;
   terminal.err(`The phrase seems to have a typo: ${describeTypo(check)}.\n`);
   if (!terminal.isInteractive) return typed;
   const answer = await terminal.ask('Try it anyway, at the risk of one guess? Type yes: ');

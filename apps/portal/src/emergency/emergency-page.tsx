@@ -1,5 +1,4 @@
 import { Alert, Button, List, Loader, PasswordInput, Stack, Switch, Text } from '@mantine/core';
-import { checkSecretPhrase } from '@wardkeep/client/internal';
 import {
   type EmergencyFindings,
   type IncompleteVersion,
@@ -121,8 +120,7 @@ export function EmergencyPage(): React.JSX.Element {
       const read = shares.map(({ file, passphrase }) => {
         return { name: file.name, file: fileChunks(file), passphrase: passphrase === '' ? null : passphrase };
       });
-      const checked = isOfHeirs ? checkSecretPhrase(memorable) : null;
-      const typed = checked?.status === 'valid' ? checked.phrase : memorable === '' ? null : memorable;
+      const typed = memorable === '' ? null : memorable;
       setFound(await recoverFromShares({ shares: read, identity, memorable: typed, isOfHeirs }, Date.now()));
     } catch (thrown) {
       setError(thrown);

@@ -1,6 +1,6 @@
 /** Compares a phrase with the guesses that this device has stored, without spending one. */
-import { blind, cryptoReady, decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
-import { normalizeMemorable, stretchMemorable, wipeStretched } from '@wardkeep/protocol/internal';
+import { blind, cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { wipeStretched } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   hasEpochMismatch,
@@ -9,9 +9,11 @@ import {
   type ClientContext,
   type StoredAttempt,
 } from '../internal/index.js';
+import { textsToTry } from '../secret-phrase.js';
 import { loadClaim } from './claim/claim-session.js';
 import { isErased } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';
+import { stretchText } from './recovery/guess.js';
 
 /** Input to {@link recallGuess}. */
 export interface RecallGuessInput {
@@ -44,35 +46,30 @@ export async function recallGuess(context: ClientContext, input: RecallGuessInpu
   const claim = await loadClaim(context, input.claimId);
   const attempts = claim.stored.attempts.filter((each) => !isErased(each));
   if (attempts.length === 0) return [];
-  const memorable = normalizeMemorable(input.memorable);
-  try {
-    // The salts are in the manifests, which the device does not store.
-    const { backups, responses, outcomes } = await acrossEpochs(
-      context,
-      claim.federation,
-      (federation) => withProgress(context, 'query-claim', () => queryClaim(context, { ...claim, federation })),
-      (queried) => hasEpochMismatch(queried.outcomes),
-    );
-    // With fewer responses a backup may be left out, and a failed phrase would look new.
-    const { size } = claim.federation.config;
-    if (!size.hasApprovalQuorum(responses.keys())) throw quorumError('query-claim', size.approvalThreshold, outcomes);
-    const known: RecalledGuess[] = [];
-    for (const { manifest } of backups) {
-      const made = attempts.filter(({ manifestId }) => manifestId === manifest.id);
-      const header = made[0] && manifest.body.header.paths[made[0].path];
-      if (header === undefined || header.unlock === 'quorum') continue;
-      const stretched = await withProgress(context, 'derive-keys', () =>
-        stretchMemorable(memorable, decodeBase64url(header.salt), header.kdf),
-      );
-      const same = made.find(
-        (each) => encodeBase64url(blind(stretched.input.reveal(), each.blind).alpha) === each.alpha,
-      );
+  // The salts are in the manifests, which the device does not store.
+  const { backups, responses, outcomes } = await acrossEpochs(
+    context,
+    claim.federation,
+    (federation) => withProgress(context, 'query-claim', () => queryClaim(context, { ...claim, federation })),
+    (queried) => hasEpochMismatch(queried.outcomes),
+  );
+  // With fewer responses a backup may be left out, and a failed phrase would look new.
+  const { size } = claim.federation.config;
+  if (!size.hasApprovalQuorum(responses.keys())) throw quorumError('query-claim', size.approvalThreshold, outcomes);
+  const known: RecalledGuess[] = [];
+  for (const { manifest } of backups) {
+    const made = attempts.filter(({ manifestId }) => manifestId === manifest.id);
+    const header = made[0] && manifest.body.header.paths[made[0].path];
+    if (header === undefined || header.unlock === 'quorum') continue;
+    let same: StoredAttempt | undefined;
+    for (const text of textsToTry(header.unlock, input.memorable)) {
+      const stretched = await withProgress(context, 'derive-keys', () => stretchText(text, header));
+      same = made.find((each) => encodeBase64url(blind(stretched.input.reveal(), each.blind).alpha) === each.alpha);
       wipeStretched(stretched);
-      const status = same?.status ?? (made.some((each) => each.status === 'right') ? 'other' : null);
-      if (status !== null) known.push({ manifestId: manifest.id, status });
+      if (same !== undefined && same.status !== 'wrong') break;
     }
-    return known;
-  } finally {
-    memorable.wipe();
+    const status = same?.status ?? (made.some((each) => each.status === 'right') ? 'other' : null);
+    if (status !== null) known.push({ manifestId: manifest.id, status });
   }
+  return known;
 }

@@ -1,13 +1,12 @@
 /** Recovers the secrets of a backup with an approved claim. */
-import { cryptoReady, decodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
+import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   claimedPath,
   claimRules,
   isClosedStatus,
-  normalizeMemorable,
+  normalizeMemorableText,
   parseEnvelopeOf,
   QUORUM_PHRASE,
-  stretchMemorable,
   wipeStretched,
   type BackupSecret,
   type StatementId,
@@ -21,17 +20,19 @@ import {
   NotApprovedError,
   RefusedError,
   SeveralVersionsError,
+  WrongMemorableError,
   quorumError,
   type ClientContext,
   type Outcome,
 } from '../internal/index.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
+import { textsToTry } from '../secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
-import { prepareGuess, type Guess } from './recovery/guess.js';
+import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
 import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { heirsIn } from './claim/heirs-status.js';
 import { agreedBackups, queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
@@ -80,7 +81,7 @@ export interface Recovered {
 /**
  * Recovers the secrets of a backup. This spends one guess, which q guardians count, and needs the parts of t guardians.
  * Progress is stored before each request, so calling again after a crash resumes. The operation follows an epoch
- * transition.
+ * transition. A generated phrase that is typed with numbering or punctuation can cost a second guess, but never the last.
  *
  * By default the device then becomes the owner and rotates the backup. A failure in that step is reported in
  * `ownership` and does not fail the recovery. Call `finishRecovery` once the user has saved the secrets.
@@ -105,7 +106,9 @@ export interface Recovered {
  */
 export async function recover(context: ClientContext, input: RecoverInput): Promise<Recovered> {
   await cryptoReady();
-  const memorable = input.memorable === undefined ? null : normalizeMemorable(input.memorable);
+  const memorable = input.memorable ?? null;
+  // Unusable text fails before any request.
+  if (memorable !== null) normalizeMemorableText(memorable);
   const loaded = await loadClaim(context, input.claimId);
   try {
     const { opened, correct, listed, outcomes } = await acrossEpochs(context, loaded.federation, async (federation) => {
@@ -121,14 +124,13 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     // Heirs receive the secrets but do not become the owner.
     const { kind } = parseEnvelopeOf(loaded.stored.claim, 'claim').body;
     const afterwards = claimRules(kind).isForHeirs ? 'nothing' : (input.afterwards ?? 'rotate');
-    const { memorable: typed = null } = input;
     const wanted = {
       afterwards,
       isOwnVersion: input.isOwnVersion === true,
       releases: opened.releases,
       listed,
       secrets,
-      memorable: typed,
+      memorable,
       planKey,
       executorPhrase,
     };
@@ -138,8 +140,6 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     return { manifestId, backupId, backupVersion, secrets, createdAt, culprits, ownership };
   } catch (error) {
     throw error instanceof RefusedError ? toClaimError(error) : error;
-  } finally {
-    memorable?.wipe();
   }
 }
 
@@ -158,12 +158,12 @@ async function openInEpoch(
   context: ClientContext,
   claim: OpenedClaim,
   wanted: string | undefined,
-  memorable: SecretBytes | null,
+  memorable: string | null,
 ): Promise<OpenedInEpoch> {
   const askedAt = context.clock.now();
   const queried = await withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
   const backup = chooseBackup(claim, queried, wanted, askedAt);
-  const guess = await makeGuess(context, claim, backup, memorable);
+  const { guess, hasOtherForm } = await makeGuess(context, claim, backup, memorable);
   try {
     const counted = await withProgress(context, 'ticket', () => collectTickets(context, guess));
     const correct = await withProgress(context, 'evaluate', () => evaluateGuess(context, counted));
@@ -175,6 +175,11 @@ async function openInEpoch(
       outcomes: [queried.outcomes, counted.ticketOutcomes, correct.outcomes, opened.outcomes],
     };
   } catch (error) {
+    // The last guess is left to the user.
+    if (hasOtherForm && error instanceof WrongMemorableError && error.guessesLeft > 1) {
+      const { stored } = await loadClaim(context, claim.claimId);
+      return await openInEpoch(context, { ...claim, stored }, backup.manifest.id, memorable);
+    }
     throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : error;
   } finally {
     wipeStretched(guess.stretched);
@@ -231,12 +236,13 @@ function chooseBackup(
   throw new InputError('BACKUP_NOT_FOUND', 'there is no such backup under the claimed identity');
 }
 
+/** Blinds the first form of the text that is not known to be wrong. */
 async function makeGuess(
   context: ClientContext,
   claim: OpenedClaim,
   backup: AgreedBackup,
-  typed: SecretBytes | null,
-): Promise<Guess> {
+  typed: string | null,
+): Promise<{ guess: Guess; hasOtherForm: boolean }> {
   const { paths } = backup.manifest.body.header;
   const path = claimedPath(parseEnvelopeOf(claim.stored.claim, 'claim').body.kind, paths);
   const header = path === null ? undefined : paths[path];
@@ -245,13 +251,20 @@ async function makeGuess(
     throw new InputError('BACKUP_NOT_FOUND', 'the backup cannot be recovered on this path');
   }
   // A `quorum` path uses a public constant in place of memorable information.
-  const memorable = header.unlock === 'quorum' ? normalizeMemorable(QUORUM_PHRASE) : typed;
-  if (memorable === null)
+  const text = header.unlock === 'quorum' ? QUORUM_PHRASE : typed;
+  if (text === null)
     throw new InputError('MEMORABLE_MISSING', 'this backup needs memorable information or the phrase for heirs');
-  const stretched = await withProgress(context, 'derive-keys', () =>
-    stretchMemorable(memorable, decodeBase64url(header.salt), header.kdf),
-  );
-  return prepareGuess(context, claim, { backup, path, header, commitments, stretched });
+  const prepare = async (form: string): Promise<Guess> => {
+    const stretched = await withProgress(context, 'derive-keys', () => stretchText(form, header));
+    return prepareGuess(context, claim, { backup, path, header, commitments, stretched });
+  };
+  const [first, other] = textsToTry(header.unlock, text);
+  try {
+    return { guess: await prepare(first), hasOtherForm: other !== undefined };
+  } catch (error) {
+    if (other === undefined || !(error instanceof WrongMemorableError)) throw error;
+    return { guess: await prepare(other), hasOtherForm: false };
+  }
 }
 
 /** Maps an agreed rejection to a more specific error class, if there is one. */

@@ -9,6 +9,7 @@ import {
   type EarlyExport,
 } from '@wardkeep/protocol/early-format';
 import { ClientError, InputError } from '../internal/index.js';
+import { textsToTry } from '../secret-phrase.js';
 import {
   findVersions,
   incompleteAmong,
@@ -156,8 +157,10 @@ async function openNewest(versions: readonly Candidate[], input: EmergencyInput)
   for (const version of versions) {
     input.onStep?.('');
     try {
-      const opened = await openVersion(version, input.memorable);
-      if (opened !== null) return { opened: { ...opened, newer }, fault };
+      for (const text of input.memorable === null ? [null] : textsToTry(version.header.unlock, input.memorable)) {
+        const opened = await openVersion(version, text);
+        if (opened !== null) return { opened: { ...opened, newer }, fault };
+      }
       const { header, issuedAt } = version.manifest.body;
       newer ??= { backupVersion: header.backupVersion, createdAt: issuedAt };
     } catch (error) {

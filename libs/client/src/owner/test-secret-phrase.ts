@@ -8,6 +8,7 @@ import {
   type FederationId,
 } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../internal/index.js';
+import { textsToTry } from '../secret-phrase.js';
 import { findBundlePlanKey } from './bundle-plan-key.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -43,14 +44,17 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
   const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
   const path = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance;
   if (path?.unlock !== 'phrase') return 'unknown';
-  const phrase = normalizeMemorable(test.phrase);
+  const phrases = textsToTry(path.unlock, test.phrase).map(normalizeMemorable);
   // Between a recovery and the renewal, the version still has the former owner's plan key.
   const keys = [planKeyOf(owner.key, backupId), await findBundlePlanKey(stored, owner)].filter((key) => key !== null);
   try {
-    const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase);
-    if (matches === null) return 'unknown';
-    return matches ? 'match' : 'mismatch';
+    for (const phrase of phrases) {
+      const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase);
+      if (matches === null) return 'unknown';
+      if (matches) return 'match';
+    }
+    return 'mismatch';
   } finally {
-    for (const secret of [phrase, ...keys]) secret.wipe();
+    for (const secret of [...phrases, ...keys]) secret.wipe();
   }
 }

@@ -49,7 +49,7 @@ function SecretForm(props: {
   const [typo, setTypo] = useState<Typo | null>(null);
   const typed = opening.typed[unlock];
   const check = unlock === 'phrase' ? checkSecretPhrase(typed) : ({ status: 'other' } as const);
-  const open = (some: readonly Openable[]): void => opening.open(some, check.status === 'valid' ? check.phrase : typed);
+  const open = (some: readonly Openable[]): void => opening.open(some, typed);
   const among = (ids: readonly string[] = []) => items.filter(({ manifestId }) => ids.includes(manifestId));
   const named = (some: readonly Openable[]) => {
     const numbers = [...new Set(some.map(({ number }) => String(number)))];

@@ -45,6 +45,12 @@ export interface Guess {
   readonly attempt: number;
 }
 
+/** Normalises a text and runs a path's Argon2id on it. The caller wipes the result. */
+export function stretchText(text: string, { salt, kdf }: PathHeader): Promise<StretchedMemorable> {
+  const memorable = normalizeMemorable(text);
+  return stretchMemorable(memorable, decodeBase64url(salt), kdf).finally(() => memorable.wipe());
+}
+
 /**
  * Blinds the memorable information, or reuses a stored guess with the same input. The same α gets the same tickets
  * again, so a crash never costs a guess.
@@ -109,10 +115,7 @@ export async function findOtherGuesses(
     const header = manifest.body.header.paths[correct.path];
     if (manifest.id === correct.backup.manifest.id) others.push(...made.filter(({ status }) => status === 'wrong'));
     else if (made.length > 0 && header !== undefined) {
-      const memorable = normalizeMemorable(typed);
-      const stretched = await stretchMemorable(memorable, decodeBase64url(header.salt), header.kdf).finally(() =>
-        memorable.wipe(),
-      );
+      const stretched = await stretchText(typed, header);
       others.push(
         ...made.filter((each) => encodeBase64url(blind(stretched.input.reveal(), each.blind).alpha) !== each.alpha),
       );

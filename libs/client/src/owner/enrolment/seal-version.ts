@@ -35,6 +35,7 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
 } from '../../internal/index.js';
+import { canonicalPhrase } from '../../secret-phrase.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
@@ -250,7 +251,8 @@ async function withPhraseCheck(
 
 function inheritanceOf({ phrase }: InheritanceToEnrol): PathToSeal {
   if (phrase === null) return { unlock: 'quorum', memorable: normalizeMemorable(QUORUM_PHRASE) };
-  const memorable = typeof phrase === 'string' ? normalizeMemorable(phrase) : SecretBytes.from(phrase.reveal());
+  const memorable =
+    typeof phrase === 'string' ? normalizeMemorable(canonicalPhrase(phrase)) : SecretBytes.from(phrase.reveal());
   return { unlock: 'phrase', memorable };
 }
 
