@@ -198,6 +198,27 @@ const claimedBackup = z.object({
 });
 export type ClaimedBackup = z.infer<typeof claimedBackup>;
 
+/** A will of the claimed identity, as a recovery's claimant sees it. */
+const claimedWill = z.object({
+  backupId: base64urlOf(16),
+  manifestId: base64urlOf(32),
+  committedAt: timestampField,
+  /** Such as `waiting`, `ready` or `taken-over`. */
+  status: z.string().max(64),
+  approvalsNeeded: z.int().min(1),
+  readyAt: timestampField.nullable(),
+  /** Present while the key that this claim installed holds the will. */
+  owned: z
+    .object({
+      manifest: envelopeTextField,
+      epochPart: envelopeTextField,
+      policy: envelopeTextField,
+      /** The content key of a former owner key's plan, sealed to the session key. */
+      sealedKey: sealedField.nullable(),
+    })
+    .optional(),
+});
+
 /** Maximum number of joins per response, so that a corrupt guardian's fake joins cannot make it too large to read. */
 export const MAX_JOINS_PER_RESPONSE = 128;
 
@@ -246,6 +267,8 @@ export const claimQueryResponse = z.object({
     .array(z.object({ backupId: base64urlOf(16), reason: z.string().max(64) }))
     .max(LIMITS.backupsPerClaim)
     .optional(),
+  /** The wills that a recovery can take over, if any. */
+  wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),
   /** Present for an inheritance claim. */
   heirs: z
     .object({

@@ -19,6 +19,8 @@ export interface VersionState extends VersionRecord {
   readonly isVoid: boolean;
   /** The policy enrolled with the version, and the others that took effect and are not void. */
   readonly policies: readonly StandingPolicy[];
+  /** Present if it was taken over unopened: the policies of the keys before that, which later keys cannot loosen. */
+  readonly keptPolicies?: readonly StandingPolicy[] | undefined;
   /** Whether this node lacks the policy enrolled with the version, and so does not know the owner's conditions. */
   readonly lacksPolicy: boolean;
   /** When the owner key in force deleted the version, or null. */
@@ -31,6 +33,7 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
   return item.versions.map((version) => {
     const own = enrolledPolicyId(item, version);
     const { manifestId, backupVersion, madeBy, paths, source } = version;
+    const policies = policiesOf(item, version, enrolledAt, now);
     return {
       manifestId,
       backupVersion,
@@ -40,11 +43,24 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
       committedAt: Math.min(version.committedAt, commitOf(item, version)?.receivedAt ?? Infinity),
       isCurrent: current.has(version.manifestId),
       isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),
-      policies: policiesOf(item, version, enrolledAt, now),
+      policies,
+keptPolicies: keptPoliciesOf(item, version, policies),
       lacksPolicy: item.policies.every(({ id }) => id !== own),
       deletedAt: deletionOf(item, version, now),
     };
   });
+}
+
+function keptPoliciesOf(item: ItemRecord, version: VersionRecord, policies: readonly StandingPolicy[]) {
+  const isEarlier = ({ manifestId }: TakeOverAct): boolean =>
+    item.commits.some((each) => each.manifestId === manifestId && each.backupVersion < version.backupVersion);
+  const unopened = item.takeOvers.filter((each) => each.isUnopened === true && !isEarlier(each));
+  if (unopened.length === 0) return undefined;
+  const since = Math.min(...unopened.map(({ receivedAt }) => receivedAt));
+  const laterKeys = new Set(item.takeOvers.filter(({ receivedAt }) => receivedAt >= since).map(({ by }) => by));
+  laterKeys.delete(version.madeBy);
+  const later = new Set(item.policies.filter(({ by }) => laterKeys.has(by)).map(({ id }) => id));
+  return policies.filter(({ id }) => !later.has(id));
 }
 
 /** Whether an override on an item voids what a key signed and guardians accepted at a time. */
@@ -82,7 +98,7 @@ function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
 function isPassedOver(item: ItemRecord, version: HeldVersion, now: number): boolean {
   const stands = ({ by, notBefore }: OwnerAct): boolean => !isVoid(item, by, notBefore, now);
   const later = takeOversOf(item).filter(
-    (each) => stands(each) && each.by !== version.madeBy && each.notBefore > version.committedAt,
+    (each) => each.isUnopened !== true && stands(each) && each.by !== version.madeBy && each.notBefore > version.committedAt,
   );
   const numberOf = ({ manifestId }: TakeOverAct) =>
     item.versions.find((each) => each.manifestId === manifestId)?.backupVersion;

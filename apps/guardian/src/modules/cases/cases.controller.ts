@@ -1,28 +1,5 @@
 import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
-import {
-  type BounceRequest,
-  bounceRequest,
-  type CasesResponse,
-  type CaseView,
-  type CasesQuery,
-  casesQuery,
-  digestField,
-  type HoldRequest,
-  holdRequest,
-  type MatchRequest,
-  matchRequest,
-  type OverrideRequest,
-  overrideRequest,
-  type PracticeResponse,
-  type PracticeRequest,
-  practiceRequest,
-  type StatementId,
-  statementIdField,
-  type UnlockRequest,
-  unlockRequest,
-  type VoteRequest,
-  voteRequest,
-} from '@wardkeep/protocol/internal';
+import { type BounceRequest, bounceRequest, type CasesResponse, type CaseView, type CasesQuery, casesQuery, digestField, type HoldRequest, holdRequest, type MatchRequest, matchRequest, type OverrideRequest, overrideRequest, type PracticeResponse, type PracticeRequest, practiceRequest, type StatementId, statementIdField, type UnlockRequest, unlockRequest, type VoteRequest, voteRequest, type WillMatchRequest, willMatchRequest } from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
 import {
   Access,
@@ -41,6 +18,7 @@ import { OverrideService } from '../claims/voting/override.service.js';
 import { VoteService } from '../claims/voting/vote.service.js';
 import { BounceService } from '../inheritance/bounce.service.js';
 import { MatchService } from '../inheritance/match.service.js';
+import { WillService } from '../recovery/will.service.js';
 import { UnlockService } from '../release/attempts/unlock.service.js';
 import { CasesService } from './cases.service.js';
 
@@ -57,6 +35,7 @@ export class CasesController {
     private readonly admissions: ClaimAdmissionService,
     private readonly practice: PracticeService,
     private readonly overrides: OverrideService,
+private readonly wills: WillService,
     private readonly bounces: BounceService,
   ) {}
 
@@ -174,6 +153,19 @@ export class CasesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.overrides.override(claimId, body, operator);
+    return this.cases.get(claimId);
+  }
+
+  @Access({ listener: 'admin', role: 'case-officer' })
+  @HttpCode(200)
+  @StepUp()
+  @Post('cases/:claimId/will-match')
+  async matchWill(
+    @ZodParam('claimId', statementIdField) claimId: StatementId,
+    @ZodBody(willMatchRequest) body: WillMatchRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.wills.match(claimId, body, operator);
     return this.cases.get(claimId);
   }
 

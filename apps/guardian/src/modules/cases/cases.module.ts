@@ -4,6 +4,7 @@ import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
 import { InvitesModule } from '../federation/invites/invites.module.js';
 import { InheritanceModule } from '../inheritance/inheritance.module.js';
+import { RecoveryModule } from '../recovery/recovery.module.js';
 import { ReleaseModule } from '../release/release.module.js';
 import { AssignmentsController } from './assignments.controller.js';
 import { AssignmentsService } from './assignments.service.js';
@@ -25,7 +26,7 @@ import { InheritanceCaseService } from './inheritance-case.service.js';
 
 /** The operators' view of claims. */
 @Module({
-  imports: [AuthModule, BackupsModule, ClaimsModule, InheritanceModule, InvitesModule, ReleaseModule],
+  imports: [AuthModule, BackupsModule, ClaimsModule, InheritanceModule, InvitesModule, RecoveryModule, ReleaseModule],
   controllers: [
     AssignmentsController,
     CaseNotesController,

@@ -22,6 +22,7 @@ import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { GuessCounterService } from './attempts/guess-counter.service.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
+import { ClaimedWillsService } from './claimed-wills.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
@@ -42,6 +43,7 @@ export class ClaimQueryService {
     private readonly quorumRead: QuorumReadService,
     private readonly policies: CarriedPolicyService,
     private readonly unavailable: UnavailableBackupsService,
+private readonly wills: ClaimedWillsService,
   ) {}
 
   /**
@@ -75,9 +77,10 @@ export class ClaimQueryService {
       if (status !== 'releasable') continue;
       this.quorumRead.prefetch({ claimId: claim.claim_id, backupId: row.backup_id, manifestId: row.manifest_id });
     }
-    const [described, lost] = await Promise.all([
+    const [described, lost, wills] = await Promise.all([
       Promise.all(visible.map((backup) => this.describe(backup, snapshot))),
       this.unavailable.list(snapshot, this.clock.now()),
+isJoined ? [] : this.wills.list(snapshot, this.clock.now()),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
     // They stay in `backups`, so that clients of earlier releases try them and get CLAIM_EXPIRED.
@@ -95,6 +98,7 @@ export class ClaimQueryService {
       evidence: (await this.evidence.list(this.db, claim.claim_id)).map(({ digest, isHere }) => ({ digest, isHere })),
       delayEndsAt: state.delayEndsAt,
       backups: described.flat(),
+...(wills.length > 0 && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
       ...(claimRules(claim.kind).isForHeirs ? { heirs: heirsProgressOf(snapshot) } : {}),
     };

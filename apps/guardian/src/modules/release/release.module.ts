@@ -15,6 +15,7 @@ import { UnlockService } from './attempts/unlock.service.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { ClaimQueryController } from './claim-query.controller.js';
 import { ClaimQueryService } from './claim-query.service.js';
+import { ClaimedWillsService } from './claimed-wills.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { ReleaseGateService } from './release-gate.service.js';
@@ -36,6 +37,7 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     AttemptCheckService,
     CarriedPolicyService,
     ClaimQueryService,
+    ClaimedWillsService,
     EvaluationService,
     GuessCounterRepository,
     HeldPartsService,

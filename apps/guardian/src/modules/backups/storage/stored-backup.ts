@@ -1,16 +1,6 @@
 // Memoized parsing and integrity checks of a backup's stored statements.
 import { memoize } from '@wardkeep/crypto/internal';
-import {
-  claimedPath,
-  isProtocolError,
-  parseEnvelope,
-  parseEnvelopeOf,
-  type ClaimKind,
-  type ManifestHeader,
-  type Path,
-  type PathHeader,
-  type AnyBody,
-} from '@wardkeep/protocol/internal';
+import { claimedPath, isProtocolError, parseEnvelope, parseEnvelopeOf, type ClaimKind, type ManifestHeader, type Path, type PathHeader, type AnyBody, willPathOf } from '@wardkeep/protocol/internal';
 import type { BackupRow } from './backup.repository.js';
 
 /** Enough for a crowded identity. The scrub fills the cache, so it also sets memory use. */
@@ -78,3 +68,6 @@ export function groupByBackup<R extends { readonly backup_id: string | null }>(
   }
   return found;
 }
+
+/** Whether only heirs can open a version. */
+export const isWill = (row: BackupRow): boolean => willPathOf(findHeader(row) ?? { paths: {} }) !== undefined;

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { type ClaimKind, LIMITS, type Membership, itemsAtStake } from '@wardkeep/protocol/internal';
+import { type ClaimKind, LIMITS, type Membership, isWillAtStake } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
-import type { ClaimSnapshot } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
@@ -20,6 +20,8 @@ export interface Topic {
   readonly since: number;
   /** The backups whose owners and named people are notified. */
   readonly backups: readonly BackupRow[];
+  /** Whether it concerns only wills, which a recovery takes over without a release. */
+  readonly isAboutWills?: boolean;
   /** Versions that were derived on the way. */
   readonly derived?: ClaimSnapshot['backups'];
   /** The release time or the owner's deadline, in milliseconds since 1970; null if not yet known. */
@@ -65,7 +67,7 @@ export class TopicService {
       await this.agreedClock.require();
       return null;
     }
-    const dates = itemsAtStake(standing.backups)
+    const dates = itemsOf(standing)
       .filter(({ row }) => notification.backupIds.includes(row.backup_id))
       .map(({ state, overriddenAt }) =>
         notification.event === 'overruled' ? overriddenAt : (state.heirs?.waiting?.untilIfTold ?? state.releasableAt),
@@ -76,6 +78,7 @@ export class TopicService {
       since: claim.opened_at,
       backups: (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id)),
       derived: standing.backups,
+isAboutWills: notification.backupIds.every((id) => standing.wills.some((will) => will.backupId === id && isWillAtStake(will))),
       date: dates.length === 0 ? null : Math.min(...dates),
       membership,
     };
@@ -85,7 +88,7 @@ export class TopicService {
   private async listWarned(snapshot: ClaimSnapshot): Promise<BackupRow[]> {
     const isWhole = snapshot.claim.kind === 'recovery' && snapshot.damaged.length === 0;
     const named = isWhole ? snapshot.backups : await this.standing.listNamed(snapshot);
-    return [...new Map(named.map(({ row }) => [row.backup_id, row])).values()];
+    return [...new Map([...named, ...snapshot.wills.filter(isWillAtStake)].map(({ row }) => [row.backup_id, row])).values()];
   }
 
   private async findDeath(notification: Notification): Promise<Topic | null> {
