@@ -25,6 +25,7 @@ export {
 export { findRestart } from './claims/notifications.js';
 export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
 export { deletionTakesEffectAt } from './backups/version-rules.js';
+export { supportsFeature, type Feature } from './membership/features.js';
 export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
 export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './owner/erasure.js';

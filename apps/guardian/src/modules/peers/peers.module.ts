@@ -1,6 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { ReadinessGuardService } from './readiness-guard.service.js';
 import { DepartureService } from './departure.service.js';
+import { FeatureService } from './feature.service.js';
 import { GuardianOriginsService } from './guardian-origins.service.js';
 import { HelloClient } from './hello.client.js';
 import { HttpPeerTransport } from './http-peer.transport.js';
@@ -17,6 +18,7 @@ const EXPORTED = [
   AgreedClockService,
   ReadinessGuardService,
   DepartureService,
+  FeatureService,
   HelloClient,
   NodeClient,
   NonceRepository,
