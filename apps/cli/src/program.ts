@@ -3,6 +3,7 @@ import { addOperatorCommands } from './auth/operator.command.js';
 import { addActivityCommand } from './backups/activity.command.js';
 import { addEnrolCommands } from './backups/enrol.command.js';
 import { addOwnBackupCommands } from './backups/owner.command.js';
+import { addBeneficiaryCommand } from './backups/beneficiary.command.js';
 import { addPolicyCommands } from './backups/policy.command.js';
 import { addCaseCommands } from './cases/case.command.js';
 import { addPracticeCommands } from './cases/practice.command.js';
@@ -37,6 +38,7 @@ const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] 
   addEnrolCommands,
   addOwnBackupCommands,
   addPolicyCommands,
+  addBeneficiaryCommand,
   addMailCommands,
   addConfirmMailCommand,
   addActivityCommand,

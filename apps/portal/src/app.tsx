@@ -16,6 +16,7 @@ const SplitPage = lazy(() => import('./kit/split-page.js'));
 const SheetsPage = lazy(() => import('./kit/sheets-page.js'));
 const BackupsPage = lazy(() => import('./backups/backups-page.js'));
 const ChangePage = lazy(() => import('./backups/change-page.js'));
+const NamePage = lazy(() => import('./backups/name-page.js'));
 const DeletePage = lazy(() => import('./backups/delete-page.js'));
 const WarningsPage = lazy(() => import('./backups/warnings-page.js'));
 const InheritancePage = lazy(() => import('./inheritance/plan/inheritance-page.js'));
@@ -77,6 +78,7 @@ export function App(): React.JSX.Element {
             <Route path="/sheets" element={<SheetsPage />} />
             <Route path="/backups" element={<BackupsPage />} />
             <Route path="/backups/:backupId/change" element={<ChangePage />} />
+            <Route path="/backups/:backupId/name" element={<NamePage />} />
             <Route path="/backups/:backupId/delete" element={<DeletePage />} />
             <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
             <Route path="/backups/:backupId/family" element={<FamilyPage />} />

@@ -5,3 +5,6 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { changeBeneficiaries } from './owner/change-beneficiaries.js';
+export { distinctLabel } from './owner/secret-label.js';
+export { canonicalPhrase } from './secret-phrase.js';

@@ -16,6 +16,7 @@ import { BackupHealthList } from './backup-health.js';
 import { CheckInButton } from './check-in-button.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
+import { FormerNameNotice } from './former-name-notice.js';
 import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 import { useCheckUp } from './use-check-up.js';
 import { Warnings } from './warnings.js';
@@ -200,6 +201,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
                 {t('backups.givenUp', { when: format.time(endsAt) })}
               </Alert>
             )}
+            {endsAt === null && takenOver === null ? <FormerNameNotice backupId={backupId} /> : null}
             {hasLaterRound ? <NewerVaultShareNotice /> : null}
             {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
             {takenOver === null && recovered.includes(backupId) ? (
@@ -219,6 +221,16 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
                 <Button variant="light" component={Link} to={`/backups/${backupId}/family`}>
                   {t('backups.family')}
                 </Button>
+                {endsAt === null && backup.heirs === null ? (
+                  <Button variant="light" component={Link} to={`/inheritance/include/${backupId}`}>
+                    {t('backups.leave')}
+                  </Button>
+                ) : null}
+                {endsAt === null ? (
+                  <Button variant="light" component={Link} to={`/backups/${backupId}/name`}>
+                    {t('backups.rename')}
+                  </Button>
+                ) : null}
                 {endsAt === null ? (
                   <Button variant="default" component={Link} to={`/backups/${backupId}/delete`}>
                     {t('backups.delete')}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { lineField } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
-import { toLabel, withExtension } from './secret-label.js';
+import { distinctLabel, toLabel, withExtension } from './secret-label.js';
 
 describe('toLabel', () => {
   it.each([
@@ -29,4 +29,13 @@ describe('withExtension', () => {
     ['Wallet', 'default_wallet', 'Wallet'],
     ['x'.repeat(80), 'a.7z', `${'x'.repeat(77)}.7z`],
   ])('names %s from %s', (label, fileName, expected) => expect(withExtension(label, fileName)).toBe(expected));
+});
+
+it.each([
+  ['Seed', ['Will'], 'Seed'],
+  ['Seed', ['seed', 'Seed 2'], 'Seed 3'],
+  ['will.pdf', ['will.pdf'], 'will 2.pdf'],
+  ['a'.repeat(80), ['a'.repeat(80)], `${'a'.repeat(78)} 2`],
+])('makes %s distinct from %j', (label, others, expected) => {
+  expect(distinctLabel(label, others)).toBe(expected);
 });

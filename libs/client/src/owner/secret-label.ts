@@ -40,3 +40,16 @@ export function withExtension(label: string, fileName: string): string {
   const extension = extensionOf(toLabel(fileName));
   return label.toLowerCase().endsWith(extension.toLowerCase()) ? label : toLabel(`${label}${extension}`, extension);
 }
+
+/** Numbers a label that another item has, whatever the case: `will.pdf` becomes `will 2.pdf`. */
+export function distinctLabel(label: string, others: readonly string[]): string {
+  const taken = new Set(others.map((other) => other.toLowerCase()));
+  const extension = extensionOf(label);
+  const stem = label.slice(0, label.length - extension.length);
+  let distinct = label;
+  for (let number = 2; taken.has(distinct.toLowerCase()); number++) {
+    const ending = ` ${String(number)}${extension}`;
+    distinct = toLabel(`${stem}${ending}`, ending);
+  }
+  return distinct;
+}

@@ -8,7 +8,22 @@ import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } fro
 const PREFIX = 'wardkeep-identity-';
 
 export function keepEnrolledIdentity(backupId: string, identity: IdentityInput): void {
-  localStorage.setItem(`${PREFIX}${backupId}`, JSON.stringify(plainIdentity(identity)));
+  const text = JSON.stringify(plainIdentity(identity));
+  if (localStorage.getItem(`${PREFIX}${backupId}`) !== text) forgetNewName(backupId);
+  localStorage.setItem(`${PREFIX}${backupId}`, text);
+}
+
+const newNameId = (backupId: string): string => `${backupId}/new`;
+
+/** The name that a backup's next renewal starts with. It is forgotten once the backup's name changes. */
+export const findNewName = (backupId: string): IdentityInput | null => findEnrolledIdentity(newNameId(backupId));
+
+export function keepNewName(backupId: string, identity: IdentityInput): void {
+  keepEnrolledIdentity(newNameId(backupId), identity);
+}
+
+export function forgetNewName(backupId: string): void {
+  localStorage.removeItem(`${PREFIX}${newNameId(backupId)}`);
 }
 
 /** @returns the identity of the first of these backups that has one; null for older or transferred backups */
@@ -35,7 +50,7 @@ export function keepPendingIdentity(enrolment: Pending, identity: IdentityInput)
 /** A version that was finished without a pending identity may have another name, so the earlier one is forgotten. */
 export function settlePendingIdentity(enrolment: Pending, outcome: 'finished' | 'dropped'): void {
   const identity = findEnrolledIdentity(pendingId(enrolment));
-  forgetEnrolledIdentity(outcome === 'finished' ? enrolment.backupId : pendingId(enrolment));
+  forgetEnrolledIdentity(outcome === 'finished' && identity === null ? enrolment.backupId : pendingId(enrolment));
   if (outcome === 'finished' && identity !== null) keepEnrolledIdentity(enrolment.backupId, identity);
 }
 

@@ -1,5 +1,6 @@
 import { Alert, Button, Group, Stack, Textarea } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
+import { distinctLabel } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
 import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
@@ -18,10 +19,11 @@ import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
-import { findEnrolledIdentity } from './enrolled-identity.js';
+import { findEnrolledIdentity, findNewName } from './enrolled-identity.js';
 import { Folded } from './folded.js';
 import { type OwnerDraft, OwnerStep, type RecoveryDraft, recoveryFault } from './owner-step.js';
 import { Review } from './review.js';
+import { isSamePerson, warningAddressOf } from './same-owner.js';
 import { SecretStep } from './secret-step.js';
 import { useSessionState } from './session-state.js';
 import { BEFORE, placeOf, type Step } from './steps.js';
@@ -56,10 +58,11 @@ function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Hei
   const sources =
     replaces === undefined ? (inPlan.length > 0 ? inPlan : all.map(({ backupId }) => backupId)) : [replaces.backupId];
   const reach = heirs === null ? undefined : templateOf(heirs)?.plan?.owner;
+  const identity = (replaces && findNewName(replaces.backupId)) ?? findEnrolledIdentity(...sources);
   return {
-    identity: findEnrolledIdentity(...sources) ?? NOBODY.identity,
+    identity: identity ?? NOBODY.identity,
     contact: reach?.contact ?? '',
-    mail: replaces?.mail?.address ?? reach?.mail ?? '',
+    mail: replaces?.mail?.address ?? reach?.mail ?? (replaces === undefined ? warningAddressOf(all, identity) : ''),
   };
 }
 
@@ -118,11 +121,23 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const back = (): void => void navigate(-1);
   const { isWill } = recovery;
   const contact = typed.contact.trim();
-  const mail = typed.mail.trim() || (findMailAddress(contact) ?? known.mail);
+  const others = props.own.overview.backups.filter(
+    (each) => each.federationId === federationId && each.backupId !== backupId,
+  );
+  // Someone else who shares the device must not inherit the known owner's address.
+  const addressOf = ({ identity }: OwnerDraft): string =>
+    replaces !== undefined || known.identity === NOBODY.identity || isSamePerson(known.identity, identity)
+      ? known.mail
+      : warningAddressOf(others, identity);
+  const changeOwner = (next: OwnerDraft): void =>
+    keepOwner(next.mail === addressOf(typed) ? { ...next, mail: addressOf(next) } : next);
+  const mail = typed.mail.trim() || (findMailAddress(contact) ?? addressOf(typed));
   const owner = isOneScreen ? known : { identity: typed.identity, contact: contact || known.contact, mail };
   const start = (chosen: DraftSecret): void =>
     enrolment.start({ secret: chosen, owner, memorable: isWill ? null : recovery.memorable, heirs, phrase, message });
-  const keep = (next: DraftSecret): void => {
+  const keep = (entered: DraftSecret): void => {
+    const taken = entered.label === replaces?.label ? [] : others.map(({ label }) => label);
+    const next = { ...entered, label: distinctLabel(entered.label, taken) };
     // The held secret is in use while the phrase is being tested.
     if (enrolment.isRunning) {
       wipeSecret(next);
@@ -193,7 +208,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             federation={federation}
             owner={typed}
             recovery={recovery}
-            onOwner={keepOwner}
+            onOwner={changeOwner}
             onRecovery={setRecovery}
             onBack={back}
             onDone={() => goTo('review')}

@@ -16,6 +16,7 @@ import { faultOf } from './draft-fault.js';
 import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
 import { PeopleCard } from './people-card.js';
+import { PeopleChanges } from './people-changes.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 import { changesOf, saveChanges } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
@@ -169,6 +170,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
           </Alert>
           <StillWaits policy={policy} />
           <PeopleCard {...part} unreadableCount={unreadableCount} hasPhrase={hasPhrase} onPerson={goTo} />
+          <PeopleChanges before={saved.executors} after={draft.executors} {...{ unreadableCount, hasPhrase }} />
           <ConditionsCard {...part} federation={federation} unlock={unlock} />
           <GuardianNotesCard {...part} />
           <InformedCard {...part} />
