@@ -56,6 +56,14 @@ async function protect(destination: RegExp): Promise<void> {
   await page.waitForURL(destination);
 }
 
+async function confirmRenewal(destination: RegExp): Promise<void> {
+  await press('Protect it now');
+  await heading('Check what changes');
+  await look('differences');
+  await press('Make these changes');
+  await page.waitForURL(destination);
+}
+
 /** Renews the backup "Note" as far as the owner's details, which the device remembers. */
 async function renewNote(): Promise<void> {
   await goToPath(page, `/backups/${noteId}/change`);
@@ -176,7 +184,7 @@ describe('when the owner has further backups', () => {
     await typeNote(page, 'under the third stone');
     await typeMemorable(page, MEMORABLE);
     await typePhrase(phrase.toUpperCase());
-    await protect(/#\/inheritance$/);
+    await confirmRenewal(/#\/inheritance$/);
     await expectText('“Note” is protected.');
     expect(await itemsOf('Ben Sample')).toEqual(['Wallet seed', 'Will', 'Note']);
   });
@@ -214,7 +222,7 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('Message to your beneficiary').fill('Be kind to each other.');
     await page.getByLabel('I have written it down').check();
     await look('review-own-phrase');
-    await protect(/#\/inheritance$/);
+    await confirmRenewal(/#\/inheritance$/);
     await expectText('These items may have a different secret phrase: Wallet seed and Will.');
   });
 
@@ -233,7 +241,7 @@ describe('when the owner has further backups', () => {
     await expectText('2 guardians acting together could open this while you are alive.');
     const guardian = page.getByLabel('Is your beneficiary one of your guardians?');
     await guardian.selectOption('2');
-    await protect(/letters/);
+    await confirmRenewal(/letters/);
     await openPlans();
     expect([await itemsOf('Ben Sample'), await itemsOf('Eva Example')]).toEqual([['Wallet seed', 'Will'], ['Note']]);
     await expect(planOf('Eva Example').getByText('Needs no secret phrase.')).toBeVisible();
@@ -251,7 +259,7 @@ describe('when the owner has further backups', () => {
     await press('Change beneficiary');
     await page.getByLabel('No beneficiary').check();
     await clickContinue(page);
-    await protect(/#\/kit\//);
+    await confirmRenewal(/#\/kit\//);
     await goToPath(page, `/backups/${noteId}/family`);
     await press('Block all claims after my death');
     await expectText('Nobody can claim this backup after your death.');

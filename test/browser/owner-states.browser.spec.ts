@@ -132,6 +132,8 @@ describe('when an owner manages a backup', () => {
     await typeIdentity(page, { ...identity, surname: 'Example' });
     await typeMemorable(page, MEMORABLE);
     await page.getByRole('button', { name: 'Protect it now' }).click();
+    await page.getByText('Your name or date of birth', { exact: true }).waitFor();
+    await page.getByRole('button', { name: 'Make these changes' }).click();
     await heading('Your backup is protected');
     await page.getByRole('link', { name: 'Go to my backups' }).click();
     await heading('wallet');

@@ -92,6 +92,9 @@ export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
+export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';
+export { previewRotation, rotateChecked } from './owner/changes/checked-rotation.js';
+export type { ChangePreview, Consent, Difference } from './owner/changes/difference.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';
 export { toLabel, withExtension } from './owner/secret-label.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';

@@ -7,7 +7,8 @@ import {
   inspectVaultShares,
   type OwnPolicy,
   resumeEnrolment,
-  rotate,
+  previewRotation,
+  rotateChecked,
   type VaultShareInspection,
 } from '@wardkeep/client/internal';
 import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
@@ -19,6 +20,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { IDENTITY_HELP } from '../input/identity.js';
 import { mailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
+import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
@@ -77,9 +79,10 @@ export function addEnrolCommands(program: Command, session: Session): void {
     usage: 'rotate',
     summary: 'replace a backup with a new version, with new keys for every guardian',
     help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION, ...BACKUP_OPTIONS, ...RESUME_OPTION },
+    options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION, ...BACKUP_OPTIONS, ...REFUSE_LOSS_OPTION, ...RESUME_OPTION },
     schema: z.strictObject({
       state: stateField,
+      refuseLoss: z.boolean().default(false),
       backup: z.string().optional(),
       ...backupFields,
       resume: z.boolean().default(false),
@@ -99,7 +102,11 @@ export function addEnrolCommands(program: Command, session: Session): void {
         return await withDevice(call, state, async (context) => {
           const request = { ...(await requestOf(context, input, before, federationId)), federationId, backupId };
           const shares = await inspectVaultShares(context, request);
-          return outcome(await withMail(context, await rotate(context, request)), 'Rotated.', input, shares);
+          const preview = await previewRotation(context, request);
+          const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
+          const result = await withMail(context, await rotateChecked(context, { ...request, consent }));
+          const { json, text } = outcome(result, 'Rotated.', input, shares);
+          return { json: { ...json, differences: preview.differences }, text };
         });
       } finally {
         wipeBackup(input);

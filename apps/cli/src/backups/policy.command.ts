@@ -1,4 +1,10 @@
-import { changePolicy, fetchPolicy, readPolicy, type OwnPolicy } from '@wardkeep/client/internal';
+import {
+  changePolicyChecked,
+  fetchPolicy,
+  previewPolicyChange,
+  readPolicy,
+  type OwnPolicy,
+} from '@wardkeep/client/internal';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -8,6 +14,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { mailLines } from '../notifications/mail.command.js';
 import { formatDuration } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
+import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
 import type { KnownPaths } from './enrol-options.js';
 import { policyFileOf, resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP, readPolicyFile, type PolicyFile } from './policy-file.js';
@@ -48,8 +55,18 @@ export function addPolicyCommands(program: Command, session: Session): void {
     usage: 'set',
     summary: 'change the policy of a backup',
     help: `Sections that the file omits are unchanged. Stricter conditions apply immediately. Looser ones apply after ${formatDuration(LIMITS.ownerChangeSeconds)} for recovery and ${formatDuration(LIMITS.looserInheritanceSeconds)} for inheritance.\n${POLICY_HELP}`,
-    options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION, '--policy-file <file>': 'the new policy (- for stdin)' },
-    schema: z.strictObject({ state: stateField, backup: z.string().optional(), policyFile: z.string() }),
+    options: {
+      ...STATE_OPTION,
+      ...OWN_BACKUP_OPTION,
+      ...REFUSE_LOSS_OPTION,
+      '--policy-file <file>': 'the new policy (- for stdin)',
+    },
+    schema: z.strictObject({
+      state: stateField,
+      backup: z.string().optional(),
+      policyFile: z.string(),
+      refuseLoss: z.boolean().default(false),
+    }),
     async run(call) {
       const { state, backup, policyFile } = call.options;
       const file = await readPolicyFile(policyFile, call.terminal);
@@ -63,13 +80,29 @@ export function addPolicyCommands(program: Command, session: Session): void {
           plan,
         } = await resolvePolicy(context, file, { before, federationId });
         const paths = { ...(recovery && { recovery }), ...(inheritance && { inheritance }) };
-        const guardians = await changePolicy(context, { backupId, federationId, paths, plan });
+        const change = { backupId, federationId, paths, plan };
+        const preview = await previewPolicyChange(context, change);
+        const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
+        const guardians = await changePolicyChecked(context, { ...change, consent });
         const own: OwnPolicy = await readPolicy(context, backupId, federationId);
-        return { backupId, guardians, own, unlock: pathsOf(manifest).unlock, mail: await mailLines(context, backupId) };
+        return {
+          backupId,
+          preview,
+          guardians,
+          own,
+          unlock: pathsOf(manifest).unlock,
+          mail: await mailLines(context, backupId),
+        };
       });
       const { backupId, guardians, own, unlock, mail } = done;
       return {
-        json: { backupId, number: own.number, policy: policyFileOf(own, unlock ?? undefined), guardians },
+        json: {
+          backupId,
+          number: own.number,
+          policy: policyFileOf(own, unlock ?? undefined),
+          guardians,
+          differences: done.preview.differences,
+        },
         text: [
           'Policy updated. Changes that make access easier take effect after a delay.',
           ...policyLines(backupId, own, unlock),

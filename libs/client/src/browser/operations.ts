@@ -1,6 +1,7 @@
 /** The operations that a page can call in the worker. */
 import type { BackupId, FederationId, IdentityInput, Plan } from '@wardkeep/protocol/internal';
 import type { ChangeOwnerContactInput } from '../owner/change-owner-contact.js';
+import type { ChangePreview, Consent } from '../owner/changes/difference.js';
 import type { CheckInResult } from '../owner/check-in.js';
 import type { MailCodeSent } from '../owner/send-mail-code.js';
 import type { PushInput } from '../owner/subscribe-to-push.js';
@@ -64,6 +65,10 @@ export interface Operations {
   enrol(request: EnrolRequest): Promise<EnrolmentResult>;
   resumeEnrolment(backupId?: BackupId, options?: ReceiptOptions): Promise<EnrolmentResult>;
   dropEnrolment(backupId?: BackupId): Promise<void>;
+  previewRotation(request: RotateRequest): Promise<ChangePreview>;
+  rotateChecked(request: RotateRequest & Consent): Promise<EnrolmentResult>;
+  previewPolicyChange(change: PolicyChange): Promise<ChangePreview>;
+  changePolicyChecked(change: PolicyChange & Consent): Promise<readonly GuardianOutcome[]>;
   rotate(request: RotateRequest): Promise<EnrolmentResult>;
   checkUp(federationId?: FederationId): Promise<CheckUpResult>;
   checkIn(backupId: BackupId, federationId?: FederationId): Promise<CheckInResult>;
@@ -115,6 +120,10 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   enrol: 1,
   resumeEnrolment: 2,
   dropEnrolment: 1,
+  previewRotation: 1,
+  rotateChecked: 1,
+  previewPolicyChange: 1,
+  changePolicyChecked: 1,
   rotate: 1,
   checkUp: 1,
   checkIn: 2,

@@ -17,6 +17,8 @@ import { clientContext, InputError, openFederation, type ClientContext } from '.
 import { join } from '../join.js';
 import { changeOwnerContact } from '../owner/change-owner-contact.js';
 import { changePolicy } from '../owner/change-policy.js';
+import { changePolicyChecked, previewPolicyChange } from '../owner/changes/checked-policy.js';
+import { previewRotation, rotateChecked } from '../owner/changes/checked-rotation.js';
 import { checkIn } from '../owner/check-in.js';
 import { checkUp } from '../owner/check-up.js';
 import { confirmMail } from '../owner/confirm-mail.js';
@@ -54,6 +56,7 @@ const EXCLUSIVE_OPERATIONS: ReadonlySet<OperationName> = new Set([
   'resumeEnrolment',
   'dropEnrolment',
   'rotate',
+  'rotateChecked',
   'deleteBackup',
   'openClaim',
   'joinClaim',
@@ -87,6 +90,10 @@ function bindOperations(call: CallContext): Operations {
     enrol: (request) => enrol(context, request),
     resumeEnrolment: (backupId, options) => resumeEnrolment(context, backupId, options),
     dropEnrolment: (backupId) => dropEnrolment(context, backupId),
+    previewRotation: (input) => previewRotation(context, input),
+    rotateChecked: (input) => rotateChecked(context, input),
+    previewPolicyChange: (input) => previewPolicyChange(context, input),
+    changePolicyChecked: (input) => changePolicyChecked(context, input),
     rotate: (request) => rotate(context, request),
     checkUp: (federationId) => checkUp(context, federationId),
     checkIn: (backupId, federationId) => checkIn(context, backupId, federationId),

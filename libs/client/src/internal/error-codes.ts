@@ -81,6 +81,8 @@ export const CLIENT_ERROR_CODES = [
   // Vultisig vault shares.
   /** The file is not a valid Vultisig vault share. */
   'VAULT_SHARE_DAMAGED',
+  /** A change would replace, drop or loosen something, and the owner has not agreed to these differences. */
+  'CHANGE_NOT_CONFIRMED',
   /** The vault share's password is wrong, or the file was altered. */
   'VAULT_PASSWORD_WRONG',
   /** The same guardians would hold shares from several devices of one vault. */

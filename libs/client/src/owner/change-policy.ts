@@ -41,6 +41,8 @@ export interface PolicyChange {
 /**
  * Replaces the policy and plan of a backup. Succeeds once q guardians accept.
  *
+ * It loosens and drops conditions without asking: prefer `changePolicyChecked`.
+ *
  * @example
  * ```ts
  * const { paths, plan } = await fetchPolicy(context, backupId);

@@ -20,6 +20,8 @@ export interface RotateRequest extends EnrolRequest {
  * recovered one. The old version stays recoverable until the commit. Guardians then keep it for 7 days, and reinstate
  * it only if they override the owner key.
  *
+ * It drops any secret that the request omits without asking: prefer `rotateChecked`.
+ *
  * @example
  * ```ts
  * await rotate(context, { backupId, identity, secrets, memorable: 'the cabin at the end of the lake' });
@@ -74,7 +76,7 @@ function planFor({ plan, contact }: RotateRequest, previous: Plan | null): Plan 
 }
 
 /** Keeps the policy, plan and inheritance path that the request omits. An executor phrase must be given again. */
-async function inheritedSettings(
+export async function inheritedSettings(
   known: StoredBackup,
   owner: DeviceOwnerKey | null,
   request: RotateRequest,

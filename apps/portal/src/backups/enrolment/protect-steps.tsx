@@ -18,6 +18,7 @@ import { backupIdsOf, personKey } from '../../inheritance/plan/plans.js';
 import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
+import { DifferencesPage } from './differences.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
 import { findEnrolledIdentity, findNewName } from './enrolled-identity.js';
 import { Folded } from './folded.js';
@@ -104,6 +105,9 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
       props.onStored?.();
     },
   });
+  const { preview, dismissPreview } = enrolment;
+  // The owner may change her input at another step.
+  useEffect(dismissPreview, [wanted, dismissPreview]);
   const held = useRef<DraftSecret | null>(null);
   useEffect(
     () => () => {
@@ -172,6 +176,8 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     plan?.items.some(({ backup }) => backup.backupId !== backupId) === true &&
     known.identity !== NOBODY.identity &&
     personKey(known.identity, now) !== personKey(owner.identity, now);
+  if (preview !== null && secret !== null)
+    return <DifferencesPage differences={preview.differences} onBack={dismissPreview} onAgree={() => start(secret)} />;
   const heading = shown === 'secret' && props.isWill === true ? 'will' : shown;
   return (
     <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>

@@ -1,6 +1,7 @@
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
+import type { ChangePreview } from '@wardkeep/client/internal';
 import { errorCode, errorDetail } from '@wardkeep/ui';
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { useFreshOverview } from '../../device/use-overview.js';
@@ -36,6 +37,9 @@ interface EnrolmentTarget {
 interface Enrolment extends Omit<ReturnType<typeof useTask>, 'run'> {
   /** True from the acceptance of the secret phrase until the page is left, or the enrolment fails. */
   readonly isSending: boolean;
+  /** The differences of a renewal. While they are set, `start` means that the owner agrees to them. */
+  readonly preview: ChangePreview | null;
+  readonly dismissPreview: () => void;
   readonly start: (draft: EnrolmentDraft) => void;
 }
 
@@ -46,10 +50,13 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
   const { run, ...task } = useTask();
   const freshOverview = useFreshOverview();
   const [isAccepted, setAccepted] = useState(false);
+  const [preview, setPreview] = useState<ChangePreview | null>(null);
+  const dismissPreview = useCallback(() => setPreview(null), []);
   const { federationId } = federation;
   const backupId = replaces?.backupId;
   const start = ({ secret, owner, memorable, heirs, message, ...draft }: EnrolmentDraft): void => {
     void run(async (client, options) => {
+      setPreview(null);
       setAccepted(false);
       const plan = heirs?.plan ?? null;
       const wanted = heirs === null ? { ...draft.phrase, source: 'none' as const } : draft.phrase;
@@ -77,11 +84,19 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
           options,
         )),
       };
+      if (backupId !== undefined && preview === null) {
+        const found = await client.previewRotation({ ...request, backupId }, options);
+        if (found.differences.length > 0) {
+          setAccepted(false);
+          setPreview(found);
+          return;
+        }
+      }
       const startedAt = Date.now();
       try {
         const result = await (backupId === undefined
           ? client.enrol(request, options)
-          : client.rotate({ ...request, backupId }, options));
+          : client.rotateChecked({ ...request, backupId, consent: preview?.consent }, options));
         keepEnrolledIdentity(result.backupId, identity);
         onStored();
         const { others } = settled;
@@ -108,5 +123,5 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
       }
     });
   };
-  return { ...task, isSending: isAccepted && task.error === null, start };
+  return { ...task, isSending: isAccepted && task.error === null, preview, dismissPreview, start };
 }

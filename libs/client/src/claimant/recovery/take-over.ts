@@ -22,6 +22,7 @@ import {
   type DeviceState,
   type GuardianOutcome,
 } from '../../internal/index.js';
+import { contentsOf } from '../../owner/changes/contents.js';
 import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
 import { openOwnBackup } from '../../owner/owner-statement.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
@@ -191,7 +192,8 @@ async function installOwnerKey(
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
   const { manifest, epochPart, committedAt } = backup;
-  const version = { manifest: manifest.text, epochPart: epochPart.text, policy: policy.text, committedAt };
+  const contents = contentsOf(backupId, claim.stored.lookupId.reveal(), wanted.secrets);
+  const version = { manifest: manifest.text, epochPart: epochPart.text, policy: policy.text, committedAt, contents };
   await storeTakeOver(
     context,
     federation,

@@ -45,6 +45,13 @@ const signedVersion = {
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   policy: envelopeTextField,
+  /** What the version holds (ADR 63). Missing if an earlier release or another device made it. */
+  contents: z
+    .strictObject({
+      identity: z.string(),
+      secrets: z.array(z.strictObject({ label: z.string(), kind: z.string(), check: z.string().nullable() })),
+    })
+    .optional(),
   /** Missing if the backup has none. */
   vaultShares: z.array(vaultShareState).optional(),
 };

@@ -22,6 +22,7 @@ import {
   type Path,
   type PathToSeal,
   type Plan,
+  type PolicyToSign,
   type RecoveryPolicy,
 } from '@wardkeep/protocol/internal';
 import {
@@ -36,6 +37,7 @@ import {
   type JoinedFederation,
 } from '../../internal/index.js';
 import { canonicalPhrase } from '../../secret-phrase.js';
+import { contentsOf } from '../changes/contents.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
@@ -177,6 +179,7 @@ export async function sealVersion(
     policyParcels: [...sealed.policyParcels],
     parcels: [...sealed.parcels].map(([index, parcel]) => ({ index, parcel })),
     payload: encodeBase64url(sealed.payload),
+    contents: contentsOf(backupId, await lookupId, secrets),
     receipts: [],
     ...(vaultShares.length === 0 ? {} : { vaultShares: [...vaultShares] }),
     commit: null,
@@ -220,7 +223,7 @@ function ownerOf(
   return findOwnerKey(state, federationId) ?? makeOwnerKey(context, federationId);
 }
 
-async function lookupIdOf(
+export async function lookupIdOf(
   identity: IdentityInput | LookupId,
   { federationId }: JoinedFederation,
   now: number,
@@ -256,7 +259,11 @@ function inheritanceOf({ phrase }: InheritanceToEnrol): PathToSeal {
   return { unlock: 'phrase', memorable };
 }
 
-function policyOf(version: VersionToEnrol, inheritance: InheritancePolicy | undefined, number: number) {
+export function policyOf(
+  version: VersionToEnrol,
+  inheritance: InheritancePolicy | undefined,
+  number: number,
+): PolicyToSign {
   const { memorable, policy = {} } = version;
   const paths = { ...(memorable === null ? {} : { recovery: policy }), ...(inheritance && { inheritance }) };
   return { number, paths, plan: planOf(version) };

@@ -1,0 +1,55 @@
+/** Changes a policy only with the owner's consent to what it loosens, replaces or drops. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import type { ClientContext, GuardianOutcome } from '../../internal/index.js';
+import { amendPolicy, type PolicyChange } from '../change-policy.js';
+import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
+import { openOwnBackup } from '../owner-statement.js';
+import { readPlan } from '../read-policy.js';
+import { comparePolicies } from './compare-policies.js';
+import { previewOf, requireConsent, type ChangePreview, type Consent } from './difference.js';
+
+/**
+ * Compares a change with the newest policy, even if another device of the owner signed it. Changes nothing.
+ *
+ * @example
+ * ```ts
+ * const { differences } = await previewPolicyChange(context, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN });
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED
+ */
+export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
+  await cryptoReady();
+  const { backupId } = change;
+  const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
+  const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
+  const { body } = parseEnvelopeOf(newest.policy, 'policy');
+  return previewOf(backupId, body.number, comparePolicies(body, await readPlan(newest, owner), change, federation));
+}
+
+/**
+ * Replaces the policy and plan of a backup, if the owner has agreed to the differences.
+ *
+ * @example
+ * ```ts
+ * const change = { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN };
+ * const { differences, consent } = await previewPolicyChange(context, change);
+ * // Show the differences, and continue only if the owner agrees.
+ * await changePolicyChecked(context, { ...change, consent });
+ * ```
+ * @throws InputError CHANGE_NOT_CONFIRMED, and as `changePolicy`
+ */
+export async function changePolicyChecked(
+  context: ClientContext,
+  change: PolicyChange & Consent,
+): Promise<readonly GuardianOutcome[]> {
+  await cryptoReady();
+  const { federation } = await openOwnBackup(context, change.backupId, change.federationId);
+  return amendPolicy(context, change, (newest, plan) => {
+    requireConsent(
+      previewOf(change.backupId, newest.number, comparePolicies(newest, plan, change, federation)),
+      change,
+    );
+    return change;
+  });
+}
