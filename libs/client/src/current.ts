@@ -97,6 +97,8 @@ export { previewRotation, rotateChecked } from './owner/changes/checked-rotation
 export type { ChangePreview, Consent, Difference } from './owner/changes/difference.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';
 export { toLabel, withExtension } from './owner/secret-label.js';
+export { checkSecret, type SecretToCheck, type SecretWarning } from './secret-check/check-secret.js';
+export type { KeyWarning } from './secret-check/keys.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';

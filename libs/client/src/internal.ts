@@ -5,6 +5,8 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { findKeys, warningsOfKeys } from './secret-check/keys.js';
+export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { changeBeneficiaries } from './owner/change-beneficiaries.js';
 export { distinctLabel } from './owner/secret-label.js';
 export { canonicalPhrase } from './secret-phrase.js';

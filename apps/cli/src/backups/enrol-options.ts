@@ -1,4 +1,5 @@
 import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   assessMemorable,
   type IdentityInput,
@@ -16,6 +17,7 @@ import { readIdentity } from '../input/identity.js';
 import { readSecret, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
+import { type LabelledWarning, warnAboutSecret } from './secret-warnings.js';
 
 const LEVELS: Readonly<Record<MemorableAssessment['level'], string>> = Object.freeze({
   name: 'only your own personal data, so a threshold of colluding guardians could open the backup',
@@ -52,6 +54,7 @@ export const BACKUP_OPTIONS = {
   '--label <label...>':
     'label of each secret, and its file name when recovered, so include any extension (default: its file name)',
   '--kind <kind...>': 'type of each secret, such as bip39, vault-share, nsec or will (default: file)',
+  '--wallet-app <name>': 'the app that restores the seed, saved as one more secret; for multisig, also back up the descriptor',
   '--vault-password-file <file...>':
     'password of a Vultisig vault share, used only to identify it; the share stays encrypted and the password is not stored',
   '--vault-shares-together':
@@ -74,6 +77,7 @@ export const backupFields = {
   phraseFile: z.string().optional(),
   label: z.array(z.string()).default([]),
   kind: z.array(z.string()).default([]),
+  walletApp: z.string().trim().min(1).max(80).optional(),
   vaultPasswordFile: z.array(z.string()).default([]),
   vaultSharesTogether: z.boolean().default(false),
   replaceVaultShare: z.boolean().default(false),
@@ -95,6 +99,7 @@ export interface BackupInput {
   readonly heirs: { readonly phrase: string | null } | null;
   readonly said: PolicyFile | null;
   readonly secrets: readonly SecretToEnrol[];
+  readonly secretWarnings: readonly LabelledWarning[];
   readonly despite: readonly VaultShareConflict[];
   readonly policy: RecoveryPolicy | undefined;
   readonly contact: string | undefined;
@@ -131,11 +136,15 @@ export async function readBackup(
   const heirs = openers === 'recovery' ? null : { phrase: await readPhrase(phraseFile, unlock, terminal) };
   const passwords = await readVaultPasswords(vaultPasswordFile, files.length, terminal);
   const secrets: SecretToEnrol[] = [];
+  const secretWarnings: LabelledWarning[] = [];
   for (const [at, file] of files.entries()) {
     const names = namesOf(file, options.label[at], options.kind[at]);
     const password = passwords[at] ?? passwords[0];
-    secrets.push({ ...names, bytes: await readSecret(file, terminal), password });
-  }
+const secret = { ...names, bytes: await readSecret(file, terminal), password };
+secrets.push(secret);
+secretWarnings.push(...(await warnAboutSecret(secret, file, terminal)));
+}
+if (options.walletApp !== undefined) secrets.push({ label: 'Wallet app', kind: 'wallet-app', bytes: SecretBytes.from(utf8(options.walletApp)) });
   const { contact, mail, language, minReceipts } = options;
   return {
     identity,
@@ -143,6 +152,7 @@ export async function readBackup(
     heirs,
     said,
     secrets,
+    secretWarnings,
     despite: [
       ...(options.vaultSharesTogether ? (['VAULT_SHARES_TOGETHER'] as const) : []),
       ...(options.replaceVaultShare ? (['VAULT_SHARE_REPLACED'] as const) : []),

@@ -152,6 +152,7 @@ function outcome(
     receipts: holders.length,
     holders,
     missing,
+    ...(input === undefined || input.secretWarnings.length === 0 ? {} : { secretWarnings: input.secretWarnings }),
     underHeld: isUnderHeld,
     ...(input === undefined ? {} : { memorable: input.strength?.level ?? null }),
     ...(vaultShares.length === 0 ? {} : { vaultShares }),

@@ -1,9 +1,9 @@
+import { checkSeedPhrase } from '@wardkeep/client/internal';
 import { Button, Group, Progress, Text, TextInput } from '@mantine/core';
 import { AS_TYPED, Icon, Page, QrReader, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { checkSeedPhrase } from '../backups/enrolment/seed-phrase.js';
 import { collectFrame, textOf, type Collected } from './frames.js';
 import { TakenOver, TakeOverForm } from './take-over.js';
 

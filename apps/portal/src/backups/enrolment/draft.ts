@@ -9,6 +9,8 @@ export interface DraftSecret {
   readonly bytes: SecretBytes;
   /** The seed passphrase, exactly as typed. */
   readonly passphrase?: { readonly label: string; readonly bytes: SecretBytes } | undefined;
+  /** The name of the app that restores the seed. */
+  readonly walletApp?: DraftSecret['passphrase'];
   readonly fileName?: string | undefined;
   /** Password of a vault share, used only to inspect it. */
   readonly password?: string | undefined;
@@ -16,7 +18,7 @@ export interface DraftSecret {
 }
 
 /** The passphrase is a secret of its own, so that every release shows it unchanged and apart from the words. */
-export function secretsOf({ kind, label, bytes, passphrase, fileName, password }: DraftSecret): SecretToEnrol[] {
+export function secretsOf({ kind, label, bytes, passphrase, walletApp, fileName, password }: DraftSecret): SecretToEnrol[] {
   const secret = {
     kind,
     label: fileName === undefined ? label : withExtension(label, fileName),
@@ -24,15 +26,16 @@ export function secretsOf({ kind, label, bytes, passphrase, fileName, password }
     fileName,
     password,
   };
-  return passphrase === undefined ? [secret] : [secret, { kind: 'bip39-passphrase', ...passphrase }];
+return [secret, ...(passphrase === undefined ? [] : [{ kind: 'bip39-passphrase', ...passphrase }]), ...(walletApp === undefined ? [] : [{ kind: 'wallet-app', ...walletApp }])];
 }
 
 export function sizeOf(secret: DraftSecret | null): number {
-  return (secret?.bytes.length ?? 0) + (secret?.passphrase?.bytes.length ?? 0);
+  return (secret?.bytes.length ?? 0) + (secret?.passphrase?.bytes.length ?? 0) + (secret?.walletApp?.bytes.length ?? 0);
 }
 
 export function wipeSecret(secret: DraftSecret | null): void {
   secret?.bytes.wipe();
+  secret?.walletApp?.bytes.wipe();
   secret?.passphrase?.bytes.wipe();
 }
 

@@ -1,7 +1,8 @@
-import { Group, Radio, Stack, Textarea, TextInput } from '@mantine/core';
+import { Group, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/browser';
-import { otherMnemonicLists, SecretBytes } from '@wardkeep/crypto/internal';
+import { checkSeedPhrase, findKeys, loadWordLists, mayBeForeign, warningsOfKeys } from '@wardkeep/client/internal';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,7 +11,7 @@ import { BackAndNext } from '../../shell/back-and-next.js';
 import type { DraftSecret } from './draft.js';
 import { fileFault, FileField } from './file-field.js';
 import { SeedNotice } from './seed-notice.js';
-import { checkSeedPhrase, mayBeForeign } from './seed-phrase.js';
+import { FileWarnings, SecretWarnings } from './secret-warnings.js';
 import { type SecretPlace, type ShareChoice, VaultShareNotice } from './vault-share.js';
 
 const KINDS = ['bip39', 'file', 'note'] as const;
@@ -34,7 +35,7 @@ interface SecretStepProps {
 }
 
 /** Separate chunks, which are not loaded for an English seed. */
-const mnemonicLists = queryOptions({ queryKey: ['mnemonic-lists'], queryFn: otherMnemonicLists, staleTime: Infinity });
+const mnemonicLists = queryOptions({ queryKey: ['mnemonic-lists'], queryFn: loadWordLists, staleTime: Infinity });
 
 function secretBytes(bytes: Uint8Array): SecretBytes {
   const secret = SecretBytes.from(bytes);
@@ -56,6 +57,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [kind, setKind] = useState<Kind>(initial?.kind === 'seed' ? 'bip39' : (initial?.kind ?? props.kind ?? 'bip39'));
   const [text, setText] = useState(() => (initial?.kind === 'file' ? '' : decode(initial?.bytes)));
   const [passphrase, setPassphrase] = useState(() => decode(initial?.passphrase?.bytes));
+const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.bytes));
   const [isAsTyped, setAsTyped] = useState(initial?.kind === 'seed');
   const [label, setLabel] = useState(initial?.label ?? props.label ?? '');
   const [file, setFile] = useState(() => fileOf(initial));
@@ -67,7 +69,13 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [wasSent, setSent] = useState(false);
   const isSeed = kind === 'bip39';
   const lists = useQuery({ ...mnemonicLists, enabled: isSeed && mayBeForeign(text) });
-  const check = checkSeedPhrase(isSeed ? text : '', lists.data);
+const keys = findKeys(kind === 'file' ? '' : text);
+const warnings = warningsOfKeys(keys);
+const check = checkSeedPhrase(isSeed && keys.length === 0 ? text : '', lists.data);
+const hasValidWords = ['valid', 'ambiguous', 'recognised'].includes(check.status);
+// Words beside a key are not checked, so only a key on its own counts as valid.
+const isValidKey = keys[0]?.text.length === text.replace(/\s/g, '').length && !warnings.includes('wrong-character');
+const isValid = hasValidWords || isValidKey;
   const isFileFit = file !== null && fileFault(file, limit) === null;
   const findFault = (): string | null => {
     if (kind === 'file' && file === null) return t('secret.missing.file');
@@ -76,10 +84,10 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     if (new Blob([text, isSeed ? passphrase : '']).size > limit) {
       return t('secret.faults.long', { limit: format.mostBytes(limit) });
     }
-    return isSeed && check.status !== 'valid' && !isAsTyped ? t('secret.missing.bip39') : null;
+    return isSeed && !isValid && !isAsTyped ? t('secret.missing.bip39') : null;
   };
   const fault = findFault();
-  const isBeingTyped = !wasSent && (check.status === 'empty' || (check.status === 'wrong-count' && !isAsTyped));
+  const isBeingTyped = !wasSent && keys.length === 0 && (check.status === 'empty' || (check.status === 'wrong-count' && !isAsTyped));
   const type = (typed: string): void => {
     setText(typed);
     setAsTyped(false);
@@ -97,7 +105,8 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     return {
       kind: isStandard ? 'bip39' : 'seed',
       label: named || t(check.status === 'electrum' ? 'secret.names.electrum' : 'secret.names.bip39'),
-      bytes: encode(isStandard ? check.words.join(' ') : text),
+      bytes: encode(hasValidWords ? check.words.join(' ') : text),
+walletApp: walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'), bytes: encode(walletApp.trim()) },
       passphrase: passphrase === '' ? undefined : { label: t('secret.passphrase'), bytes: encode(passphrase) },
     };
   };
@@ -148,11 +157,14 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         {kind === 'file' && isFileFit ? (
           <VaultShareNotice key={choices} file={file} place={place} onChange={setShare} />
         ) : null}
+{kind === 'file' && isFileFit ? <FileWarnings key={`check-${String(choices)}`} file={file} /> : null}
+<SecretWarnings warnings={warnings} />
+{isValidKey && warnings.length === 0 ? <Text role="status" fw={600}>{t('seed.validKey')}</Text> : null}
         {isSeed ? (
           <SeedNotice
             check={check}
-            offersAsTyped={check.status !== 'valid' && text.trim() !== '' && !isBeingTyped}
-            isAsTyped={isAsTyped && check.status !== 'valid'}
+            offersAsTyped={!isValid && text.trim() !== '' && !isBeingTyped}
+            isAsTyped={isAsTyped && !isValid}
             onAsTyped={setAsTyped}
             onPassphrase={
               passphrase === ''
@@ -165,6 +177,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
             }
           />
         ) : null}
+{isSeed ? <TextInput label={t('secret.whichWallet')} description={t('secret.whichWalletHint')} value={walletApp} maxLength={MAX_LABEL_LENGTH} autoComplete="off" onChange={(event) => setWalletApp(event.currentTarget.value)} /> : null}
         <details className="ward-details" open={isUnfolded} onToggle={(event) => setUnfolded(event.currentTarget.open)}>
           <summary>{t(isSeed ? 'secret.moreForSeed' : 'secret.more')}</summary>
           <Stack gap="md">

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Stack, Text } from '@mantine/core';
+import type { SeedPhraseCheck } from '@wardkeep/client/internal';
 import { SecretWords } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import type { SeedPhraseCheck } from './seed-phrase.js';
 
 interface SeedNoticeProps {
   readonly check: SeedPhraseCheck;
@@ -35,6 +35,14 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
       );
     case 'wrong-count':
       return <Text c="dimmed">{t('seed.wrongCount', { count })}</Text>;
+case 'recognised':
+return warn(`${t(`seed.formats.${check.format}`)} ${check.needsOthers ? t('seed.warnings.one-of-several') : ''}`);
+case 'ambiguous':
+return warn(t('seed.ambiguous'));
+case 'monero':
+return warn(t('seed.warnings.weak-checksum'));
+case 'wrong-share':
+return warn(t('seed.wrongShare'));
     case 'electrum':
       return warn(t('seed.electrum'));
     case 'extra':
@@ -57,15 +65,17 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
 export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
   const { check, offersAsTyped, isAsTyped, onAsTyped, onPassphrase } = props;
   const { t } = useTranslation('later');
+const passphrase = check.status === 'extra' ? check.passphrase : null;
   const isElectrum = check.status === 'electrum';
   return (
     <Stack gap="sm">
       <div aria-live="polite">
         <Verdict check={check} />
       </div>
-      {check.status === 'extra' && onPassphrase !== undefined ? (
+      {check.status === 'extra' && passphrase === null ? <Text>{t('seed.typePassphrase')}</Text> : null}
+{check.status === 'extra' && passphrase !== null && onPassphrase !== undefined ? (
         <div>
-          <Button variant="light" onClick={() => onPassphrase(check.seed, check.extra)}>
+          <Button variant="light" onClick={() => onPassphrase(check.seed, passphrase)}>
             {t('seed.useAsPassphrase')}
           </Button>
         </div>

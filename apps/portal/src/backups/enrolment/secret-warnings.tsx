@@ -1,0 +1,27 @@
+import { Alert } from '@mantine/core';
+import { checkSecret, type SecretWarning } from '@wardkeep/client/internal';
+import { Icon } from '@wardkeep/ui';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+
+export function SecretWarnings({ warnings }: { readonly warnings: readonly SecretWarning[] }): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  return warnings.length === 0 ? null : (
+    <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+      {warnings.map((warning) => t(`seed.warnings.${warning}`)).join(' ')}
+    </Alert>
+  );
+}
+
+/** Needs a new `key` for each file. */
+export function FileWarnings({ file }: { readonly file: File }): React.JSX.Element {
+  const [warnings, setWarnings] = useState<readonly SecretWarning[]>([]);
+  useEffect(() => {
+    const check = async (): Promise<SecretWarning[]> => {
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      return checkSecret({ kind: 'file', bytes, fileName: file.name }).finally(() => bytes.fill(0));
+    };
+    check().then(setWarnings, () => setWarnings(['unrecognised']));
+  }, [file]);
+  return <SecretWarnings warnings={warnings} />;
+}

@@ -1,0 +1,106 @@
+/** The checksums of other wallets' formats. They only detect typing mistakes: nothing here derives or decrypts a key. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bech32, createBase58check } from '@scure/base';
+import { utf8 } from './bytes.js';
+
+const BECH32 = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
+const valuesOf = (text: string, alphabet = BECH32): number[] => Array.from(text, (each) => alphabet.indexOf(each));
+
+/** The remainder of a BCH code with `length` check symbols, each of as many bits as `generator` has rows. */
+function remainder(generator: readonly bigint[], length: number, symbols: readonly number[]): bigint {
+  const width = BigInt(generator.length);
+  const size = generator.length * length;
+  return symbols.reduce((state, symbol) => {
+    const wide = (state << width) ^ BigInt(symbol);
+    const rows = generator.filter((_, bit) => ((wide >> BigInt(size + bit)) & 1n) === 1n);
+    return rows.reduce((sum, row) => sum ^ row, BigInt.asUintN(size, wide));
+  }, 1n);
+}
+
+function crc32(polynomial: number, bytes: Iterable<number>): number {
+  let state = -1;
+  for (const byte of bytes) {
+    state ^= byte;
+    for (let bit = 0; bit < 8; bit += 1) state = (state >>> 1) ^ ((state & 1) * polynomial);
+  }
+  return ~state >>> 0;
+}
+
+const RS1024 = [0xe0e040n, 0x1c1c080n, 0x3838100n, 0x7070200n, 0xe0e0009n, 0x1c0c2412n, 0x38086c24n, 0x3090fc48n, 0x21b1f890n, 0x3f3f120n];
+
+/** SLIP-39, "Format of the share mnemonic". Takes the words' indices, and returns null if the checksum is wrong. */
+export function findSlip39Share(indices: readonly number[]): { readonly needsOthers: boolean } | null {
+  const [, flags = 0, group = 0, member = 0] = indices;
+  const customisation = utf8((flags & 16) === 0 ? 'shamir' : 'shamir_extendable');
+  if (remainder(RS1024, 3, [...customisation, ...indices]) !== 1n) return null;
+  return { needsOthers: ((group >> 2) & 15) > 0 || (member & 15) > 0 };
+}
+
+/** LND's aezeed: 33 bytes that start with version 0 and end with a CRC-32C. */
+export function isAezeed(indices: readonly number[]): boolean {
+  if (indices.length !== 24) return false;
+  const value = indices.reduce((sum, index) => (sum << 11n) | BigInt(index), 0n);
+  const bytes = Array.from({ length: 29 }, (_, at) => Number((value >> BigInt(8 * (32 - at))) & 255n));
+  return bytes[0] === 0 && crc32(0x82f63b78, bytes) === Number(BigInt.asUintN(32, value));
+}
+
+/** Monero's Polyseed: 16 coefficients over GF(2048) of a polynomial with the root 2. */
+export const isPolyseed = (indices: readonly number[]): boolean =>
+  indices.length === 16 && indices.reduceRight((sum, index) => (sum << 1) ^ (sum < 1024 ? 0 : 0x805) ^ index, 0) === 0;
+
+/**
+ * Monero's 25 or 13 words: a CRC-32 of the words' prefixes picks the one that the last repeats. The prefix length depends on the
+ * language, and no word list is consulted, so many mistakes pass: ask the owner to confirm.
+ */
+export function hasMoneroCheckWord(words: readonly string[]): boolean {
+  if (words.length !== 25 && words.length !== 13) return false;
+  return [3, 4].some((length) => {
+    const prefixes = words.map((word) => word.slice(0, length));
+    const last = prefixes.pop();
+    return prefixes[crc32(0xedb88320, utf8(prefixes.join(''))) % prefixes.length] === last;
+  });
+}
+
+const CODEX_SHORT = [0x19dc500ce73fde210n, 0x1bfae00def77fe529n, 0x1fbd920fffe7bee52n, 0x1739640bdeee3fdadn, 0x7729a039cfc75f5an];
+const CODEX_LONG = [0x3d59d273535ea62d897n, 0x7a9becb6361c6c51507n, 0x543f9b7e6c38d8a2a0en, 0xc577eaeccf1990d13cn, 0x1887f74f8dc71b10651n];
+/** "ms", expanded as in BIP-173. */
+const CODEX_PREFIX = [3, 3, 0, 13, 19];
+
+/** BIP-93, in lower case. */
+export function isCodex32(text: string): boolean {
+  const data = valuesOf(text.slice(3));
+  if (!/^ms1(?:0.{4}s|[2-9].{5}).{39,118}$/.test(text) || data.includes(-1)) return false;
+  const symbols = [...CODEX_PREFIX, ...data];
+  return data.length <= 93
+    ? remainder(CODEX_SHORT, 13, symbols) === 0x10ce0795c2fd1e62an
+    : remainder(CODEX_LONG, 15, symbols) === 0x43381e570bf4798ab26n;
+}
+
+const DESCRIPTOR = [0xf5dee51989n, 0xa9fdca3312n, 0x1bab10e32dn, 0x3706b1677an, 0x644d626ffdn];
+const DESCRIPTOR_ALPHABET = '0123456789()[],\'/*abcdefgh@:$%{}IJKLMNOPQRSTUVWXYZ&+-.;<=>?!^_|~ijklmnopqrstuvwxyzABCDEFGH`#"\\ ';
+
+/** BIP-380, "Checksum". */
+export function isDescriptorChecksum(script: string, checksum: string): boolean {
+  const values = valuesOf(script, DESCRIPTOR_ALPHABET);
+  const check = valuesOf(checksum);
+  if (check.length !== 8 || [...values, ...check].includes(-1)) return false;
+  const symbols: number[] = [];
+  for (let at = 0; at < values.length; at += 3) {
+    const triple = values.slice(at, at + 3);
+    symbols.push(...triple.map((value) => value & 31), triple.reduce((sum, value) => sum * 3 + (value >> 5), 0));
+  }
+  return remainder(DESCRIPTOR, 8, [...symbols, ...check]) === 1n;
+}
+
+/** Whether the text is bech32 with a payload of this size. */
+export const isBech32Of = (text: string, bytes: number): boolean =>
+  bech32.decodeUnsafe(text, false)?.words.length === Math.ceil((bytes * 8) / 5);
+
+/** BIP-32, "Serialization format". */
+export function isExtendedKey(text: string): boolean {
+  try {
+    return createBase58check(sha256).decode(text).fill(0).length === 78;
+  } catch {
+    return false;
+  }
+}
