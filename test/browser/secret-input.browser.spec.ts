@@ -150,6 +150,27 @@ describe('when a seed is typed', () => {
     ]);
   });
 
+  it('checks a SLIP-39 share, and recovers it with the name of its wallet app', async () => {
+    // A test vector of SLIP-39.
+    const share =
+      'shadow pistol academic always adequate wildlife fancy gross oasis cylinder mustang wrist rescue view short owner flip making coding armed';
+    await start('Seed');
+    await field('Wallet seed').fill(share.replace('fancy', 'acid'));
+    await expectText('A word in this SLIP-39 share is wrong');
+    await field('Wallet seed').fill(share);
+    await expectText('This is one of several parts');
+    await field('Which wallet app?').fill('Trezor Suite');
+    await reviewer.look(page, 'seed-share');
+    await page.getByLabel('Language').selectOption('es');
+    await reviewer.look(page, 'seed-share-es');
+    await page.getByLabel('Idioma').selectOption('en');
+    await clickContinue(page);
+    expect(await roundTrip()).toEqual([
+      ['seed', 'Wallet seed', share],
+      ['wallet-app', 'Wallet app', 'Trezor Suite'],
+    ]);
+  });
+
   it('recognises an Electrum seed, and stores it as typed once the owner confirms', async () => {
     await start('Seed');
     await field('Wallet seed').fill(`${ELECTRUM}\n`);
@@ -165,6 +186,13 @@ describe('when a seed is typed', () => {
 });
 
 describe('when a file is chosen', () => {
+  it('warns that a link is not the document', async () => {
+    await start('File');
+    await choose('Will.gdoc', Buffer.from('{}'));
+    await expectText('This is a link, not the document');
+    await reviewer.look(page, 'link-file');
+  });
+
   it('rejects an oversized file and a damaged vault share', async () => {
     await start('File');
     await choose('film.mp4', new Uint8Array(20 * 1024 * 1024));

@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 export * from './current.js';
-export { findKeys, warningsOfKeys } from './secret-check/keys.js';
+export { findKeys, isOnlyValidKey, warningsOfKeys } from './secret-check/keys.js';
 export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { changeBeneficiaries } from './owner/change-beneficiaries.js';
 export { distinctLabel } from './owner/secret-label.js';

@@ -5,5 +5,13 @@
  * @packageDocumentation
  */
 export * from './current.js';
-export { findSlip39Share, hasMoneroCheckWord, isAezeed, isBech32Of, isCodex32, isDescriptorChecksum, isExtendedKey, isPolyseed } from './wallet-checksums.js';
-export { MnemonicList } from './mnemonic-list.js';
+export {
+  findSlip39Share,
+  hasMoneroCheckWord,
+  isAezeed,
+  isBech32Of,
+  isCodex32,
+  isDescriptorChecksum,
+  isExtendedKey,
+  isPolyseed,
+} from './wallet-checksums.js';

@@ -26,7 +26,18 @@ function crc32(polynomial: number, bytes: Iterable<number>): number {
   return ~state >>> 0;
 }
 
-const RS1024 = [0xe0e040n, 0x1c1c080n, 0x3838100n, 0x7070200n, 0xe0e0009n, 0x1c0c2412n, 0x38086c24n, 0x3090fc48n, 0x21b1f890n, 0x3f3f120n];
+const RS1024 = [
+  0xe0e040n,
+  0x1c1c080n,
+  0x3838100n,
+  0x7070200n,
+  0xe0e0009n,
+  0x1c0c2412n,
+  0x38086c24n,
+  0x3090fc48n,
+  0x21b1f890n,
+  0x3f3f120n,
+];
 
 /** SLIP-39, "Format of the share mnemonic". Takes the words' indices, and returns null if the checksum is wrong. */
 export function findSlip39Share(indices: readonly number[]): { readonly needsOthers: boolean } | null {
@@ -61,8 +72,20 @@ export function hasMoneroCheckWord(words: readonly string[]): boolean {
   });
 }
 
-const CODEX_SHORT = [0x19dc500ce73fde210n, 0x1bfae00def77fe529n, 0x1fbd920fffe7bee52n, 0x1739640bdeee3fdadn, 0x7729a039cfc75f5an];
-const CODEX_LONG = [0x3d59d273535ea62d897n, 0x7a9becb6361c6c51507n, 0x543f9b7e6c38d8a2a0en, 0xc577eaeccf1990d13cn, 0x1887f74f8dc71b10651n];
+const CODEX_SHORT = [
+  0x19dc500ce73fde210n,
+  0x1bfae00def77fe529n,
+  0x1fbd920fffe7bee52n,
+  0x1739640bdeee3fdadn,
+  0x7729a039cfc75f5an,
+];
+const CODEX_LONG = [
+  0x3d59d273535ea62d897n,
+  0x7a9becb6361c6c51507n,
+  0x543f9b7e6c38d8a2a0en,
+  0xc577eaeccf1990d13cn,
+  0x1887f74f8dc71b10651n,
+];
 /** "ms", expanded as in BIP-173. */
 const CODEX_PREFIX = [3, 3, 0, 13, 19];
 
@@ -77,7 +100,8 @@ export function isCodex32(text: string): boolean {
 }
 
 const DESCRIPTOR = [0xf5dee51989n, 0xa9fdca3312n, 0x1bab10e32dn, 0x3706b1677an, 0x644d626ffdn];
-const DESCRIPTOR_ALPHABET = '0123456789()[],\'/*abcdefgh@:$%{}IJKLMNOPQRSTUVWXYZ&+-.;<=>?!^_|~ijklmnopqrstuvwxyzABCDEFGH`#"\\ ';
+const DESCRIPTOR_ALPHABET =
+  '0123456789()[],\'/*abcdefgh@:$%{}IJKLMNOPQRSTUVWXYZ&+-.;<=>?!^_|~ijklmnopqrstuvwxyzABCDEFGH`#"\\ ';
 
 /** BIP-380, "Checksum". */
 export function isDescriptorChecksum(script: string, checksum: string): boolean {
@@ -87,7 +111,10 @@ export function isDescriptorChecksum(script: string, checksum: string): boolean 
   const symbols: number[] = [];
   for (let at = 0; at < values.length; at += 3) {
     const triple = values.slice(at, at + 3);
-    symbols.push(...triple.map((value) => value & 31), triple.reduce((sum, value) => sum * 3 + (value >> 5), 0));
+    symbols.push(
+      ...triple.map((value) => value & 31),
+      triple.reduce((sum, value) => sum * 3 + (value >> 5), 0),
+    );
   }
   return remainder(DESCRIPTOR, 8, [...symbols, ...check]) === 1n;
 }

@@ -54,7 +54,8 @@ export const BACKUP_OPTIONS = {
   '--label <label...>':
     'label of each secret, and its file name when recovered, so include any extension (default: its file name)',
   '--kind <kind...>': 'type of each secret, such as bip39, vault-share, nsec or will (default: file)',
-  '--wallet-app <name>': 'the app that restores the seed, saved as one more secret; for multisig, also back up the descriptor',
+  '--wallet-app <name>':
+    'the app that restores the seed, saved as one more secret; for multisig, also back up the descriptor',
   '--vault-password-file <file...>':
     'password of a Vultisig vault share, used only to identify it; the share stays encrypted and the password is not stored',
   '--vault-shares-together':
@@ -140,11 +141,12 @@ export async function readBackup(
   for (const [at, file] of files.entries()) {
     const names = namesOf(file, options.label[at], options.kind[at]);
     const password = passwords[at] ?? passwords[0];
-const secret = { ...names, bytes: await readSecret(file, terminal), password };
-secrets.push(secret);
-secretWarnings.push(...(await warnAboutSecret(secret, file, terminal)));
-}
-if (options.walletApp !== undefined) secrets.push({ label: 'Wallet app', kind: 'wallet-app', bytes: SecretBytes.from(utf8(options.walletApp)) });
+    const secret = { ...names, bytes: await readSecret(file, terminal), password };
+    secrets.push(secret);
+    secretWarnings.push(...(await warnAboutSecret(secret, file, terminal)));
+  }
+  if (options.walletApp !== undefined)
+    secrets.push({ label: 'Wallet app', kind: 'wallet-app', bytes: SecretBytes.from(utf8(options.walletApp)) });
   const { contact, mail, language, minReceipts } = options;
   return {
     identity,

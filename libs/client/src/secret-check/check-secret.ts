@@ -1,8 +1,18 @@
-import { findKeys, type KeyWarning, MAX_CHECKED_LENGTH, warningsOfKeys } from './keys.js';
+import { findKeys, isOnlyValidKey, type KeyWarning, MAX_CHECKED_LENGTH, warningsOfKeys } from './keys.js';
 import { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './seed-phrase.js';
 
 /** Later releases may add values. */
-export type SecretWarning = KeyWarning | 'wrong-word' | 'extra-text' | 'two-formats' | 'other-format' | 'weak-checksum' | 'unrecognised' | 'link-file' | 'database-in-use' | 'database-may-be-in-use';
+export type SecretWarning =
+  | KeyWarning
+  | 'wrong-word'
+  | 'extra-text'
+  | 'two-formats'
+  | 'other-format'
+  | 'weak-checksum'
+  | 'unrecognised'
+  | 'link-file'
+  | 'database-in-use'
+  | 'database-may-be-in-use';
 
 export interface SecretToCheck {
   readonly kind: string;
@@ -12,10 +22,31 @@ export interface SecretToCheck {
   readonly hasJournal?: boolean | undefined;
 }
 
-const CHECKED_KINDS = ['bip39', 'seed', 'electrum', 'slip39', 'codex32', 'aezeed', 'monero', 'polyseed', 'nsec', 'ncryptsec', 'xprv', 'descriptor'];
-const LINK_NAME = /\.(?:g(?:doc|sheet|slides|draw|form|map|site|jam|script|table|note|link|shortcut)|url|website|webloc|inetloc|fileloc|lnk|desktop|icloud|papert?|nextcloud|owncloud)$/i;
+const CHECKED_KINDS = [
+  'bip39',
+  'seed',
+  'electrum',
+  'slip39',
+  'codex32',
+  'aezeed',
+  'monero',
+  'polyseed',
+  'nsec',
+  'ncryptsec',
+  'xprv',
+  'descriptor',
+];
+const LINK_NAME =
+  /\.(?:g(?:doc|sheet|slides|draw|form|map|site|jam|script|table|note|link|shortcut)|url|website|webloc|inetloc|fileloc|lnk|desktop|icloud|papert?|nextcloud|owncloud)$/i;
 /** Windows shortcuts, macOS aliases, and pointers of Git LFS and Google Drive, under any name. */
-const LINK_STARTS = ['L\0\0\0\u0001\u0014\u0002\0', 'book\0\0\0\0mark', '[InternetShortcut]', '[Desktop Entry]', 'version https://git-lfs', '{"doc_id"'];
+const LINK_STARTS = [
+  'L\0\0\0\u0001\u0014\u0002\0',
+  'book\0\0\0\0mark',
+  '[InternetShortcut]',
+  '[Desktop Entry]',
+  'version https://git-lfs',
+  '{"doc_id"',
+];
 /** The byte of SQLite's header that is 2 if changes go to a write-ahead log first. */
 const SQLITE_WRITE_VERSION = 18;
 
@@ -52,4 +83,14 @@ export async function checkSecret({ kind, bytes, fileName = '', hasJournal }: Se
   const keys = bytes.length > MAX_CHECKED_LENGTH ? [] : findKeys(text);
   if (keys.length === 0) return warningsOfSeed(await checkSeed(text), kind);
   return kind === 'bip39' ? ['other-format', ...warningsOfKeys(keys)] : warningsOfKeys(keys);
+}
+
+/** The standard form of one valid seed or private key with nothing around it. Null for any other text, which may be guessable. */
+export async function canonicalSecret(text: string): Promise<string | null> {
+  const [key] = findKeys(text);
+  if (key === undefined) {
+    const { status, words } = await checkSeed(text);
+    return ['valid', 'electrum', 'ambiguous', 'recognised'].includes(status) ? words.join(' ') : null;
+  }
+  return isOnlyValidKey(text) && !key.warnings.includes('public-key') && key.format !== 'descriptor' ? key.text : null;
 }

@@ -1,6 +1,12 @@
 import { isBech32Of, isCodex32, isDescriptorChecksum, isExtendedKey } from '@wardkeep/crypto/internal';
 
-export type KeyWarning = 'wrong-character' | 'public-key' | 'needs-password' | 'one-of-several' | 'multisig' | 'no-checksum';
+export type KeyWarning =
+  | 'wrong-character'
+  | 'public-key'
+  | 'needs-password'
+  | 'one-of-several'
+  | 'multisig'
+  | 'no-checksum';
 
 export interface FoundKey {
   readonly format: 'nsec' | 'npub' | 'ncryptsec' | 'codex32' | 'extended-key' | 'descriptor';
@@ -17,18 +23,23 @@ const NOSTR = [
   { format: 'ncryptsec', bytes: 91, warnings: ['needs-password'] },
 ] as const;
 const DESCRIPTOR = /\b(?:sh|wsh|pk|pkh|wpkh|tr|rawtr|combo|multi|sortedmulti|addr|raw)\([^\s"#]{8,}\)(?:#\w*)?/g;
+const SPACING = /[\s\p{Cf}-]/gu;
 const PRIVATE_KEY = /[(,\]](?:[a-zA-Z]prv|[59KLc]\w{50,51}\b)/;
 
-const found = (format: FoundKey['format'], text: string, isValid: boolean, warnings: readonly KeyWarning[]): FoundKey[] => [
-  { format, text, warnings: isValid ? warnings : ['wrong-character'] },
-];
+const found = (
+  format: FoundKey['format'],
+  text: string,
+  isValid: boolean,
+  warnings: readonly KeyWarning[],
+): FoundKey[] => [{ format, text, warnings: isValid ? warnings : ['wrong-character'] }];
 const isMistyped = ({ warnings }: FoundKey): boolean => warnings.includes('wrong-character');
 
 function readKey(text: string): FoundKey[] {
   const lower = text.toLowerCase();
   const nostr = NOSTR.find(({ format }) => lower.startsWith(format));
   if (nostr !== undefined) return found(nostr.format, lower, isBech32Of(text, nostr.bytes), nostr.warnings);
-  if (/^ms1\d/.test(lower)) return found('codex32', lower, isCodex32(lower), lower[8] === 's' ? [] : ['one-of-several']);
+  if (/^ms1\d/.test(lower))
+    return found('codex32', lower, isCodex32(lower), lower[8] === 's' ? [] : ['one-of-several']);
   if (!/^[xyztuv]p(?:rv|ub)/.test(lower)) return [];
   const warnings: KeyWarning[] = lower.startsWith('pub', 1) ? ['public-key'] : [];
   // SLIP-132 marks the keys of multisig wallets with a capital.
@@ -43,7 +54,8 @@ function readDescriptor(text: string): FoundKey[] {
   const warnings: KeyWarning[] = checksum === undefined ? ['no-checksum'] : [];
   if (!PRIVATE_KEY.test(script)) warnings.push('public-key');
   else if (/multi(?:_a)?\((?!1,)/.test(script)) warnings.push('multisig');
-  const isValid = (checksum === undefined || isDescriptorChecksum(script, checksum)) && !readKeys(script).some(isMistyped);
+  const isValid =
+    (checksum === undefined || isDescriptorChecksum(script, checksum)) && !readKeys(script).some(isMistyped);
   return found('descriptor', text, isValid, warnings);
 }
 
@@ -51,7 +63,7 @@ function readDescriptor(text: string): FoundKey[] {
 export function findKeys(text: string): readonly FoundKey[] {
   if (text.length > MAX_CHECKED_LENGTH) return [];
   // A single key is often written in groups, or over several lines.
-  const joined = readKey(text.replace(/[\s\p{Cf}-]/gu, ''));
+  const joined = readKey(text.replace(SPACING, ''));
   if (joined.length > 0 && !joined.some(isMistyped)) return joined;
   const descriptors = (text.replaceAll('\\/', '/').match(DESCRIPTOR) ?? []).flatMap(readDescriptor);
   const keys = [...descriptors, ...readKeys(text.replace(DESCRIPTOR, ' '))];
@@ -62,4 +74,10 @@ export function findKeys(text: string): readonly FoundKey[] {
 export function warningsOfKeys(keys: readonly FoundKey[]): KeyWarning[] {
   const isPublic = keys.every(({ warnings }) => warnings.includes('public-key'));
   return [...new Set(keys.flatMap(({ warnings }) => warnings))].filter((each) => isPublic || each !== 'public-key');
+}
+
+/** Whether the text is one valid key or descriptor, with nothing unchecked beside it. */
+export function isOnlyValidKey(text: string): boolean {
+  const [key] = findKeys(text);
+  return key !== undefined && !isMistyped(key) && key.text.length === text.replace(SPACING, '').length;
 }

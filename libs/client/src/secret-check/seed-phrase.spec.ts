@@ -59,7 +59,13 @@ describe('when more than a seed is typed', () => {
     'reports %s after it',
     (extra) => {
       for (const seed of [PHRASE, numbered.join('\n')]) {
-        expect(checkSeedPhrase(`${seed}\r\n${extra}\n`)).toEqual({ status: 'extra', words: WORDS, seed, extra, passphrase: extra });
+        expect(checkSeedPhrase(`${seed}\r\n${extra}\n`)).toEqual({
+          status: 'extra',
+          words: WORDS,
+          seed,
+          extra,
+          passphrase: extra,
+        });
       }
     },
   );

@@ -1,4 +1,13 @@
-import { ENGLISH_MNEMONICS, findSlip39Share, hasMoneroCheckWord, isAezeed, isElectrumSeed, isPolyseed, MnemonicList, otherMnemonicLists } from '@wardkeep/crypto/internal';
+import {
+  ENGLISH_MNEMONICS,
+  findSlip39Share,
+  hasMoneroCheckWord,
+  isAezeed,
+  isElectrumSeed,
+  isPolyseed,
+  MnemonicList,
+  otherMnemonicLists,
+} from '@wardkeep/crypto/internal';
 
 /** `words` are the words recognised so far, in order. */
 export type SeedPhraseCheck = { readonly words: readonly string[] } & (
@@ -79,19 +88,24 @@ function verdictOf(list: MnemonicList, words: readonly string[]): SeedPhraseChec
   if (list.words.length === SLIP39_LIST_LENGTH) {
     if (!SLIP39_COUNTS.includes(words.length)) return { status: 'wrong-count', words };
     const share = findSlip39Share(indices);
-    return share === null ? { status: 'wrong-share', words } : { status: 'recognised', format: 'slip39', words, ...share };
+    return share === null
+      ? { status: 'wrong-share', words }
+      : { status: 'recognised', format: 'slip39', words, ...share };
   }
   const isCount = COUNTS.includes(words.length);
   const isElectrum = ELECTRUM_COUNTS.includes(words.length) && isElectrumSeed(words);
   const format = isAezeed(indices) ? 'aezeed' : isPolyseed(indices) ? 'polyseed' : null;
-  if (isCount && list.isMnemonic(words)) return { status: isElectrum || format !== null ? 'ambiguous' : 'valid', words };
+  if (isCount && list.isMnemonic(words))
+    return { status: isElectrum || format !== null ? 'ambiguous' : 'valid', words };
   if (format !== null) return { status: 'recognised', format, needsOthers: false, words };
   return { status: isElectrum ? 'electrum' : isCount ? 'wrong-checksum' : 'wrong-count', words };
 }
 
-const isSeed = ({ status }: SeedPhraseCheck): boolean => ['valid', 'electrum', 'ambiguous', 'recognised'].includes(status);
+const isSeed = ({ status }: SeedPhraseCheck): boolean =>
+  ['valid', 'electrum', 'ambiguous', 'recognised'].includes(status);
 
-const HEADING = /^(?:(?:seed |bip-?39 )?pass ?(?:phrase|word)|\d\dth word|contraseña(?: de la semilla)?|palabra \d\d)\s*[:=\n]\s*/iu;
+const HEADING =
+  /^(?:(?:seed |bip-?39 )?pass ?(?:phrase|word)|\d\dth word|contraseña(?: de la semilla)?|palabra \d\d)\s*[:=\n]\s*/iu;
 const MAY_HAVE_HEADING = /[:=\t\r\n]|\s\p{Pd}\s|^[#([]?\d\d(?:th)?[\s.)\]-]|^[-*•]\s|passphrase|password|contraseña/iu;
 
 /** The text after a seed without its number and heading. Null if it is unclear where it starts: the owner must type it. */
@@ -117,7 +131,7 @@ function checkWith(list: MnemonicList, text: string, typed: readonly TypedWord[]
     const extra = text.slice(end).replace(CLOSING, '').trim();
     if (plain(extra).trim() === '') return check;
     const seed = text.slice(0, end);
-return { status: 'extra', words: check.words, seed, extra, passphrase: findPassphrase(extra, seed, count) };
+    return { status: 'extra', words: check.words, seed, extra, passphrase: findPassphrase(extra, seed, count) };
   }
   return checkWords(list, typed);
 }
@@ -126,8 +140,8 @@ const unknownIn = (check: SeedPhraseCheck): number => (check.status === 'unknown
 
 /** Whether the word lists of other languages are worth loading. */
 export function mayBeForeign(text: string): boolean {
-const check = checkSeedPhrase(text);
-return check.status === 'monero' || unknownIn(check) >= FOREIGN;
+  const check = checkSeedPhrase(text);
+  return check.status === 'monero' || unknownIn(check) >= FOREIGN;
 }
 
 /**
@@ -143,7 +157,7 @@ export function checkSeedPhrase(text: string, others: readonly MnemonicList[] = 
   if (typed.length === 0) return empty;
   const checks = [ENGLISH_MNEMONICS, ...others].map((list) => checkWith(list, text, typed));
   const [best = empty] = checks.toSorted((a, b) => unknownIn(a) - unknownIn(b));
-const { words } = readNumbering(typed);
-if (unknownIn(best) >= FOREIGN && hasMoneroCheckWord(words)) return { status: 'monero', words };
-return checks.find(({ status }) => status === 'valid' || status === 'ambiguous') ?? best;
+  const { words } = readNumbering(typed);
+  if (unknownIn(best) >= FOREIGN && hasMoneroCheckWord(words)) return { status: 'monero', words };
+  return checks.find(({ status }) => status === 'valid' || status === 'ambiguous') ?? best;
 }

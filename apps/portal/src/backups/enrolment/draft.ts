@@ -18,7 +18,15 @@ export interface DraftSecret {
 }
 
 /** The passphrase is a secret of its own, so that every release shows it unchanged and apart from the words. */
-export function secretsOf({ kind, label, bytes, passphrase, walletApp, fileName, password }: DraftSecret): SecretToEnrol[] {
+export function secretsOf({
+  kind,
+  label,
+  bytes,
+  passphrase,
+  walletApp,
+  fileName,
+  password,
+}: DraftSecret): SecretToEnrol[] {
   const secret = {
     kind,
     label: fileName === undefined ? label : withExtension(label, fileName),
@@ -26,7 +34,11 @@ export function secretsOf({ kind, label, bytes, passphrase, walletApp, fileName,
     fileName,
     password,
   };
-return [secret, ...(passphrase === undefined ? [] : [{ kind: 'bip39-passphrase', ...passphrase }]), ...(walletApp === undefined ? [] : [{ kind: 'wallet-app', ...walletApp }])];
+  return [
+    secret,
+    ...(passphrase === undefined ? [] : [{ kind: 'bip39-passphrase', ...passphrase }]),
+    ...(walletApp === undefined ? [] : [{ kind: 'wallet-app', ...walletApp }]),
+  ];
 }
 
 export function sizeOf(secret: DraftSecret | null): number {

@@ -1,7 +1,14 @@
 import { Group, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/browser';
-import { checkSeedPhrase, findKeys, loadWordLists, mayBeForeign, warningsOfKeys } from '@wardkeep/client/internal';
+import {
+  checkSeedPhrase,
+  findKeys,
+  isOnlyValidKey,
+  loadWordLists,
+  mayBeForeign,
+  warningsOfKeys,
+} from '@wardkeep/client/internal';
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
@@ -57,7 +64,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [kind, setKind] = useState<Kind>(initial?.kind === 'seed' ? 'bip39' : (initial?.kind ?? props.kind ?? 'bip39'));
   const [text, setText] = useState(() => (initial?.kind === 'file' ? '' : decode(initial?.bytes)));
   const [passphrase, setPassphrase] = useState(() => decode(initial?.passphrase?.bytes));
-const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.bytes));
+  const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.bytes));
   const [isAsTyped, setAsTyped] = useState(initial?.kind === 'seed');
   const [label, setLabel] = useState(initial?.label ?? props.label ?? '');
   const [file, setFile] = useState(() => fileOf(initial));
@@ -69,13 +76,12 @@ const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.byte
   const [wasSent, setSent] = useState(false);
   const isSeed = kind === 'bip39';
   const lists = useQuery({ ...mnemonicLists, enabled: isSeed && mayBeForeign(text) });
-const keys = findKeys(kind === 'file' ? '' : text);
-const warnings = warningsOfKeys(keys);
-const check = checkSeedPhrase(isSeed && keys.length === 0 ? text : '', lists.data);
-const hasValidWords = ['valid', 'ambiguous', 'recognised'].includes(check.status);
-// Words beside a key are not checked, so only a key on its own counts as valid.
-const isValidKey = keys[0]?.text.length === text.replace(/\s/g, '').length && !warnings.includes('wrong-character');
-const isValid = hasValidWords || isValidKey;
+  const keys = findKeys(kind === 'file' ? '' : text);
+  const warnings = warningsOfKeys(keys);
+  const check = checkSeedPhrase(isSeed && keys.length === 0 ? text : '', lists.data);
+  const hasValidWords = ['valid', 'ambiguous', 'recognised'].includes(check.status);
+  const isValidKey = keys.length > 0 && isOnlyValidKey(text);
+  const isValid = hasValidWords || isValidKey;
   const isFileFit = file !== null && fileFault(file, limit) === null;
   const findFault = (): string | null => {
     if (kind === 'file' && file === null) return t('secret.missing.file');
@@ -87,7 +93,8 @@ const isValid = hasValidWords || isValidKey;
     return isSeed && !isValid && !isAsTyped ? t('secret.missing.bip39') : null;
   };
   const fault = findFault();
-  const isBeingTyped = !wasSent && keys.length === 0 && (check.status === 'empty' || (check.status === 'wrong-count' && !isAsTyped));
+  const isBeingTyped =
+    !wasSent && keys.length === 0 && (check.status === 'empty' || (check.status === 'wrong-count' && !isAsTyped));
   const type = (typed: string): void => {
     setText(typed);
     setAsTyped(false);
@@ -106,7 +113,8 @@ const isValid = hasValidWords || isValidKey;
       kind: isStandard ? 'bip39' : 'seed',
       label: named || t(check.status === 'electrum' ? 'secret.names.electrum' : 'secret.names.bip39'),
       bytes: encode(hasValidWords ? check.words.join(' ') : text),
-walletApp: walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'), bytes: encode(walletApp.trim()) },
+      walletApp:
+        walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'), bytes: encode(walletApp.trim()) },
       passphrase: passphrase === '' ? undefined : { label: t('secret.passphrase'), bytes: encode(passphrase) },
     };
   };
@@ -157,9 +165,13 @@ walletApp: walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'),
         {kind === 'file' && isFileFit ? (
           <VaultShareNotice key={choices} file={file} place={place} onChange={setShare} />
         ) : null}
-{kind === 'file' && isFileFit ? <FileWarnings key={`check-${String(choices)}`} file={file} /> : null}
-<SecretWarnings warnings={warnings} />
-{isValidKey && warnings.length === 0 ? <Text role="status" fw={600}>{t('seed.validKey')}</Text> : null}
+        {kind === 'file' && isFileFit ? <FileWarnings key={`check-${String(choices)}`} file={file} /> : null}
+        <SecretWarnings warnings={warnings} />
+        {isValidKey && warnings.length === 0 ? (
+          <Text role="status" fw={600}>
+            {t('seed.validKey')}
+          </Text>
+        ) : null}
         {isSeed ? (
           <SeedNotice
             check={check}
@@ -177,7 +189,16 @@ walletApp: walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'),
             }
           />
         ) : null}
-{isSeed ? <TextInput label={t('secret.whichWallet')} description={t('secret.whichWalletHint')} value={walletApp} maxLength={MAX_LABEL_LENGTH} autoComplete="off" onChange={(event) => setWalletApp(event.currentTarget.value)} /> : null}
+        {isSeed ? (
+          <TextInput
+            label={t('secret.whichWallet')}
+            description={t('secret.whichWalletHint')}
+            value={walletApp}
+            maxLength={MAX_LABEL_LENGTH}
+            autoComplete="off"
+            onChange={(event) => setWalletApp(event.currentTarget.value)}
+          />
+        ) : null}
         <details className="ward-details" open={isUnfolded} onToggle={(event) => setUnfolded(event.currentTarget.open)}>
           <summary>{t(isSeed ? 'secret.moreForSeed' : 'secret.more')}</summary>
           <Stack gap="md">

@@ -4,7 +4,11 @@ import { Icon } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
-export function SecretWarnings({ warnings }: { readonly warnings: readonly SecretWarning[] }): React.JSX.Element | null {
+export function SecretWarnings({
+  warnings,
+}: {
+  readonly warnings: readonly SecretWarning[];
+}): React.JSX.Element | null {
   const { t } = useTranslation('later');
   return warnings.length === 0 ? null : (
     <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>

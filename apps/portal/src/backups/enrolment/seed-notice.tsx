@@ -35,14 +35,14 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
       );
     case 'wrong-count':
       return <Text c="dimmed">{t('seed.wrongCount', { count })}</Text>;
-case 'recognised':
-return warn(`${t(`seed.formats.${check.format}`)} ${check.needsOthers ? t('seed.warnings.one-of-several') : ''}`);
-case 'ambiguous':
-return warn(t('seed.ambiguous'));
-case 'monero':
-return warn(t('seed.warnings.weak-checksum'));
-case 'wrong-share':
-return warn(t('seed.wrongShare'));
+    case 'recognised':
+      return warn(`${t(`seed.formats.${check.format}`)} ${check.needsOthers ? t('seed.warnings.one-of-several') : ''}`);
+    case 'ambiguous':
+      return warn(t('seed.ambiguous'));
+    case 'monero':
+      return warn(t('seed.warnings.weak-checksum'));
+    case 'wrong-share':
+      return warn(t('seed.wrongShare'));
     case 'electrum':
       return warn(t('seed.electrum'));
     case 'extra':
@@ -65,7 +65,7 @@ return warn(t('seed.wrongShare'));
 export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
   const { check, offersAsTyped, isAsTyped, onAsTyped, onPassphrase } = props;
   const { t } = useTranslation('later');
-const passphrase = check.status === 'extra' ? check.passphrase : null;
+  const passphrase = check.status === 'extra' ? check.passphrase : null;
   const isElectrum = check.status === 'electrum';
   return (
     <Stack gap="sm">
@@ -73,7 +73,7 @@ const passphrase = check.status === 'extra' ? check.passphrase : null;
         <Verdict check={check} />
       </div>
       {check.status === 'extra' && passphrase === null ? <Text>{t('seed.typePassphrase')}</Text> : null}
-{check.status === 'extra' && passphrase !== null && onPassphrase !== undefined ? (
+      {check.status === 'extra' && passphrase !== null && onPassphrase !== undefined ? (
         <div>
           <Button variant="light" onClick={() => onPassphrase(check.seed, passphrase)}>
             {t('seed.useAsPassphrase')}
