@@ -95,10 +95,10 @@ describe('checkSecret', () => {
 });
 
 describe('canonicalSecret', () => {
-  it('returns the words of a seed, and nothing for text that may hold a PIN', async () => {
-    expect(await canonicalSecret(` ${SEED.toUpperCase()}\n`)).toBe(SEED);
-    expect(await canonicalSecret(`${SEED} 1234`)).toBeNull();
-    expect(await canonicalSecret('1234')).toBeNull();
+  it('returns the words of a seed, and nothing for text that may hold a PIN', () => {
+    expect(canonicalSecret(` ${SEED.toUpperCase()}\n`)).toBe(SEED);
+    expect(canonicalSecret(`${SEED} 1234`)).toBeNull();
+    expect(canonicalSecret('1234')).toBeNull();
   });
 });
 

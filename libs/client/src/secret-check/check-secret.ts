@@ -86,10 +86,11 @@ export async function checkSecret({ kind, bytes, fileName = '', hasJournal }: Se
 }
 
 /** The standard form of one valid seed or private key with nothing around it. Null for any other text, which may be guessable. */
-export async function canonicalSecret(text: string): Promise<string | null> {
+export function canonicalSecret(text: string): string | null {
   const [key] = findKeys(text);
   if (key === undefined) {
-    const { status, words } = await checkSeed(text);
+    // English only: an enrolment must not depend on loading another word list.
+    const { status, words } = checkSeedPhrase(text);
     return ['valid', 'electrum', 'ambiguous', 'recognised'].includes(status) ? words.join(' ') : null;
   }
   return isOnlyValidKey(text) && !key.warnings.includes('public-key') && key.format !== 'descriptor' ? key.text : null;

@@ -1,6 +1,6 @@
 import { List, Text } from '@mantine/core';
 import type { Difference } from '@wardkeep/client/internal';
-import { Page, SectionCard, UnsavedInputGuard, useFormat } from '@wardkeep/ui';
+import { Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
 
@@ -48,11 +48,9 @@ interface DifferencesPageProps {
 export function DifferencesPage({ differences, onBack, onAgree }: DifferencesPageProps): React.JSX.Element {
   const { t } = useTranslation('later');
   return (
-    <UnsavedInputGuard isStored={false}>
-      <Page title={t('differences.title')} text={t('differences.text')}>
-        <Differences differences={differences} />
-        <BackAndNext onBack={onBack} onNext={onAgree} next={t('differences.go')} />
-      </Page>
-    </UnsavedInputGuard>
+    <Page title={t('differences.title')} text={t('differences.text')}>
+      <Differences differences={differences} />
+      <BackAndNext onBack={onBack} onNext={onAgree} next={t('differences.go')} />
+    </Page>
   );
 }

@@ -177,7 +177,11 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     known.identity !== NOBODY.identity &&
     personKey(known.identity, now) !== personKey(owner.identity, now);
   if (preview !== null && secret !== null)
-    return <DifferencesPage differences={preview.differences} onBack={dismissPreview} onAgree={() => start(secret)} />;
+    return (
+      <UnsavedInputGuard isStored={false}>
+        <DifferencesPage differences={preview.differences} onBack={dismissPreview} onAgree={() => start(secret)} />
+      </UnsavedInputGuard>
+    );
   const heading = shown === 'secret' && props.isWill === true ? 'will' : shown;
   return (
     <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>
