@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export { listUnreachableGuardians } from './list-unreachable-guardians.js';
 export * from './current.js';
 export { findKeys, isOnlyValidKey, warningsOfKeys } from './secret-check/keys.js';
 export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';

@@ -11,3 +11,4 @@ export { findAxeViolations } from './screens.js';
 export { dismissNotifications, findUntranslated } from './spanish.js';
 export { Reviewer } from './page-reviewer.js';
 export * from './tab.js';
+export { vetoFromMail } from './warning-steps.js';

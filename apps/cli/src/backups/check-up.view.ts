@@ -27,21 +27,29 @@ export function checkUpLines({
     ...deaths.filter(({ isAnswered }) => !isAnswered).flatMap(deathLines),
     ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
-    ...claims.flatMap(
-      ({ words, claimId, backupId, kind, status, openedAt, approvals, releasableAt, isForOtherItem }) => [
-        `CLAIM ${claimId}: ${status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
-        `  on backup ${backupId}`,
-        ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
-        ...(isForOtherItem === true
-          ? ['  it would open not this backup, but an item that your former device holds']
-          : []),
-        ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
-        ...(status === 'released'
-          ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']
-          : []),
-        ...(isOver(status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
-      ],
+    ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
+      claimLines(claims.filter(({ claimId }) => claimId === id)),
     ),
+  ];
+}
+
+/** One alarm for a claim, with each backup that it concerns. */
+function claimLines(items: readonly OwnerClaimView[]): string[] {
+  const leading = items.find(({ status }) => !isOver(status)) ?? items[0];
+  if (leading === undefined) return [];
+  const { words, claimId, kind, openedAt, approvals } = leading;
+  return [
+    `CLAIM ${claimId}: ${leading.status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
+    ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
+    ...items.flatMap(({ backupId, status, releasableAt, isForOtherItem }) => [
+      `  on backup ${backupId}${status === leading.status ? '' : `: ${status}`}`,
+      ...(isForOtherItem === true ? ['  it would open not this backup, but an item that your former device holds'] : []),
+      ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
+      ...(status === 'released'
+        ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']
+        : []),
+    ]),
+    ...(isOver(leading.status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
   ];
 }
 

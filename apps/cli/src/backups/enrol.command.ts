@@ -24,6 +24,7 @@ import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
+import { warnOfUnreachable } from './warn-of-unreachable.js';
 
 export function vaultShareLines({
   vault,
@@ -62,6 +63,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
     schema: z.strictObject({ state: stateField, ...backupFields, resume: z.boolean().default(false) }),
     async run(call) {
       if (call.options.resume) return resume(call, 'Enrolled.');
+      await warnOfUnreachable(call);
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {
         return await withDevice(call, call.options.state, async (context) => {

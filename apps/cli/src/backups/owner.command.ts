@@ -41,7 +41,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       });
       return {
         json: { backupId, at, guardians: outcomes },
-        text: [`Checked in for backup ${backupId}: ${formatTime(at)}.`],
+        text: [`Checked in for backup ${backupId}: ${formatTime(at)}. It counts for this owner's other backups too.`],
       };
     },
   });

@@ -1,11 +1,10 @@
-import { Anchor, Button, Group } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { FederationView } from '@wardkeep/client/browser';
 import { EmptyState, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
-import { otherAddresses } from '../links/other-addresses.js';
 import { PushNotices } from '../offline-copy/push-notices.js';
 import { Problem } from '../shell/problem.js';
 import { StorageWarning } from '../shell/storage-warning.js';
@@ -13,37 +12,15 @@ import { Waiting } from '../shell/waiting.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { homeQuery } from './enrolment/home-federation.js';
 import { FederationBackups } from './federation-backups.js';
-
-/** Browser storage is per origin, so this lists the other portals where the owner's backups may be managed. */
-function OtherPortalsNotice({ federations }: { readonly federations: readonly FederationView[] }): React.JSX.Element {
-  const { t } = useTranslation();
-  const { host } = window.location;
-  const others = otherAddresses(federations);
-  return (
-    <SectionCard title={t('elsewhere.title')} text={t('elsewhere.text', { host })}>
-      {others.length === 0 ? null : (
-        <ul className="portal-rows">
-          {others.map(({ name, url }) => (
-            <li key={url}>
-              <strong>{name}</strong>
-              <Anchor href={`${new URL(url).origin}/#/backups`}>{url}</Anchor>
-            </li>
-          ))}
-        </ul>
-      )}
-    </SectionCard>
-  );
-}
+import { AddressChoice, MoveKeysNotice } from './key-address.js';
 
 /** Guardians' contacts, for an owner who was warned of a claim but has no device that can veto it. */
 function CallGuardians(props: { readonly federations: readonly FederationView[] }): React.JSX.Element {
   const { federations } = props;
   const { t } = useTranslation('later');
-  const home = useQuery({ ...homeQuery, enabled: federations.length === 0 });
-  const known = home.data === undefined ? federations : [home.data.federation];
   return (
     <>
-      {known.map((federation) => (
+      {federations.map((federation) => (
         <SectionCard key={federation.federationId} title={t('family.call.title')} text={t('family.call.text')}>
           <GuardianContacts federation={federation} />
         </SectionCard>
@@ -56,13 +33,16 @@ export default function BackupsPage(): React.JSX.Element {
   // Preloads the `later` messages, or the page would flash when the guardians respond.
   const { t } = useTranslation(['app', 'later']);
   const overview = useOverview();
+  const home = useQuery({ ...homeQuery, enabled: overview.data?.federations.length === 0 });
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const { backups, federations, enrolments } = overview.data;
+  const known = federations.length === 0 && home.data !== undefined ? [home.data.federation] : federations;
   const withBackups = federations.filter(({ federationId }) =>
     backups.some((backup) => backup.federationId === federationId),
   );
   return (
     <Page title={t('backups.title')} {...(backups.length === 0 ? {} : { text: t('backups.text') })}>
+      {backups.length === 0 ? <AddressChoice federations={known} /> : null}
       {enrolments.map(({ backupId, label }) => (
         <SectionCard key={backupId} title={label} text={t('backups.cutOff')}>
           <Group>
@@ -74,6 +54,9 @@ export default function BackupsPage(): React.JSX.Element {
       ))}
       {withBackups.map((federation) => (
         <FederationBackups key={federation.federationId} federation={federation} overview={overview.data} />
+      ))}
+      {withBackups.map((federation) => (
+        <MoveKeysNotice key={federation.federationId} federation={federation} />
       ))}
       {backups.length === 0 ? null : <StorageWarning />}
       {backups.length === 0 && enrolments.length === 0 ? (
@@ -89,8 +72,7 @@ export default function BackupsPage(): React.JSX.Element {
         <SectionCard title={t('backups.rehearsalTitle')} text={t('backups.rehearsalText')} />
       )}
       {backups.length === 0 ? null : <PushNotices />}
-      {backups.length === 0 ? <CallGuardians federations={federations} /> : null}
-      {backups.length === 0 ? <OtherPortalsNotice federations={federations} /> : null}
+      {backups.length === 0 ? <CallGuardians federations={known} /> : <AddressChoice federations={known} />}
       <SectionCard title={t('backups.moveTitle')} text={t('backups.moveText')}>
         <Group>
           <Button variant="light" leftSection={<Icon name="phone" />} component={Link} to="/move">

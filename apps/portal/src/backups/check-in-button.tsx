@@ -1,4 +1,5 @@
 import { Alert, Button, Stack } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
 import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint, Icon, useFormat, useNow } from '@wardkeep/ui';
@@ -20,12 +21,15 @@ export function CheckInButton({ backup, federation, deaths = [] }: CheckInButton
   const { t } = useTranslation('later');
   const now = useNow(60_000);
   const format = useFormat();
+  const queries = useQueryClient();
   const task = useTask();
   const [at, setAt] = useState<number | null>(null);
   const checkIn = (): void => {
     void task.run(async (client, options) => {
       const result = await client.checkIn(backup.backupId, federation.federationId, options);
       setAt(result.at);
+      // Guardians count it for all this owner's items. Only they can tell which those are: spouses may share a key.
+      void queries.invalidateQueries({ queryKey: ['check-up', federation.federationId] });
     });
   };
   const over = silenceOver(backup, now);

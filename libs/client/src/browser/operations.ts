@@ -59,6 +59,8 @@ export interface Operations {
   /** Reads a joined federation from the stored state. Makes no request. */
   federation(federationId?: FederationId): Promise<FederationView>;
   refreshFederation(federationId?: FederationId): Promise<FederationView>;
+  /** Indexes of the guardians that do not respond now. */
+  listUnreachableGuardians(federationId?: FederationId): Promise<readonly number[]>;
   joinAndEnrol(request: JoinAndEnrolRequest): Promise<EnrolmentResult>;
   /** Runs `inspectVaultShares`. */
   lookAtVaultShares(input: InspectVaultSharesInput): Promise<readonly VaultShareInspection[]>;
@@ -115,6 +117,7 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   findFederation: 1,
   federation: 1,
   refreshFederation: 1,
+  listUnreachableGuardians: 1,
   joinAndEnrol: 1,
   lookAtVaultShares: 1,
   enrol: 1,

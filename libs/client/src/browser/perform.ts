@@ -36,6 +36,7 @@ import { rotate } from '../owner/rotate.js';
 import { sendMailCode } from '../owner/send-mail-code.js';
 import { subscribeToPush } from '../owner/subscribe-to-push.js';
 import { veto } from '../owner/veto.js';
+import { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 import { refreshFederation } from '../refresh-federation.js';
 import type { OperationName, Operations } from './operations.js';
 import type { BrowserStore } from './store/browser-store.js';
@@ -81,6 +82,7 @@ function bindOperations(call: CallContext): Operations {
     },
     federation: async (federationId) => federationView(context, await openFederation(context, federationId)),
     refreshFederation: async (federationId) => federationView(context, await refreshFederation(context, federationId)),
+    listUnreachableGuardians: (federationId) => listUnreachableGuardians(context, federationId),
     async joinAndEnrol({ invite, secrets, identity, memorable, ...options }) {
       const [secret] = secrets;
       if (secret === undefined) throw new InputError('INPUT_INVALID', 'at least one secret is required');

@@ -1,6 +1,6 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { ConfirmByHold, ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
+import { ConfirmByHold, errorCode, ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useLocation, useNavigate, useParams } from 'react-router';
@@ -10,6 +10,7 @@ import { useTask } from '../../device/use-task.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
+import { FinishWhenReachable } from './unreachable-guardians.js';
 
 interface Arrival {
   /** The error from the attempt on the previous page. */
@@ -57,6 +58,7 @@ export default function EnrolmentPage(): React.JSX.Element {
   };
   // This page already explains that too few guardians were reached.
   const error = task.error ?? (refusal?.code === 'TOO_FEW_GUARDIANS' ? null : refusal);
+  const isWaiting = error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS';
   const isEnough = enrolment.receipts.length >= size.minReceipts;
   const missing = size.guardians - enrolment.receipts.length;
   return (
@@ -88,6 +90,7 @@ export default function EnrolmentPage(): React.JSX.Element {
           <Button size="lg" onClick={() => resume()}>
             {t('enrolment.resume')}
           </Button>
+          {isWaiting ? <FinishWhenReachable federation={federation} onReachable={resume} /> : null}
           {isEnough && missing > 0 ? (
             <Stack gap="xs">
               <Button size="lg" variant="light" onClick={() => resume(size.minReceipts)}>

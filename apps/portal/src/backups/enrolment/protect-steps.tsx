@@ -28,6 +28,7 @@ import { isSamePerson, warningAddressOf } from './same-owner.js';
 import { SecretStep } from './secret-step.js';
 import { useSessionState } from './session-state.js';
 import { BEFORE, placeOf, type Step } from './steps.js';
+import { UnreachableNotice } from './unreachable-guardians.js';
 import { useEnrolment } from './use-enrolment.js';
 
 /** Steps at which the encrypted backup is already stored on the device, so the enrolment can be resumed. */
@@ -191,6 +192,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         title={t(`protect.titles.${heading}`, { name: plan === null ? '' : nameOf(plan) })}
         text={t(`protect.texts.${heading}`)}
       >
+        {shown === 'secret' ? <UnreachableNotice federation={federation} /> : null}
         {shown === 'run' ? <GuardianProgress progress={enrolment.progress} federation={federation} /> : null}
         {shown === 'secret' ? (
           <SecretStep

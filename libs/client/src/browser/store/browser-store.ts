@@ -130,7 +130,8 @@ type Transact = <Mode extends 'readonly' | 'readwrite'>(
 ) => Promise<unknown[]>;
 
 /**
- * Opens the database on first use, and again after the browser has closed it.
+ * Opens the database on first use, and again after the browser has closed it. Safari can lose a connection without
+ * any event, so a failed transaction is repeated once on a new one. All requests are idempotent.
  *
  * @returns a function that throws BrowserError STORAGE_UNAVAILABLE or STORAGE_FULL
  */
@@ -152,14 +153,17 @@ function openDatabase(name: string): Transact {
     });
     return database;
   };
-  return async (mode, requests) => {
-    let transaction;
+  const attempt: Transact = async (mode, requests) => {
+    let database, transaction;
     try {
       (opening ??= open()).catch(forget);
-      transaction = (await opening).transaction(RECORDS, mode, { durability: 'strict' });
+      database = await opening;
+      transaction = database.transaction(RECORDS, mode, { durability: 'strict' });
       const [, ...results] = await Promise.all([transaction.done, ...requests(transaction.store)]);
       return results;
     } catch (error) {
+      database?.close();
+      forget();
       // Requests of an aborted transaction fail with AbortError; the transaction has the reason.
       const cause = transaction?.error ?? error;
       throw (cause as Error | null)?.name === 'QuotaExceededError'
@@ -167,4 +171,9 @@ function openDatabase(name: string): Transact {
         : new BrowserError('STORAGE_UNAVAILABLE', 'this browser does not allow the site to store data', { cause });
     }
   };
+  return (mode, requests) =>
+    attempt(mode, requests).catch((error: unknown) => {
+      if (error instanceof BrowserError && error.code === 'STORAGE_UNAVAILABLE') return attempt(mode, requests);
+      throw error;
+    });
 }
