@@ -4,12 +4,15 @@ import { join } from 'node:path';
 import { SMTPServer, type SMTPServerAddress } from 'smtp-server';
 import { callConsole, type GuardianNode } from './harness/index.js';
 
+const WARNING = 'Wardkeep: Someone is trying to recover your backup';
+
 /** Collects the mail of guardians. */
 export class MailInbox {
   /** Each message's envelope recipient and subject. */
   readonly mails: { readonly to: string; readonly subject: string }[] = [];
   /** A reply such as `554 5.7.1 Relay access denied` that every RCPT TO gets; null to accept mail. */
   rejection: string | null = null;
+  readonly #texts: { readonly to: string; readonly text: string }[] = [];
   readonly #server = new SMTPServer({
     disabledCommands: ['STARTTLS'],
     authOptional: true,
@@ -25,6 +28,7 @@ export class MailInbox {
       stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
       stream.on('end', () => {
         this.mails.push({ to, subject: /^Subject: (.*)$/m.exec(text)?.[1] ?? '' });
+        this.#texts.push({ to, text: text.replaceAll('=\r\n', '') });
         done();
       });
     },
@@ -46,10 +50,15 @@ export class MailInbox {
 
   /** The recipients who were warned that a recovery claim is open, sorted. */
   warned(): string[] {
-    const warnings = this.mails.filter(
-      ({ subject }) => subject === 'Wardkeep: Someone is trying to recover your backup',
-    );
+    const warnings = this.mails.filter(({ subject }) => subject === WARNING);
     return warnings.map(({ to }) => to).sort();
+  }
+
+  /** The texts in which one guardian warned a recipient that a recovery claim is open. */
+  warningsFrom(node: GuardianNode, recipient: string): string[] {
+    return this.#texts
+      .filter(({ to, text }) => to === recipient && text.includes(WARNING) && text.includes(`${node.url}/#/backups`))
+      .map(({ text }) => text);
   }
 
   close(): Promise<void> {

@@ -140,6 +140,8 @@ const CLAIMANT: readonly Row[] = [
 
 /** These need no guardian, or do not start from a stored config. */
 const EXEMPT: readonly OperationName[] = [
+  // Only advice, about the guardians that the device knows.
+  'listUnreachableGuardians',
   'confirmMail',
   'dropClaim',
   'dropEnrolment',

@@ -37,6 +37,13 @@ describe('when a check-up finds a claim', () => {
     expect(checkUpLines(found).join('\n')).toContain('someone has reported your death and claims as your heir');
   });
 
+  it('raises one alarm for several backups, even if one is already released', () => {
+    const lines = checkUpLines({ ...NO_FINDINGS, claims: [claim('released'), { ...claim('waiting'), backupId: 'd' }] });
+    expect(lines.filter((line) => line.startsWith('CLAIM'))).toEqual([expect.stringContaining('waiting')]);
+    expect(lines.filter((line) => line.includes('wardkeep veto'))).toHaveLength(1);
+    expect(lines.filter((line) => line.includes('on backup'))).toEqual(['  on backup b: released', '  on backup d']);
+  });
+
   it('names its backup, and gives no release date once it is vetoed', () => {
     const linesOf = (status: string) =>
       checkUpLines({ ...NO_FINDINGS, claims: [{ ...claim(status), releasableAt: 1 }] });

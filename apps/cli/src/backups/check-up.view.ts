@@ -18,13 +18,15 @@ export function checkUpLines({
 }: Omit<CheckUpView, 'guardians'>): string[] {
   // Rejections caused by a wrong clock say nothing about what the guardians hold.
   const checked = clockAheadMs === null ? backups : [];
+  // A notice is reported once per backup, and a check-in on any of them answers it.
+  const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
   const areAllHeld = checked.length > 0 && checked.every(({ underHeld }) => !underHeld);
   return [
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && areAllHeld ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...(attended === null ? [] : attendedLines(attended)),
     ...checked.flatMap(backupLines),
-    ...deaths.filter(({ isAnswered }) => !isAnswered).flatMap(deathLines),
+    ...[...notices.values()].flatMap(deathLines),
     ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
@@ -43,7 +45,9 @@ function claimLines(items: readonly OwnerClaimView[]): string[] {
     ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
     ...items.flatMap(({ backupId, status, releasableAt, isForOtherItem }) => [
       `  on backup ${backupId}${status === leading.status ? '' : `: ${status}`}`,
-      ...(isForOtherItem === true ? ['  it would open not this backup, but an item that your former device holds'] : []),
+      ...(isForOtherItem === true
+        ? ['  it would open not this backup, but an item that your former device holds']
+        : []),
       ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
       ...(status === 'released'
         ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']

@@ -2,11 +2,13 @@ import { Alert, Button, Stack } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import { Hint, Icon, useFormat, useNow } from '@wardkeep/ui';
+import { errorCode, Hint, Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useTask } from '../device/use-task.js';
 import { silenceOver } from '../inheritance/plan/silence.js';
+import { findEnrolledIdentity } from './enrolment/enrolled-identity.js';
+import { othersOfSameOwner } from './same-owner.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 interface CheckInButtonProps {
@@ -28,8 +30,16 @@ export function CheckInButton({ backup, federation, deaths = [] }: CheckInButton
     void task.run(async (client, options) => {
       const result = await client.checkIn(backup.backupId, federation.federationId, options);
       setAt(result.at);
-      // Guardians count it for all this owner's items. Only they can tell which those are: spouses may share a key.
+      // Guardians count it for all this owner's items.
       void queries.invalidateQueries({ queryKey: ['check-up', federation.federationId] });
+      // The device measures silence per backup, and would still ask for a check-in on the others.
+      const backups = (await client.overview()).backups.filter((each) => each.federationId === federation.federationId);
+      for (const { backupId } of othersOfSameOwner(backup.backupId, backups, findEnrolledIdentity, now)) {
+        await client.checkIn(backupId, federation.federationId, options).catch((error: unknown) => {
+          // Another device has taken this one over, which its own card reports.
+          if (errorCode(error) !== 'OWNER_KEY_REPLACED') throw error;
+        });
+      }
     });
   };
   const over = silenceOver(backup, now);
