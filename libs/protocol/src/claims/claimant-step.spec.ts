@@ -44,7 +44,7 @@ describe('the step that is mailed to a claimant', () => {
     [null, { isAdmitted: false, status: 'expired' }, 15],
     ['admitted', {}, 172],
     ['undecided', {}, 173],
-    ['approval/2', { approvals: 2 }, 0],
+    ['admitted', { approvals: 2 }, 0],
     ['approved', APPROVED, 0],
     ['approved', lacking('NOT_MATCHED'), 0],
     ['undecided', lacking('NOT_MATCHED'), 173],
@@ -77,6 +77,13 @@ describe('the step that is mailed to a claimant', () => {
     expect(keyOf(facts, day)).toBe(key);
   });
 
+  it.each([2, 3, 9])('takes four mails for an inheritance with %i approvals and as many items', (needed) => {
+    const counts = Array.from({ length: needed }, (_, at) => at);
+    const matched = { ...APPROVED, items: counts.map((at) => item({ backupId: String(at) })) };
+    const voting = counts.map((approvals) => keyOf({ approvals, approvalsNeeded: needed }));
+    expect(new Set([...voting, keyOf(APPROVED), ...[0, 29, 30, 31].map((day) => keyOf(matched, day))]).size).toBe(4);
+  });
+
   it('has a bounded number of keys, however many approvals, holds and items there are', () => {
     const many = Array.from({ length: 40 }, (_, at) => at + 1);
     const items = many.map((day) => item({ backupId: String(day), opensAt: day * DAY }));
@@ -86,7 +93,7 @@ describe('the step that is mailed to a claimant', () => {
       keyOf({ ...APPROVED, items: items.slice(0, count) }),
       keyOf({ ...APPROVED, items }, count),
     ]);
-    expect(new Set(keys).size).toBe(13);
+    expect(new Set(keys).size).toBe(11);
   });
 });
 

@@ -77,7 +77,7 @@ export interface ClaimantStep {
   readonly total: number;
 }
 
-/** How often one event can repeat, for further approvals, items or holds. */
+/** How often one event can repeat, for further items or holds. */
 const MAX_REPEATS = 3;
 const LAST_WEEK_MS = LIMITS.lastNoticeSeconds * 1000;
 
@@ -119,8 +119,9 @@ function findUndecidedStep({ expiresAt }: ClaimantFacts, now: number): ClaimantS
   return now >= expiresAt - LAST_WEEK_MS ? step('undecided', { date: expiresAt }) : null;
 }
 
+/** Approvals below q ask nothing new of the claimant, so they share the admission's key: one mail covers them all. */
 function approvalStep({ approvals: count, approvalsNeeded: total, expiresAt: date }: ClaimantFacts): ClaimantStep {
-  return count === 0 ? step('admitted', { total, date }) : step('approval', { repeat: count, count, total, date });
+  return count === 0 ? step('admitted', { total, date }) : { ...step('approval', { count, total, date }), key: 'admitted' };
 }
 
 function uncertifiedStep({ items, delayEndsAt }: ClaimantFacts, now: number): ClaimantStep {

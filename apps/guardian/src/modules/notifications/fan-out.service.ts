@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { utf8 } from '@wardkeep/crypto/internal';
+import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import { type Delivery, OutboxService } from '../../platform/outbox/outbox.service.js';
 import type { BackupRow } from '../backups/storage/backup.repository.js';
+import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import { PushSubscriptionRepository } from './push/push-subscription.repository.js';
 import { type NotificationEvent, NotificationRepository, type Notification } from './queue/notification.repository.js';
 import { parseNotification, PUSH_PREFIX } from './queue/payloads.js';
@@ -33,6 +35,7 @@ export class FanOutService {
     private readonly subscriptions: PushSubscriptionRepository,
     private readonly webhook: WebhookSettingsRepository,
     private readonly nonces: NonceRepository,
+    private readonly identities: ClaimIdentityService,
   ) {
     this.outbox.register('news', (delivery) => this.fanOut(delivery));
   }
@@ -46,8 +49,9 @@ export class FanOutService {
     const notified = await this.notifications.listRecipients(this.database, subjectId);
     const isClaim = kind === 'recovery' || kind === 'inheritance';
     const asked = { kind: isClaim ? kind : 'inheritance', opened_at: since } as const;
+    const claimant = event === 'soon' || reminder !== null ? await this.findClaimant(topic) : null;
     const concerned = (await this.people.list(asked, backups, topic.derived)).filter(({ place, recipient }) =>
-      mayReceive(kind, event, place.role, notified.has(recipient)),
+      mayReceive(kind, event, place.role, notified.has(recipient)) && !(recipient === claimant && notified.has(recipient)),
     );
     const browsers = mayReceive(kind, event, 'owner', false) ? await this.listBrowsers(backups) : [];
     // Only claim events go to the webhook: operators must not learn whether a person reported dead has a backup.
@@ -60,6 +64,16 @@ export class FanOutService {
       for (const browser of browsers) await this.enqueue(tx, 'push', { ...notification, ...browser });
       if (hasWebhook) await this.enqueue(tx, 'webhook', { ...notification, recipient: WEBHOOK, at: this.clock.now() });
     });
+  }
+
+  /**
+   * An executor who claims is mailed each step, and needs no reminders. The other notifications still go out, because
+   * a false claimant can give an executor's address.
+   */
+  private async findClaimant({ claim }: Topic): Promise<string | null> {
+    if (claim?.kind !== 'inheritance') return null;
+    const { mail } = parseClaimContact((await this.identities.findDetails(claim))?.contact ?? '');
+    return mail === null ? null : this.people.recipientOf('executors', mail);
   }
 
   private async withinDailyLimit<Person extends { readonly recipient: string }>(people: readonly Person[]) {

@@ -1,6 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { OwnerChannels } from '../backups/enrolment/owner-channels.js';
+import { ClaimIdentityModule } from '../claims/identity/claim-identity.module.js';
 import { MailModule } from './mail/mail.module.js';
 import { WebPushModule } from './push/push.module.js';
 import { NotificationQueueModule } from './queue/notification-queue.module.js';
@@ -17,7 +18,7 @@ import { OwnerChannelsService } from './owner-channels.service.js';
  */
 @Global()
 @Module({
-  imports: [BackupsModule, MailModule, NotificationQueueModule, WebhooksModule, WebPushModule],
+  imports: [BackupsModule, ClaimIdentityModule, MailModule, NotificationQueueModule, WebhooksModule, WebPushModule],
   providers: [FanOutService, GuardianChangeWorker, { provide: OwnerChannels, useClass: OwnerChannelsService }],
   exports: [OwnerChannels],
 })

@@ -59,14 +59,17 @@ export class RecipientsService {
       const { policies = [] } = versions.find((each) => each.manifestId === row.manifest_id) ?? {};
       for (const { id } of policiesForHeirs(policies, asked.opened_at).toReversed()) {
         for (const { place, mail } of peopleIn(id, await this.plans.find(id))) {
-          const tag = this.keystore.lookupHmac(utf8(`notice/${place.role}/${mail.toLowerCase()}`));
-          const recipient = encodeBase64url(tag);
+          const recipient = this.recipientOf(place.role, mail);
           const before = found.get(recipient) ?? { place, recipient, backupIds: [] };
           found.set(recipient, { ...before, backupIds: [...new Set([...before.backupIds, backupId])] });
         }
       }
     }
     return [...found.values()];
+  }
+
+  recipientOf(role: Role, mail: string): string {
+    return encodeBase64url(this.keystore.lookupHmac(utf8(`notice/${role}/${mail.toLowerCase()}`)));
   }
 
   /** @returns Null if the plan can no longer be decrypted. */

@@ -20,6 +20,8 @@ export interface Topic {
   readonly since: number;
   /** The backups whose owners and named people are notified. */
   readonly backups: readonly BackupRow[];
+  /** Absent unless the notification is about a claim. */
+  readonly claim?: ClaimSnapshot['claim'];
   /** Versions that were derived on the way. */
   readonly derived?: ClaimSnapshot['backups'];
   /** The release time or the owner's deadline, in milliseconds since 1970; null if not yet known. */
@@ -73,6 +75,7 @@ export class TopicService {
       .filter((at) => at !== null);
     return {
       kind: claim.kind,
+      claim,
       since: claim.opened_at,
       backups: (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id)),
       derived: standing.backups,

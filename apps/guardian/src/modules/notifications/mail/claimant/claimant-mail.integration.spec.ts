@@ -80,9 +80,7 @@ describeOnBothEngines('mail to a claimant', (databases) => {
       await heirs.approveAs(index, built);
       approvals.push(...(await after()));
     }
-    const needed = node.quorum.length;
     expect(approvals).toEqual([
-      ...node.fewer.map((_, at) => `Approvals for your claim: ${at + 1} of ${needed}`),
       'The guardians have approved your claim',
     ]);
     for (const index of node.quorum) await heirs.matchAs(index, built, [notified.sealed], { seen: [] });
@@ -97,6 +95,16 @@ describeOnBothEngines('mail to a claimant', (databases) => {
     expect(await after(DAY)).toEqual([]);
     expect(await after(97 * DAY)).toEqual(['Less than a week is left to finish your claim']);
     expect(await after(7 * DAY)).toEqual(['Your claim has expired']);
+  });
+
+  it('reminds everyone in the plan of the last week, except the executor who claims', async () => {
+    await heirs.certify(await admitted('Notary@example.org'), notified.sealed);
+    await after();
+    await after(MINUTE);
+    node.clock.time += 8 * DAY;
+    await node.sweeper.sweep();
+    await notified.deliverDue();
+    expect(server.mails.map((mail) => headerOf(mail, 'To')).sort()).toEqual(['ada@example.org', 'cara@example.org']);
   });
 
   it('reports a hold and a veto, and repeats nothing after a reshare', async () => {
