@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { NAME_PROOFS } from './api/admin/case-actions.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,

@@ -22,6 +22,7 @@ import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
+import { confirmOmittedNames, FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { chooseBackup, findCase, getCase, listCases, CLAIM_ARGUMENT, decide } from './find-case.js';
 
@@ -98,21 +99,31 @@ export function addCaseCommands(program: Command, session: Session): void {
     args: [CLAIM_ARGUMENT],
     summary: 'approve a claim after meeting the claimant, checking their documents and hearing the verification words',
     help: IDENTITY_HELP,
-    options: { ...DIR_OPTION, ...IDENTITY_OPTION, ...METHOD_OPTION, ...DEATH_OPTIONS },
+    options: { ...DIR_OPTION, ...IDENTITY_OPTION, ...FORMER_NAME_OPTIONS, ...METHOD_OPTION, ...DEATH_OPTIONS },
     formerFlags: { '--dead-file': '--deceased-file' },
     schema: z.strictObject({
       dir: dirField,
       identityFile: z.string().optional(),
       method: methodField,
       document: documentsField,
+      ...formerNameFields,
       ...deathFields,
     }),
     async run({ options: { dir, identityFile, method, document, ...about }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
       const { input: identity } = await readIdentity(identityFile, terminal);
+      const formerName = await readFormerName(about, terminal);
       const death = await readDeath(about, terminal);
-      return decide(node, claimId, 'vote', { decision: 'approve', identity, method, documents: document, death });
+      if (death !== undefined) await confirmOmittedNames(await getCase(node, claimId), death.names.length, terminal);
+      return decide(node, claimId, 'vote', {
+        decision: 'approve',
+        identity,
+        formerName,
+        method,
+        documents: document,
+        death,
+      });
     },
   });
 

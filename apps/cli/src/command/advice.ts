@@ -145,7 +145,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     "Nothing is lost: the missing parts are with other guardians, or in these guardians' newer share files.",
   SHARE_DAMAGED:
     'The existing guardian was not changed. If you have no better share file, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
-  IDENTITY_MISMATCH: 'The documents do not match the identity in the claim. Do not approve it.',
+  IDENTITY_MISMATCH:
+    'The documents do not match the identity in the claim. If a document proves a change of name, give the former name (case approve --former-name-file). Otherwise do not approve it.',
 });
 
 /** Errors that can end without the user doing anything. For all others, waiting does not help. */

@@ -121,7 +121,9 @@ function findUndecidedStep({ expiresAt }: ClaimantFacts, now: number): ClaimantS
 
 /** Approvals below q ask nothing new of the claimant, so they share the admission's key: one mail covers them all. */
 function approvalStep({ approvals: count, approvalsNeeded: total, expiresAt: date }: ClaimantFacts): ClaimantStep {
-  return count === 0 ? step('admitted', { total, date }) : { ...step('approval', { count, total, date }), key: 'admitted' };
+  return count === 0
+    ? step('admitted', { total, date })
+    : { ...step('approval', { count, total, date }), key: 'admitted' };
 }
 
 function uncertifiedStep({ items, delayEndsAt }: ClaimantFacts, now: number): ClaimantStep {

@@ -6,8 +6,9 @@ import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { CheckFields, documentsOf, EMPTY_CHECK } from './check-fields.js';
+import { type FormerNameDraft, FormerNameFields } from './former-name-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
-import { DeathFields, deathOf, EMPTY_DEATH } from './inheritance/death-fields.js';
+import { DeathFields, deathOf, emptyDeath } from './inheritance/death-fields.js';
 import { isComplete, MissingParts } from './missing-parts.js';
 
 const CHECKS = ['person', 'face', 'words', 'alone'] as const;
@@ -27,7 +28,9 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [check, setCheck] = useState(EMPTY_CHECK);
-  const [death, setDeath] = useState(EMPTY_DEATH);
+  const [former, setFormer] = useState<FormerNameDraft | null>(null);
+  const claimedNames = one.heirs?.names.length ?? 1;
+  const [death, setDeath] = useState(emptyDeath(claimedNames));
   const [ticked, setTicked] = useState<string[]>([]);
   const [typed, setTyped] = useState('');
   const vote = useAction('vote', nothing, { refetch: ['case', 'cases'], done: t('vote.sent') });
@@ -35,6 +38,7 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
   const proof = isForHeirs ? deathOf(death) : null;
   const parts = {
     identity: isIdentityTyped(identity),
+    formerName: former === null || (isIdentityTyped(former.identity) && former.proof !== ''),
     method: check.method !== '',
     documents: documentsOf(check).length > 0,
     death: !isForHeirs || proof !== null,
@@ -46,6 +50,7 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
     const body = {
       decision: 'approve',
       identity: identityOf(identity),
+      ...(former !== null && { formerName: { identity: identityOf(former.identity), proof: former.proof } }),
       method: check.method,
       documents: documentsOf(check),
       ...(proof !== null && { death: proof }),
@@ -59,13 +64,14 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
           {t(isForHeirs ? 'vote.identityTextHeirs' : 'vote.identityText')}
         </Text>
         <IdentityFields value={identity} onChange={setIdentity} />
+        <FormerNameFields present={identity} value={former} onChange={setFormer} />
       </Fieldset>
       <Fieldset legend={t('vote.steps.check')}>
         <CheckFields value={check} onChange={setCheck} />
       </Fieldset>
       {isForHeirs ? (
         <Fieldset legend={t('vote.steps.death')}>
-          <DeathFields value={death} onChange={setDeath} />
+          <DeathFields claimedNames={claimedNames} value={death} onChange={setDeath} />
         </Fieldset>
       ) : null}
       <Fieldset legend={t(isForHeirs ? 'vote.steps.confirmHeirs' : 'vote.steps.confirm')}>

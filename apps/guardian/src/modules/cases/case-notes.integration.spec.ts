@@ -1,15 +1,16 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { CASE_NOTES } from '@wardkeep/protocol/internal';
+import { CASE_NOTES, type StatementId, voteRequest } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
-import { codeOf, OPERATOR } from '../../testing/claimants.fixture.js';
+import { codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { listRows } from '../../testing/tables.js';
+import { VotesController } from './votes.controller.js';
 
 const MONTH = 30 * 86_400_000;
 
 describeOnBothEngines('when operators add notes to a case', (databases) => {
   let node: RecoveryNode;
-  let claimId: string;
+  let claimId: StatementId;
   beforeEach(async () => {
     node = await buildRecoveryNode(await databases.open());
     claimId = (await node.openClaim()).claim.id;
@@ -37,6 +38,34 @@ describeOnBothEngines('when operators add notes to a case', (databases) => {
     expect(await textsOf()).toEqual(['passport is to come']);
     expect(await node.count('audit_entries', "action = 'case.unnote'")).toBe(1);
     expect(await node.count('statements')).toBe(1);
+  });
+
+  const married = { ...IDENTITY, surname: 'Okonkwo-Married' };
+  const formerName = { identity: IDENTITY, proof: 'marriage-certificate' };
+  const approve = (changes: object = {}) => {
+    const vote = { decision: 'approve', identity: married, formerName, method: 'in-person', documents: ['passport'] };
+    return node.get(VotesController).vote(claimId, voteRequest.parse({ ...vote, ...changes }), OPERATOR);
+  };
+
+  it('notes both names of a married claimant once, and signs only the kind of proof', async () => {
+    await approve();
+    const { votes } = await approve();
+    expect(votes).toMatchObject([{ documents: ['passport', 'former name: marriage-certificate'] }]);
+    await node.moveOn();
+    const { givenNames, surname } = IDENTITY;
+    expect(await textsOf()).toEqual([
+      `${givenNames} ${surname} → ${givenNames} Okonkwo-Married (marriage-certificate)`,
+    ]);
+  });
+
+  it('records nothing if the former name or the date of birth differs, or the proof does not fit', async () => {
+    const wrong = [
+      { formerName: { ...formerName, identity: married } },
+      { identity: { ...married, dateOfBirth: '1950-01-01' } },
+    ];
+    for (const changes of wrong) expect(await codeOf(() => approve(changes))).toBe('IDENTITY_MISMATCH');
+    expect(() => approve({ documents: Array.from({ length: 8 }, () => 'passport') })).toThrow('at most 8 documents');
+    expect(await node.cases.get(claimId)).toMatchObject({ votes: [], notes: [] });
   });
 
   it('throws NOTES_FULL at the limit, until a note is removed', async () => {

@@ -1,6 +1,6 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url, type Rng, utf8 } from '@wardkeep/crypto/internal';
-import { CASE_NOTES, type CaseView } from '@wardkeep/protocol/internal';
+import { CASE_NOTES, type CaseView, type VoteRequest } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
@@ -17,6 +17,8 @@ import { CaseNoteRepository, type CaseNoteRow } from './case-note.repository.js'
 
 /** How long notes are kept after their claim closes, in milliseconds. */
 const RETENTION_MS = 30 * 86_400_000;
+
+type InsertNote = (tx: Tx) => Promise<void>;
 
 /** Operators' notes on cases: encrypted at rest, never replicated, and deleted some time after the claim closes. */
 @Injectable()
@@ -56,19 +58,38 @@ export class CaseNotesService implements EpochContents, OnModuleInit {
 
   /** @throws ProblemError CLAIM_NOT_FOUND, CLAIM_CLOSED, NOTES_FULL, EPOCH_OVER, FEDERATION_MOVED */
   async add(claimId: string, text: string, operator: OperatorCaller): Promise<void> {
+    const insert = await this.prepare(claimId, text, operator);
+    await this.db.write(async (tx) => {
+      requireLive(await this.claimStatus.getClaim(claimId, tx));
+      if ((await this.notes.list(tx, claimId)).length >= CASE_NOTES.most)
+        throw claimProblem('NOTES_FULL', `a case has at most ${String(CASE_NOTES.most)} notes; remove one first`);
+      await insert(tx);
+    });
+  }
+
+  /** Prepares the note that keeps both names of a renamed claimant. It comes once per vote, so no limit applies. */
+  async prepareNameChange(
+    claimId: string,
+    vote: VoteRequest,
+    operator: OperatorCaller,
+  ): Promise<InsertNote | undefined> {
+    if (vote.decision === 'reject' || vote.formerName === undefined) return undefined;
+    const nameOf = ({ givenNames, surname }: typeof vote.identity): string => `${givenNames} ${surname}`.trim();
+    const { identity, proof } = vote.formerName;
+    return this.prepare(claimId, `${nameOf(identity)} → ${nameOf(vote.identity)} (${proof})`, operator);
+  }
+
+  private async prepare(claimId: string, text: string, operator: OperatorCaller): Promise<InsertNote> {
     const membership = await this.federation.current();
     this.federation.self(membership);
     const { epoch } = membership.current;
     const about = { claim_id: claimId, note_id: encodeBase64url(this.rng.bytes(16)) };
     const sealed = this.keystore.encryptAtRest(epoch, contextOf(about), utf8(text));
-    await this.db.write(async (tx) => {
+    return async (tx) => {
       await this.federation.requireEpoch(tx, epoch);
-      requireLive(await this.claimStatus.getClaim(claimId, tx));
-      if ((await this.notes.list(tx, claimId)).length >= CASE_NOTES.most)
-        throw claimProblem('NOTES_FULL', `a case has at most ${String(CASE_NOTES.most)} notes; remove one first`);
       await this.notes.insert(tx, { ...about, author: operator.name, sealed, epoch, written_at: this.clock.now() });
       await this.audit.record(tx, operator, 'case.note', claimId);
-    });
+    };
   }
 
   /** Removes a note, regardless of its author. Idempotent. */

@@ -16,7 +16,6 @@ describe('an evidence download', () => {
       unused,
       unused,
       unused,
-      unused,
       evidence as never,
       unused,
       unused,

@@ -20,8 +20,6 @@ import {
   statementIdField,
   type UnlockRequest,
   unlockRequest,
-  type VoteRequest,
-  voteRequest,
 } from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
 import {
@@ -38,7 +36,6 @@ import { ClaimAdmissionService } from '../claims/intake/claim-admission.service.
 import { IntakeLimitService } from '../claims/intake/intake-limit.service.js';
 import { PracticeService } from '../claims/intake/practice.service.js';
 import { OverrideService } from '../claims/voting/override.service.js';
-import { VoteService } from '../claims/voting/vote.service.js';
 import { BounceService } from '../inheritance/bounce.service.js';
 import { MatchService } from '../inheritance/match.service.js';
 import { UnlockService } from '../release/attempts/unlock.service.js';
@@ -49,7 +46,6 @@ import { CasesService } from './cases.service.js';
 export class CasesController {
   constructor(
     private readonly cases: CasesService,
-    private readonly votes: VoteService,
     private readonly matches: MatchService,
     private readonly unlocks: UnlockService,
     private readonly evidence: EvidenceService,
@@ -110,19 +106,6 @@ export class CasesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.admissions.admit(claimId, operator);
-    return this.cases.get(claimId);
-  }
-
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @StepUp()
-  @Post('cases/:claimId/vote')
-  async vote(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @ZodBody(voteRequest) body: VoteRequest,
-    @Operator() operator: OperatorCaller,
-  ): Promise<CaseView> {
-    await this.votes.vote(claimId, body, operator);
     return this.cases.get(claimId);
   }
 

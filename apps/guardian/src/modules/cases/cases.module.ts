@@ -22,6 +22,7 @@ import { ClaimCountsRepository } from './claim-counts.repository.js';
 import { DeathNoticeViewService } from './death-notice-view.service.js';
 import { DeathNoticesController } from './death-notices.controller.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
+import { VotesController } from './votes.controller.js';
 
 /** The operators' view of claims. */
 @Module({
@@ -30,6 +31,7 @@ import { InheritanceCaseService } from './inheritance-case.service.js';
     AssignmentsController,
     CaseNotesController,
     CasesController,
+    VotesController,
     ChecklistsController,
     DeathNoticesController,
   ],

@@ -50,8 +50,10 @@ export class FanOutService {
     const isClaim = kind === 'recovery' || kind === 'inheritance';
     const asked = { kind: isClaim ? kind : 'inheritance', opened_at: since } as const;
     const claimant = event === 'soon' || reminder !== null ? await this.findClaimant(topic) : null;
-    const concerned = (await this.people.list(asked, backups, topic.derived)).filter(({ place, recipient }) =>
-      mayReceive(kind, event, place.role, notified.has(recipient)) && !(recipient === claimant && notified.has(recipient)),
+    const concerned = (await this.people.list(asked, backups, topic.derived)).filter(
+      ({ place, recipient }) =>
+        mayReceive(kind, event, place.role, notified.has(recipient)) &&
+        !(recipient === claimant && notified.has(recipient)),
     );
     const browsers = mayReceive(kind, event, 'owner', false) ? await this.listBrowsers(backups) : [];
     // Only claim events go to the webhook: operators must not learn whether a person reported dead has a backup.

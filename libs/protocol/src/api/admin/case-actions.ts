@@ -14,27 +14,43 @@ import {
 import { hold, match } from '../../statements/inheritance.js';
 import { idText, type ReadonlyView } from './view.js';
 
-const documents = z.array(lineField(80)).max(8);
+const MAX_DOCUMENTS = 8;
+const documents = z.array(lineField(80)).max(MAX_DOCUMENTS);
 const method = z.enum(VOTE_METHODS);
+
+/** The documents that can prove a change of name. A fixed list, because votes are permanent and must name nobody. */
+export const NAME_PROOFS = [
+  'marriage-certificate',
+  'court-order',
+  'name-change-certificate',
+  'identity-document',
+] as const;
 
 /** POST /admin/v1/cases/:claimId/vote. An approval includes the identity as the operator read it from the documents. */
 export const voteRequest = z.discriminatedUnion('decision', [
-  z.strictObject({
-    decision: z.literal('approve'),
-    /** The claimant's identity. */
-    identity: typedIdentity,
-    method,
-    documents: documents.min(1),
-    /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
-    death: z
-      .strictObject({
-        names: z.array(typedIdentity).min(1).max(3),
-        date: z.iso.date(),
-        check: z.enum(DEATH_CHECKS),
-        independent: z.literal(true),
-      })
-      .optional(),
-  }),
+  z
+    .strictObject({
+      decision: z.literal('approve'),
+      /** The claimant's identity. */
+      identity: typedIdentity,
+      /** The name in the claim, if the claimant has changed it since, and the document that links it to `identity`. */
+      formerName: z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) }).optional(),
+      method,
+      documents: documents.min(1),
+      /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
+      death: z
+        .strictObject({
+          names: z.array(typedIdentity).min(1).max(3),
+          date: z.iso.date(),
+          check: z.enum(DEATH_CHECKS),
+          independent: z.literal(true),
+        })
+        .optional(),
+    })
+    .refine((vote) => vote.formerName === undefined || vote.documents.length < MAX_DOCUMENTS, {
+      path: ['documents'],
+      error: `at most ${String(MAX_DOCUMENTS)} documents, including the proof of the former name`,
+    }),
   z.strictObject({
     decision: z.literal('reject'),
     reason: voteReason.optional(),

@@ -13,7 +13,14 @@ interface DeathDraft {
   readonly check: Death['check'] | '';
   readonly isIndependent: boolean;
 }
-export const EMPTY_DEATH: DeathDraft = { names: [EMPTY_IDENTITY], date: '', check: '', isIndependent: false };
+
+/** Has a blank for each claimed name, so that the guardian must type or remove every one. */
+export const emptyDeath = (claimedNames: number): DeathDraft => ({
+  names: Array.from({ length: claimedNames }, () => EMPTY_IDENTITY),
+  date: '',
+  check: '',
+  isIndependent: false,
+});
 
 /** Maximum number of names for one person in a claim. */
 const MAX_NAMES = 3;
@@ -25,17 +32,24 @@ export function deathOf({ names, date, check, isIndependent }: DeathDraft): Deat
 }
 
 interface Props {
+  /** How many names the claim gives for the deceased. */
+  readonly claimedNames: number;
   readonly value: DeathDraft;
   readonly onChange: (value: DeathDraft) => void;
 }
 
 /** Asks who died, when, and how the guardian verified it. */
-export function DeathFields({ value, onChange }: Props): React.JSX.Element {
+export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const { names } = value;
   return (
     <Stack>
       <Hint>{t('death.text')}</Hint>
+      {claimedNames > 1 ? (
+        <Alert color="yellow" role="note" icon={<Icon name="info" />}>
+          {t('death.severalNames', { number: claimedNames })}
+        </Alert>
+      ) : null}
       {names.map((name, at) => (
         <Fieldset
           key={at}

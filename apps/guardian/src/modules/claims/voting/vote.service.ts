@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ballotsOf, type StatementId, type VoteRequest } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
-import { Database } from '../../../platform/database/index.js';
+import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -31,10 +31,16 @@ export class VoteService {
 
   /**
    * @param request - The decision and, for an approval, the identity typed from the claimant's documents.
+   * @param onSigned - Runs in the transaction that stores a new vote.
    * @throws ProblemError CLAIM_CLOSED, DEATH_NOT_STATED, IDENTITY_MISMATCH, IDENTITY_TRUNCATED, IDENTITY_UNREADABLE,
    *   VOTE_AFTER_REJECT, NOT_ACTING
    */
-  async vote(claimId: StatementId, request: VoteRequest, operator: OperatorCaller): Promise<string> {
+  async vote(
+    claimId: StatementId,
+    request: VoteRequest,
+    operator: OperatorCaller,
+    onSigned?: (tx: Tx) => Promise<void>,
+  ): Promise<string> {
     await this.readiness.ensure();
     const { decision } = request;
     const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
@@ -56,6 +62,7 @@ export class VoteService {
       const fields = { claimId, configId: membership.current.id, ...decided };
       const statement = await this.federation.sign('vote', fields);
       await this.decisions.record(tx, statement, operator, `case.${decision}`);
+      await onSigned?.(tx);
       return statement.id;
     });
   }
@@ -66,7 +73,15 @@ export class VoteService {
     const common = { decision, documents, ...(method === undefined ? {} : { method }) };
     if (request.decision === 'reject')
       return request.reason === undefined ? common : { ...common, reason: request.reason };
-    await this.documents.requireIdentity(claim, request);
-    return { ...common, ...(await this.kinds.get(claim.kind).approvalFields?.(claim, request)) };
+    const { identity, formerName } = request;
+    if (formerName !== undefined && formerName.identity.dateOfBirth !== identity.dateOfBirth)
+      throw claimProblem('IDENTITY_MISMATCH', 'the present and the former name must have the same date of birth');
+    await this.documents.requireIdentity(claim, formerName ?? request);
+    const proofs = formerName === undefined ? [] : [`former name: ${formerName.proof}`];
+    return {
+      ...common,
+      documents: [...documents, ...proofs],
+      ...(await this.kinds.get(claim.kind).approvalFields?.(claim, request)),
+    };
   }
 }

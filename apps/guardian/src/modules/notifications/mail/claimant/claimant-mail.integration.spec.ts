@@ -80,9 +80,7 @@ describeOnBothEngines('mail to a claimant', (databases) => {
       await heirs.approveAs(index, built);
       approvals.push(...(await after()));
     }
-    expect(approvals).toEqual([
-      'The guardians have approved your claim',
-    ]);
+    expect(approvals).toEqual(['The guardians have approved your claim']);
     for (const index of node.quorum) await heirs.matchAs(index, built, [notified.sealed], { seen: [] });
     expect(await after()).toEqual(['Your claim needs more documents']);
     for (const index of node.quorum) await heirs.matchAs(index, built, [notified.sealed], { number: 2 });

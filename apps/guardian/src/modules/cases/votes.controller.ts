@@ -1,0 +1,34 @@
+import { Controller, HttpCode, Post } from '@nestjs/common';
+import {
+  type CaseView,
+  type StatementId,
+  statementIdField,
+  type VoteRequest,
+  voteRequest,
+} from '@wardkeep/protocol/internal';
+import { Access, Operator, type OperatorCaller, StepUp, ZodBody, ZodParam } from '../../platform/http/index.js';
+import { VoteService } from '../claims/voting/vote.service.js';
+import { CaseNotesService } from './case-notes.service.js';
+import { CasesService } from './cases.service.js';
+
+@Controller('/admin/v1')
+export class VotesController {
+  constructor(
+    private readonly cases: CasesService,
+    private readonly votes: VoteService,
+    private readonly notes: CaseNotesService,
+  ) {}
+
+  @Access({ listener: 'admin', role: 'case-officer' })
+  @HttpCode(200)
+  @StepUp()
+  @Post('cases/:claimId/vote')
+  async vote(
+    @ZodParam('claimId', statementIdField) claimId: StatementId,
+    @ZodBody(voteRequest) body: VoteRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.votes.vote(claimId, body, operator, await this.notes.prepareNameChange(claimId, body, operator));
+    return this.cases.get(claimId);
+  }
+}
