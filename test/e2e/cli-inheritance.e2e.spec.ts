@@ -67,6 +67,16 @@ describe('when an owner sets an inheritance policy', () => {
     expect(await show()).toMatchObject({ heirs: { waiting: '1 second' }, facts: 'Born in Luleå' });
   });
 
+  it('adds and removes a beneficiary, and keeps the other conditions', async () => {
+    const before = await show();
+    const ida = write('ida', { ...LARS, givenNames: 'Ida' });
+    const change = (flag: string) => mustSucceed('beneficiary', flag, ida, ...state('phone'));
+    expect((await change('--add')).addedFrom).toBeGreaterThan(Date.now());
+    expect((await show()).heirs.executors).toMatchObject([LARS, { givenNames: 'Ida' }]);
+    expect(await change('--remove')).toMatchObject({ addedFrom: null, suggestsNewPhrase: true });
+    expect(await show()).toEqual(before);
+  });
+
   it("lists the backup's activity, newest last", async () => {
     await mustSucceed('check-in', ...state('phone'));
     const { events } = await mustSucceed('activity', ...state('phone'));

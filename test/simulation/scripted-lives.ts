@@ -1,5 +1,6 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import * as the from './commands/index.js';
+import { replaceBeneficiary } from './commands/replace-beneficiary.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { concludeClaims } from './random-life.js';
@@ -281,6 +282,16 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     replace(2, 'dealing'),
     on('Ada', the.changePlan, terms({ executors: ['Eva', 'Finn'] })),
     wait(1),
+    on('Ada', the.die),
+    inherit('Ada'),
+    concludeClaims,
+  ),
+  'beneficiary-replaced': script(
+    '2-of-3',
+    enrolWill('Ada', { executors: ['Finn'] }),
+    wait(40),
+    on('Ada', replaceBeneficiary, { heir: 'Eva' }),
+    wait(31),
     on('Ada', the.die),
     inherit('Ada'),
     concludeClaims,

@@ -9,5 +9,6 @@ export * from './current.js';
 export { findKeys, isOnlyValidKey, warningsOfKeys } from './secret-check/keys.js';
 export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { changeBeneficiaries } from './owner/change-beneficiaries.js';
+export { compareItemNames, withOwnerDefaults } from './owner/own-items.js';
 export { distinctLabel } from './owner/secret-label.js';
 export { canonicalPhrase } from './secret-phrase.js';

@@ -1,5 +1,6 @@
 import {
   type ClientContext,
+  compareItemNames,
   enrol,
   type EnrolmentResult,
   type EnrolRequest,
@@ -10,6 +11,7 @@ import {
   previewRotation,
   rotateChecked,
   type VaultShareInspection,
+  withOwnerDefaults,
 } from '@wardkeep/client/internal';
 import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
@@ -67,7 +69,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {
         return await withDevice(call, call.options.state, async (context) => {
-          const request = await requestOf(context, input, null);
+          const request = await withOwnerDefaults(context, await requestOf(context, input, null));
           const shares = await inspectVaultShares(context, request);
           return outcome(await withMail(context, await enrol(context, request)), 'Enrolled.', input, shares);
         });
@@ -106,9 +108,11 @@ export function addEnrolCommands(program: Command, session: Session): void {
           const shares = await inspectVaultShares(context, request);
           const preview = await previewRotation(context, request);
           const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
+          const isRenamed = preview.differences.some(({ subject }) => subject === 'identity');
+          const names = isRenamed ? nameLines(await compareItemNames(context, request)) : [];
           const result = await withMail(context, await rotateChecked(context, { ...request, consent }));
           const { json, text } = outcome(result, 'Rotated.', input, shares);
-          return { json: { ...json, differences: preview.differences }, text };
+          return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
         });
       } finally {
         wipeBackup(input);
@@ -175,6 +179,15 @@ function outcome(
       : 'Keep this folder, and do not forget your memorable information. To check the backup: wardkeep check-up',
   ];
   return { json, text };
+}
+
+function nameLines(items: Awaited<ReturnType<typeof compareItemNames>>): string[] {
+  return items
+    .filter(({ name }) => name !== 'same')
+    .map(
+      ({ backupId, label, name }) =>
+        `“${label}” (${backupId}) ${name === 'other' ? 'is' : 'may be'} under another name. If you have changed yours, rotate it too.`,
+    );
 }
 
 function heirsLines(input: BackupInput | undefined): string[] {

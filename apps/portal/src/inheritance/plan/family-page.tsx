@@ -1,11 +1,14 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
+import type { ChangePreview } from '@wardkeep/client/internal';
 import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { Page, SectionCard } from '@wardkeep/ui';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'react-router';
 import { TooFewNotice } from '../../backups/too-few-notice.js';
 import { useTask } from '../../device/use-task.js';
+import { ConsentStep } from './consent-step.js';
 import { FamilyPlan } from './family-plan.js';
 import { type Own, OwnBackup } from './own-backup.js';
 import { OwnPlans } from './own-plans.js';
@@ -19,20 +22,37 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
   const { backupId, federationId } = backup;
   const { heirs, ...recovery } = policy.paths.recovery ?? {};
   const isClosed = heirs === false;
-  const change = (): void => {
+  const [asked, setAsked] = useState<ChangePreview | null>(null);
+  const change = (agreed?: ChangePreview): void => {
+    setAsked(null);
     const paths = { recovery: isClosed ? recovery : { ...recovery, heirs: false as const } };
     void task.run(async (client, options) => {
-      await client.changePolicy({ backupId, federationId, paths, plan: policy.plan ?? EMPTY_PLAN }, options);
+      const wanted = { backupId, federationId, paths, plan: policy.plan ?? EMPTY_PLAN };
+      const preview = agreed ?? (await client.previewPolicyChange(wanted, options));
+      if (agreed === undefined && preview.needsConsent) {
+        setAsked(preview);
+        return;
+      }
+      await client.changePolicyChecked({ ...wanted, consent: preview.consent }, options);
       await queries.invalidateQueries({ queryKey: ['policy', backupId] });
     });
   };
+  if (asked !== null)
+    return (
+      <ConsentStep
+        labels={[backup.label]}
+        differences={asked.differences}
+        onBack={() => setAsked(null)}
+        onAgree={() => change(asked)}
+      />
+    );
   return (
     <Page title={t('family.title', { label: backup.label })} text={t('family.none.text')}>
       <SectionCard title={t('family.none.nowTitle')}>
         <Text role="status">{t(isClosed ? 'family.none.closed' : 'family.none.nowText')}</Text>
         {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
         <Group>
-          <Button variant="light" loading={task.isRunning} onClick={change}>
+          <Button variant="light" loading={task.isRunning} onClick={() => change()}>
             {t(isClosed ? 'family.none.open' : 'family.none.close')}
           </Button>
         </Group>

@@ -12,13 +12,14 @@ import { useTask } from '../../device/use-task.js';
 import { usePlace } from '../../shell/use-place.js';
 import { BeneficiaryForm } from './beneficiary-form.js';
 import { ConditionsCard } from './conditions-card.js';
+import { ConsentStep } from './consent-step.js';
 import { faultOf } from './draft-fault.js';
 import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
 import { PeopleCard } from './people-card.js';
 import { PeopleChanges } from './people-changes.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
-import { changesOf, saveChanges } from './save-plan.js';
+import { changesOf, previewChanges, type PreviewedChange, saveChanges } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
 
 /** When a change that makes access easier takes effect, in milliseconds since 1970. */
@@ -110,6 +111,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
   const [step, goTo] = usePlace<'plan' | number>('step', 'plan');
   // The form would otherwise reappear while the next page loads.
   const [isSaved, setSaved] = useState(false);
+  const [asked, setAsked] = useState<readonly PreviewedChange[] | null>(null);
   const isBusy = task.isRunning || isSaved;
   const hasPhrase = unlock !== 'quorum';
   const unreadableCount = unreadableExecutors(policy).length;
@@ -129,11 +131,17 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
     signed: chosen.flatMap((item) => item.policy.paths.inheritance ?? []),
     now,
   });
-  const save = (): void => {
+  const save = (agreed?: readonly PreviewedChange[]): void => {
+    setAsked(null);
     void task.run(async (client, options) => {
+      const previewed = agreed ?? (await previewChanges(client, changes, options));
+      if (agreed === undefined && previewed.some(({ needsConsent }) => needsConsent)) {
+        setAsked(previewed);
+        return;
+      }
       const onSaved = (next: PlanItem): void =>
         setItems((all) => all.map((each) => (each.backup === next.backup ? next : each)));
-      await saveChanges(client, changes, onSaved, options);
+      await saveChanges(client, previewed, onSaved, options);
       setSaved(true);
       forget();
       forgetExcluded();
@@ -142,6 +150,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
     });
   };
   const setPerson = (place: number, executor: FamilyDraft['executors'][number]): void => {
+    setAsked(null);
     const others = draft.executors.slice(0, place);
     keep({ ...draft, executors: [...others, executor, ...draft.executors.slice(place + 1)] });
     void navigate(-1);
@@ -163,6 +172,13 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
         <Page key="run" title={t('family.saving')}>
           <GuardianProgress progress={task.progress} federation={federation} />
         </Page>
+      ) : asked !== null ? (
+        <ConsentStep
+          labels={asked.map(({ backup }) => backup.label)}
+          differences={asked.flatMap(({ differences }) => differences)}
+          onBack={() => setAsked(null)}
+          onAgree={() => save(asked)}
+        />
       ) : (
         <Page key="plan" title={t('family.conditions.title')} text={t('family.text', { name })}>
           <Alert variant="light" icon={<Icon name="info" />} title={t('family.rulesTitle')}>
@@ -183,7 +199,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
           {fault === null ? null : <ErrorText>{t(`family.faults.${fault}`)}</ErrorText>}
           <Stack gap="sm">
-            <Button size="lg" disabled={changes.length === 0 || fault !== null} onClick={save}>
+            <Button size="lg" disabled={changes.length === 0 || fault !== null} onClick={() => save()}>
               {t('family.save')}
             </Button>
             <Group gap="sm">

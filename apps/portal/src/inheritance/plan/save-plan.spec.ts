@@ -3,7 +3,7 @@ import type { OwnPolicy, PolicyChange } from '@wardkeep/client/internal';
 import { draftOf, type FamilyDraft, pendingChanges } from './family-draft.js';
 import { BEN, itemOf, nameExecutors, NOW } from './plans.fixture.js';
 import type { PlanItem } from './plans.js';
-import { changesOf, saveChanges } from './save-plan.js';
+import { changesOf, previewChanges, saveChanges } from './save-plan.js';
 
 const items = ['a', 'b', 'c'].map((id) => itemOf(id, [BEN]));
 const saved = draftOf(items[0]!.policy);
@@ -37,7 +37,8 @@ describe('when release conditions are saved for several items', () => {
     const client = {
       nameExecutors,
       readPolicy: async (backupId: string) => signed.get(backupId)!,
-      async changePolicy({ backupId, paths, plan }: PolicyChange) {
+      previewPolicyChange: async () => ({ differences: [], needsConsent: false, consent: '' }),
+      async changePolicyChecked({ backupId, paths, plan }: PolicyChange) {
         if (backupId === 'b') throw new Error('offline');
         signed.set(backupId, { number: 2, issuedAt: NOW, paths, plan });
         return [];
@@ -45,7 +46,8 @@ describe('when release conditions are saved for several items', () => {
     };
     const done: PlanItem[] = [];
     const edit = { silenceSeconds: 60, facts: 'born in\nArosa ' };
-    await expect(saveChanges(client, changes(edit), (item) => done.push(item), {})).rejects.toThrow('offline');
+    const previewed = await previewChanges(client, changes(edit), {});
+    await expect(saveChanges(client, previewed, (item) => done.push(item), {})).rejects.toThrow('offline');
     expect(done.map(({ policy }) => policy.paths.inheritance?.executors)).toEqual([[{ digest: 'a Ben Otto' }]]);
     expect(changes(edit, [...done, ...items.slice(1)]).map(({ item }) => item.backup.label)).toEqual(['b', 'c']);
   });

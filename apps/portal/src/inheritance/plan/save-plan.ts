@@ -1,5 +1,6 @@
 /** Applies one set of release conditions to several items, each of which has its own policy (ADR 40). */
 import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
+import type { ChangePreview, PolicyChange } from '@wardkeep/client/internal';
 import { plainText } from '@wardkeep/protocol/internal';
 import { draftOf, executorsIn, type FamilyDraft, signedOf } from './family-draft.js';
 import { personKey, type PlanItem } from './plans.js';
@@ -40,22 +41,44 @@ export function changesOf(items: readonly PlanItem[], { draft, saved, now }: Edi
   });
 }
 
+export interface PreviewedChange extends ChangePreview {
+  readonly backup: PlanItem['backup'];
+  readonly change: PolicyChange;
+}
+
+/** Prepares each item's policy and compares it with the newest one. Signs nothing. */
+export async function previewChanges(
+  client: Pick<BrowserClient, 'nameExecutors' | 'previewPolicyChange'>,
+  changes: readonly ItemChange[],
+  options: CallOptions,
+): Promise<readonly PreviewedChange[]> {
+  const previewed: PreviewedChange[] = [];
+  for (const {
+    item: { backup, policy },
+    draft,
+  } of changes) {
+    const { backupId, federationId } = backup;
+    const named = await client.nameExecutors(executorsIn(draft), { federationId, before: policy.plan }, options);
+    const change = { backupId, federationId, ...signedOf(draft, named, policy) };
+    previewed.push({ backup, change, ...(await client.previewPolicyChange(change, options)) });
+  }
+  return previewed;
+}
+
 /**
  * Signs the policies one by one, and stops at the first failure.
  *
  * @param onSaved - receives each item with its new policy, so that a retry leaves it out
  */
 export async function saveChanges(
-  client: Pick<BrowserClient, 'nameExecutors' | 'changePolicy' | 'readPolicy'>,
-  changes: readonly ItemChange[],
+  client: Pick<BrowserClient, 'changePolicyChecked' | 'readPolicy'>,
+  changes: readonly PreviewedChange[],
   onSaved: (item: PlanItem) => void,
   options: CallOptions,
 ): Promise<void> {
-  for (const { item, draft } of changes) {
-    const { backup, policy } = item;
+  for (const { backup, change, consent } of changes) {
     const { backupId, federationId } = backup;
-    const named = await client.nameExecutors(executorsIn(draft), { federationId, before: policy.plan }, options);
-    await client.changePolicy({ backupId, federationId, ...signedOf(draft, named, policy) }, options);
+    await client.changePolicyChecked({ ...change, consent }, options);
     onSaved({ backup, policy: await client.readPolicy(backupId, federationId, options) });
   }
 }
