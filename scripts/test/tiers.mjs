@@ -119,7 +119,7 @@ export const LISTED = Object.freeze({
       interrupted-init interrupted-shares invites key-source killed-claimant killed-restore locked-path log
       many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
       reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
-      theft tls vault-shares warning-address wrong-clock
+      several-backups theft tls vault-shares warning-address wrong-clock
     `),
     'test/interruptions/every-operation.',
     'test/models/',

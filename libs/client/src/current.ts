@@ -116,6 +116,8 @@ export { openClaim, type ClaimOpened, type OpenClaimInput } from './claimant/ope
 export { recover, type Recovered, type RecoverInput } from './claimant/recover.js';
 export { recallGuess, type RecalledGuess, type RecallGuessInput } from './claimant/recall-guess.js';
 export { openItems, type InheritedItem, type OpenedItems, type OpenItemsInput } from './executor/open-items.js';
+export { restoreBackups, type RestoreBackupsInput, type RestoredBackups } from './claimant/restore-backups.js';
+export type { RestoreItem } from './claimant/claim/restore-progress.js';
 export type { Ownership } from './claimant/recovery/take-over.js';
 export { sendEvidence } from './claimant/send-evidence.js';
 export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';

@@ -55,7 +55,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       'Each wrong attempt uses one guess; a correct one does not. Output files are new and readable only by you.',
       'Several secrets are written to FILE, FILE.2 and so on. If --out is a folder, each file is named after its label.',
       'Heirs enter the phrase that the owner gave them. No phrase is needed if the guardians alone can unlock the backup.',
-      "After a recovery, this device becomes the owner, the lost device's key is revoked and every guardian gets new keys. Heirs do not become the owner.",
+      'After a recovery, this device becomes the owner of each opened backup, the lost device loses its rights over it and every guardian gets new keys. Heirs do not become the owner.',
     ].join('\n'),
     options: {
       ...STATE_OPTION,
@@ -64,7 +64,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       '--memorable-file <file>':
         "the owner's memorable information, or the heirs' phrase (- for stdin; prompts if omitted)",
       '--out <file>': 'new file or existing folder for the secrets; nothing is overwritten',
-      '--all': 'heirs: open every releasable backup into the folder --out, until the phrase fails on one',
+      '--all': 'open all your backups, or all that you inherit, into the folder --out, with at most one wrong guess',
       '--own-version': 'after an override: confirm that you made this version, and keep its conditions',
       '--keep-keys': "do not replace the owner key and the guardians' keys now",
     },

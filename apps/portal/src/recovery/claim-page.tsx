@@ -116,7 +116,9 @@ export default function ClaimPage(): React.JSX.Element {
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
   const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  if (opened !== null) return <RecoveredPage opened={opened} federationId={claim?.federationId ?? null} />;
+  const openNext = (): void => void Promise.all([overview.refetch(), status.refetch()]).then(() => setOpened(null));
+  if (opened !== null)
+    return <RecoveredPage opened={opened} federationId={claim?.federationId ?? null} onNext={openNext} />;
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
   if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;

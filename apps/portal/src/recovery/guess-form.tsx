@@ -1,6 +1,6 @@
 import { Checkbox, Radio, Stack, Text } from '@mantine/core';
 import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
-import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { restoreBackups, type DeviceOverview, type FederationView } from '@wardkeep/client/browser';
 import { errorCode, Form, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,6 +12,7 @@ import { SecretInput } from '../shell/secret-input.js';
 import { guessesLeft, hasVersions, likelyBackup, openBackups, openedBefore } from './claim-stage.js';
 import { GuessRefused } from './guess-refused.js';
 import type { Opened } from './recovered-page.js';
+import { RestoreList } from './restore-list.js';
 import { useTries } from './use-tries.js';
 
 interface BackupChoiceProps {
@@ -80,9 +81,17 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const opened = openedBefore(backups, claim, owned);
   // It may be a thief's version, so the choice stays open.
   const before = hasOlderVersion(opened, backups) ? undefined : opened;
-  const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likelyBackup(backups);
+  const { items = [] } = report;
+  const restored = new Set(items.filter(({ status }) => status === 'restored').map(({ backupId }) => backupId));
+  const rest = backups.filter(({ backupId }) => !restored.has(backupId));
+  // Anyone can enrol under her name, so among backups of several keys only she can choose.
+  const mustChoose = backups.length > 1 && new Set(items.map(({ madeBy }) => madeBy)).size > 1;
+  const likely = mustChoose ? undefined : likelyBackup(rest.length > 0 ? rest : backups);
+  const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likely;
   // True once guardians have signed receipts for a version made by this device.
-  const isRenewed = owned.some(({ backupId, holders }) => backupId === backup?.backupId && holders.length > 0);
+  const hasRenewed = (id?: string): boolean =>
+    owned.some(({ backupId, holders }) => backupId === id && holders.length > 0);
+  const isRenewed = hasRenewed(backup?.backupId);
   if (task.isRunning || backups.length === 0) {
     return <GuardianProgress progress={task.progress} federation={federation} />;
   }
@@ -97,25 +106,31 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     if (backup === undefined) return;
     void task.run(async (client, options) => {
       try {
-        const recovered = await client.recover(
-          {
-            claimId: claim.claimId,
-            memorable,
-            backup: backup.manifestId,
-            isOwnVersion,
-            afterwards: renews && !isRenewed ? 'rotate' : 'nothing',
-          },
-          options,
+        const { claimId, sent } = claim;
+        const open = async (id: string) => {
+          const isChosen = id === backup.manifestId;
+          const afterwards = renews && !hasRenewed(isChosen ? backup.backupId : id) ? 'rotate' : 'nothing';
+          const recovered = await client.recover(
+            { claimId, memorable, backup: id, isOwnVersion: isChosen && isOwnVersion, afterwards },
+            options,
+          );
+          if (sent !== null && recovered.ownership.status !== 'unchanged')
+            keepEnrolledIdentity(recovered.backupId, sent.identity);
+          return recovered;
+        };
+        const result = await restoreBackups({ items, backup: backup.manifestId, open });
+        // The page reports the take-over that got least far.
+        const changes = result.opened.filter(({ backupId }) => !hasRenewed(backupId)).map(({ ownership }) => ownership);
+        const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) =>
+          changes.filter(({ status }) => status === each),
         );
-        if (claim.sent !== null && recovered.ownership.status !== 'unchanged')
-          keepEnrolledIdentity(recovered.backupId, claim.sent.identity);
-        const source = { claimId: claim.claimId, backupId: recovered.backupId, manifestId: recovered.manifestId };
-        const { status, error } = recovered.ownership;
         onOpened({
-          source,
-          secrets: recovered.secrets,
-          ownership: isRenewed ? 'owned' : status,
-          ownershipError: error,
+          sources: result.opened.map(({ backupId, manifestId }) => ({ claimId, backupId, manifestId })),
+          secrets: result.opened.flatMap(({ secrets }) => secrets),
+          items: result.items,
+          stoppedBy: result.stopped?.error ?? null,
+          ownership: least?.status ?? 'owned',
+          ownershipError: least?.error,
         });
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
@@ -128,6 +143,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   return (
     <Form onSubmit={guess}>
       <Stack gap="lg">
+        {restored.size > 0 ? <RestoreList items={items} /> : null}
         {backups.length < 2 || before !== undefined ? null : (
           <BackupChoice backups={backups} chosen={backup?.manifestId ?? null} onChoose={choose} />
         )}

@@ -42,7 +42,12 @@ export function nextSteps(
   });
   const own = claims
     .filter((claim) => !isOfHeirs(claim))
-    .filter(({ guesses, unsaved = [] }) => unsaved.length > 0 || !guesses.some(({ status }) => status === 'right'))
+    .filter(
+      ({ guesses, unsaved = [], isPartlyRestored, status }) =>
+        unsaved.length > 0 ||
+        (isPartlyRestored === true && !isClosedStatus(status)) ||
+        !guesses.some((guess) => guess.status === 'right'),
+    )
     .map(({ claimId, words, openedAt, status }): NextStep => {
       const kind = isClosedStatus(status) ? status : 'claim';
       return { kind, to: `/claims/${claimId}`, label: words.join(' '), since: openedAt };

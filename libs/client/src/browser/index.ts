@@ -1,5 +1,6 @@
 /** Browser entry point: runs the client in a worker (`client.worker.js`) and keeps its state in IndexedDB. */
 export { withoutMetadata } from '../claimant/image-metadata.js';
+export { restoreBackups } from '../claimant/restore-backups.js';
 export { openItems } from '../executor/open-items.js';
 export { inviteVia } from '../invite-via.js';
 export { MAX_LABEL_LENGTH, toLabel } from '../owner/secret-label.js';

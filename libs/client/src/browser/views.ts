@@ -146,6 +146,8 @@ export interface ClaimOverview {
   readonly unsaved?: readonly string[];
   /** Whether `finishRecovery` has erased its keys. */
   readonly isFinished?: boolean;
+  /** Set if it has taken over a backup, and may have more to open or renew. */
+  readonly isPartlyRestored?: true;
 }
 
 export interface JoinOverview {
@@ -249,6 +251,7 @@ function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
     sent: sentDetailsOf(claim),
     unsaved: attempts.filter((each) => each.status === 'right' && !isSaved(each)).map(({ manifestId }) => manifestId),
     isFinished: isFinished(claim),
+    ...(claim.takeOvers.length > 0 && { isPartlyRestored: true }),
   };
 }
 

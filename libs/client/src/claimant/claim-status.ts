@@ -10,6 +10,7 @@ import {
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   openFederation,
+  readState,
   withProgress,
   thresholdTime,
   hasEpochMismatch,
@@ -21,8 +22,9 @@ import {
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
-import { isFinished } from './claim/erased-secrets.js';
+import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
+import { restoreItems, type RestoreItem } from './claim/restore-progress.js';
 import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
@@ -49,6 +51,8 @@ export interface ClaimStatusReport extends ClaimSummary {
   /** Time at which the delay ends on enough nodes, in milliseconds since 1970; null before the quorum certificate. */
   readonly delayEndsAt: number | null;
   readonly backups: readonly ClaimedBackupStatus[];
+  /** What a recovery has restored and what is left. Absent for heirs, and while no backup is listed. */
+  readonly items?: readonly RestoreItem[];
   readonly evidence: EvidenceReport;
   /** Set after `finishRecovery`. Guardians can then no longer be asked, so the report has no votes, dates or backups. */
   readonly isFinished?: true;
@@ -84,7 +88,9 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const { status } = report;
   // Cached, so that an app can show the last known status before its first request.
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
-  return report;
+  if (!isRecovery(known) || report.backups.length === 0) return report;
+  const latest = await getStoredClaim(context, claim.claimId);
+  return { ...report, items: restoreItems(await readState(context), latest, queried.backups, report.backups) };
 }
 
 /** @throws TooFewGuardiansError if there is no response; RefusedError if guardians agree on a rejection */

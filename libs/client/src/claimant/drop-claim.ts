@@ -21,6 +21,8 @@ export async function dropClaim(context: Pick<ClientContext, 'store'>, claimId: 
       throw new InputError('NOT_CLAIMED', 'this device has no such claim');
     const kept = state.claims
       .flatMap((claim) => (claim.claimId === claimId ? uninstalledKeys(state, claim) : []))
+      .filter(({ newOwnerKey }, at, all) => all.findIndex((each) => each.newOwnerKey === newOwnerKey) === at)
+      .filter(({ newOwnerKey }) => state.owners.every(({ key }) => key !== newOwnerKey))
       // Dated first, because new backups use the newest key.
       .map(({ federationId, newOwnerKey: key, seed }) => ({ federationId, key, seed, createdAt: 0 }));
     return { ...state, owners: [...state.owners, ...kept], claims, ...(joins && { joins }) };

@@ -22,12 +22,14 @@ import {
   SeveralVersionsError,
   WrongMemorableError,
   quorumError,
+  readState,
   type ClientContext,
   type Outcome,
 } from '../internal/index.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { textsToTry } from '../secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
+import { restoredIds } from './claim/restore-progress.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
@@ -71,11 +73,15 @@ export interface Recovered {
   readonly manifestId: StatementId;
   readonly backupId: string;
   readonly backupVersion: number;
+  /** The owner key that made this version. */
+  readonly madeBy?: string;
   readonly secrets: readonly BackupSecret[];
   /** Time at which the owner made this version, in milliseconds since 1970. */
   readonly createdAt: number;
   readonly culprits: readonly Culprit[];
   readonly ownership: Ownership;
+  /** Ids of the other listed backups that this claim has not taken over. Empty for heirs. */
+  readonly others?: readonly string[];
 }
 
 /**
@@ -85,6 +91,7 @@ export interface Recovered {
  *
  * By default the device then becomes the owner and rotates the backup. A failure in that step is reported in
  * `ownership` and does not fail the recovery. Call `finishRecovery` once the user has saved the secrets.
+ * The lost device keeps its rights over her other backups: `restoreBackups` opens those too.
  *
  * @example
  * ```ts
@@ -110,6 +117,7 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
   // Unusable text fails before any request.
   if (memorable !== null) normalizeMemorableText(memorable);
   const loaded = await loadClaim(context, input.claimId);
+  const restored = restoredIds(await readState(context), loaded.stored);
   try {
     const { opened, correct, listed, outcomes } = await acrossEpochs(context, loaded.federation, async (federation) => {
       // Reload after an epoch transition, to reuse the guess that the previous round stored.
@@ -119,7 +127,7 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     const { secrets, createdAt, planKey, executorPhrase } = opened.bundle;
     await input.onSecrets?.(secrets);
     const { id: manifestId, body } = correct.guess.backup.manifest;
-    const { backupId, backupVersion } = body.header;
+    const { backupId, backupVersion, ownerKey: madeBy } = body.header;
     const culprits = outcomes.flatMap((each) => culpritsOf(each));
     // Heirs receive the secrets but do not become the owner.
     const { kind } = parseEnvelopeOf(loaded.stored.claim, 'claim').body;
@@ -137,7 +145,9 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     const ownership = await settleOwnership(context, correct, wanted);
     planKey.wipe();
     executorPhrase?.wipe();
-    return { manifestId, backupId, backupVersion, secrets, createdAt, culprits, ownership };
+    const ids = claimRules(kind).isForHeirs ? [] : listed.map(({ manifest }) => manifest.body.header.backupId);
+    const others = [...new Set(ids)].filter((id) => id !== backupId && !restored.has(id));
+    return { manifestId, backupId, backupVersion, madeBy, secrets, createdAt, culprits, ownership, others };
   } catch (error) {
     throw error instanceof RefusedError ? toClaimError(error) : error;
   }

@@ -38,17 +38,27 @@ export const planKeyEntry = ({ backupId, statement }: TakeOverEntry, planKey: Se
   statement,
 });
 const isPlanKey = ({ backupId }: TakeOverEntry): boolean => /^A+$/.test(backupId);
-export const isPlanKeyFor = (entry: TakeOverEntry, ownerKey: string): boolean =>
-  isPlanKey(entry) && parseEnvelopeOf(entry.statement, 'owner-key').body.newOwnerKey === ownerKey;
+export const isPlanKeyFor = (entry: TakeOverEntry, backupId: string): boolean =>
+  isPlanKey(entry) && parseEnvelopeOf(entry.statement, 'owner-key').body.backupId === backupId;
 
 export const takeOversOf = ({ takeOvers }: StoredClaim) =>
   takeOvers
     .filter((entry) => !isPlanKey(entry))
     .map(({ seed, statement }) => ({ ...parseEnvelopeOf(statement, 'owner-key').body, seed }));
 
-/** The new owner keys of which a claim holds the only copy. Guardians may have accepted them. */
-export const uninstalledKeys = ({ owners }: DeviceState, claim: StoredClaim) =>
-  takeOversOf(claim).filter(({ newOwnerKey }) => owners.every(({ key }) => key !== newOwnerKey));
+/** Whether a take-over is still to be stored. A claim's backups share one key, so holding that key does not settle it. */
+export const isUnconfirmed = ({ owners, backups, claims }: DeviceState, key: string, backupId: string): boolean =>
+  owners.every((owner) => owner.key !== key) ||
+  (!backups.some((backup) => backup.backupId === backupId && backup.ownerKey === key) &&
+    claims.some(
+      (claim) =>
+        takeOversOf(claim).some(({ newOwnerKey }) => newOwnerKey === key) &&
+        claim.takeOvers.some((entry) => isPlanKeyFor(entry, backupId)),
+    ));
+
+/** The take-overs that only the claim records. Guardians may have accepted them. */
+export const uninstalledKeys = (state: DeviceState, claim: StoredClaim) =>
+  takeOversOf(claim).filter(({ newOwnerKey, backupId }) => isUnconfirmed(state, newOwnerKey, backupId));
 
 /** @param markerFor - returns null to keep a guess's blind */
 export function eraseBlinds(state: DeviceState, markerFor: (guess: StoredAttempt) => Marker | null): DeviceState {

@@ -29,7 +29,7 @@ export async function confirmTakeOvers(context: ClientContext, known: JoinedFede
       );
       if (version === undefined) continue;
       const { newOwnerKey: key, seed } = pending;
-      const planKey = claim.takeOvers.find((entry) => isPlanKeyFor(entry, key))?.seed;
+      const planKey = claim.takeOvers.find((entry) => isPlanKeyFor(entry, pending.backupId))?.seed;
       // Without the memorable information, any blind may be of the correct text.
       await storeTakeOver(context, federation, { key, seed, planKey, version }, (old) =>
         eraseBlinds(old, () => 'erased'),

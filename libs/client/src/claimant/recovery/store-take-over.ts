@@ -10,7 +10,7 @@ import {
   type StoredBackup,
 } from '../../internal/index.js';
 import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
-import { isPlanKeyFor } from '../claim/erased-secrets.js';
+import { isPlanKeyFor, isUnconfirmed } from '../claim/erased-secrets.js';
 
 interface AcceptedTakeOver {
   readonly key: SigningKeyText;
@@ -47,15 +47,15 @@ export async function storeTakeOver(
   };
   await changeState(context, (state) =>
     // A repeated recovery must not put the released version back in place of a later one.
-    state.owners.some((old) => old.key === key)
+    !isUnconfirmed(state, key, backupId)
       ? state
       : {
           ...state,
           claims: erase(state).claims.map((claim) => ({
             ...claim,
-            takeOvers: claim.takeOvers.filter((entry) => !isPlanKeyFor(entry, key)),
+            takeOvers: claim.takeOvers.filter((entry) => !isPlanKeyFor(entry, backupId)),
           })),
-          owners: [...state.owners, owner],
+          owners: state.owners.some((old) => old.key === key) ? state.owners : [...state.owners, owner],
           backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
           // A renewal by the replaced key can no longer be committed.
           enrolments: state.enrolments.filter((old) => old.backupId !== backupId),

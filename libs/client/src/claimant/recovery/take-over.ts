@@ -1,5 +1,10 @@
 /** Takes over a recovered backup: installs a new owner key, then rotates. */
-import { encodeBase64url, generateSigningKeyPair, type SecretBytes } from '@wardkeep/crypto/internal';
+import {
+  encodeBase64url,
+  generateSigningKeyPair,
+  signingKeyPairFromSeed,
+  type SecretBytes,
+} from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
   parseEnvelopeOf,
@@ -205,17 +210,20 @@ async function installOwnerKey(
 
 async function prepare(context: ClientContext, correct: CorrectGuess, backupId: BackupId, planKey: SecretBytes) {
   const { claim, path, backup } = correct.guess;
-  const fresh = generateSigningKeyPair(context.rng);
+  // All items of a claim get one key, so that they keep one owner.
+  const [earlier] = takeOversOf(claim.stored);
+  const key =
+    earlier === undefined ? generateSigningKeyPair(context.rng) : signingKeyPairFromSeed(earlier.seed.reveal());
   const wanted = {
     claimId: claim.claimId,
     manifestId: backup.manifest.id,
     path,
     backupId,
-    newOwnerKey: encodeBase64url(fresh.publicKey) as SigningKeyText,
+    newOwnerKey: encodeBase64url(key.publicKey) as SigningKeyText,
   };
   const signers = { session: claim.session.signing, claimKey: correct.keys.claimKey };
   const statement = buildOwnerKey(wanted, claim.federation.config, signers, context.clock.now()).text;
-  const entry = { backupId, seed: fresh.seed(), statement };
+  const entry = { backupId, seed: key.seed(), statement };
   // The owner key comes last, because that is the one which an earlier release uses after dropping the claim.
   const entries = [planKeyEntry(entry, planKey), entry];
   const stored = await changeClaim(context, claim.claimId, (old) =>
