@@ -5,12 +5,16 @@ import {
   finishRecovery,
   readState,
   recover,
+  RefusedError,
   restoreBackups,
   type ClientContext,
 } from '@wardkeep/client/internal';
+import { fileStore } from '@wardkeep/client/node';
 import { dropResponse, withFaults } from '@wardkeep/testing';
-import { claimAs, enrolPerson, textOf, untilApproved, type Person } from './claims/index.js';
+import { mkdir, readdir } from 'node:fs/promises';
+import { claimAs, enrolPerson, joinedDevice, textOf, untilApproved, type Person } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
+import { wardkeep } from './wardkeep.js';
 
 let federation: RunningFederation;
 beforeAll(async () => {
@@ -54,7 +58,8 @@ it('restores three backups under one key, with one wrong guess and none at a pla
   const { owners, backups } = await readState(device);
   expect(owners).toHaveLength(1);
   expect(backups).toMatchObject(Array(3).fill({ ownerKey: owners[0]!.key, backupVersion: 2, label: 'wallet' }));
-  for (const { backupId } of backups) await expect(deleteBackup(first.device, backupId)).rejects.toThrow();
+  for (const { backupId } of backups)
+    await expect(deleteBackup(first.device, backupId)).rejects.toBeInstanceOf(RefusedError);
 });
 
 it('completes the take-over of a second backup whose responses were lost', async () => {
@@ -68,4 +73,24 @@ it('completes the take-over of a second backup whose responses were lost', async
   const { opened } = await restore(device, first);
   expect(opened.map(({ ownership }) => ownership.status)).toEqual(['rotated', 'rotated']);
   expect((await readState(device)).owners).toHaveLength(1);
+});
+
+it('names the other backups in `claim recover`, and restores them with --all', async () => {
+  const first = await enrolPerson(federation);
+  for (const seed of ['second', 'third']) await enrolPerson(federation, { ...first, seed });
+  const folder = federation.world.path('new-laptop');
+  const store = await fileStore(folder);
+  const device = await joinedDevice(federation, { store });
+  await untilApproved(
+    federation,
+    await claimAs(federation, first.identity, { device, approvedBy: [1, 2] }),
+    [1, 2, 3],
+    2,
+  );
+  await store.release();
+  await mkdir(`${folder}-out`);
+  const command = ['claim', 'recover', '--state', folder, '--memorable-file', '-', '--out', `${folder}-out`];
+  expect((await wardkeep(command, first.memorable)).json).toMatchObject({ left: [expect.any(String), first.backupId] });
+  expect((await wardkeep([...command, '--all'], first.memorable)).json).toMatchObject({ opened: 2, left: [] });
+  expect(await readdir(`${folder}-out`)).toHaveLength(3);
 });

@@ -7,6 +7,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { defineJoin } from '../inheritance/join-claim.command.js';
 import { runRecover } from '../release/recover.js';
 import { statusAndSend, waitForRelease } from '../release/wait-for-release.js';
+import { restoreLines } from '../release/restore-lines.js';
 import { claimStatusLines, isReleasable } from './claim.view.js';
 import { defineAddEvidence } from './evidence.command.js';
 import { defineOpen } from './open.command.js';
@@ -43,7 +44,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       );
       return {
         json: { ...report, releasable: isReleasable(report) },
-        text: words ? [report.words.join(' ')] : claimStatusLines(report),
+        text: words ? [report.words.join(' ')] : [...claimStatusLines(report), ...restoreLines(report.items ?? [])],
       };
     },
   });

@@ -138,7 +138,7 @@ async function restoreWith(
 }
 
 const STILL_CONTROLLED =
-  'The lost device can still change or delete any will or backup that this one has not taken over.';
+  'The lost device can still change or delete a will, and any backup that you have not restored.';
 
 async function recoverWith(
   memorable: string | null,

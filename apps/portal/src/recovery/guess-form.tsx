@@ -11,6 +11,7 @@ import { BackAndNext } from '../shell/back-and-next.js';
 import { SecretInput } from '../shell/secret-input.js';
 import { guessesLeft, hasVersions, likelyBackup, openBackups, openedBefore } from './claim-stage.js';
 import { GuessRefused } from './guess-refused.js';
+import { KeptConditions } from './kept-conditions.js';
 import type { Opened } from './recovered-page.js';
 import { RestoreList } from './restore-list.js';
 import { useTries } from './use-tries.js';
@@ -96,6 +97,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     return <GuardianProgress progress={task.progress} federation={federation} />;
   }
   const left = backup === undefined ? null : guessesLeft(backup, task.error);
+  const maker = items.find(({ backupId }) => backupId === backup?.backupId)?.madeBy;
+  const atStake = items.filter(({ status, madeBy }) => status === 'ready' && madeBy === maker);
   const choose = (manifestId: string): void => {
     // The last error does not apply to another backup.
     task.reset();
@@ -182,6 +185,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
                 />
               </details>
             )}
+            {renews ? <KeptConditions items={atStake} /> : null}
             <BackAndNext
               next={t('guess.go')}
               disabled={backup === undefined || memorable.trim() === '' || tries.isWrong(backup.manifestId, memorable)}
