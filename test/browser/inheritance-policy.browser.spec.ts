@@ -159,7 +159,7 @@ describe('when an owner edits an inheritance plan', () => {
     await goToPath(page, '/backups');
     await page.getByRole('link', { name: 'Change my name' }).last().click();
     await page.getByLabel('Your surname').fill('Berg');
-    await page.getByRole('checkbox').first().check();
+    await page.getByRole('checkbox', { name: 'wallet' }).check();
     await look('new-name');
     await clickContinue(page);
     await expectText('Still under your former name');
