@@ -115,7 +115,7 @@ export const LISTED = Object.freeze({
       access address-change attempts bad-requests byzantine-claim-responses certificate-expiry claims-and-reshares
       cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-notices cli-practice cli-reshare
       cli-system-errors clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
-      evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities
+      evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
       interrupted-init interrupted-shares invites key-source killed-claimant killed-restore locked-path log
       many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
       reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
@@ -130,7 +130,7 @@ export const LISTED = Object.freeze({
       several-backups
       enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input
-      overrides owner-changes protect-states reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
+      overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],
 });

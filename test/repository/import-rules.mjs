@@ -40,6 +40,7 @@ export const MODULES = Object.freeze([
   'recovery',
   'cases',
   'notifications',
+  'rehearsal',
   'relay',
   'records',
   'reshare',

@@ -1,6 +1,7 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import * as the from './commands/index.js';
 import { replaceBeneficiary } from './commands/replace-beneficiary.js';
+import { rehearse } from './commands/rehearse.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { concludeClaims } from './random-life.js';
@@ -55,6 +56,19 @@ const misreported = (lie: 'omits' | 'backdates' | 'postdates') =>
   );
 
 export const SCRIPTS: Readonly<Record<string, Script>> = {
+  rehearsals: script(
+    '3-of-4',
+    enrol('Ada'),
+    on('Ada', rehearse, { isRight: false }),
+    on('Ada', rehearse, { isRight: true }),
+    wait(8),
+    replace(2),
+    on('Ada', rehearse, { isRight: false }),
+    on('Ada', rehearse, { isRight: true }),
+    on('Ada', the.stealDevice),
+    on('Ada', rehearse, { isRight: false }),
+    on('Ada', rehearse, { isRight: false }),
+  ),
   'renewal-dropped': script(
     '2-of-3',
     enrolWill('Ada'),

@@ -20,6 +20,7 @@ import { MonitoringModule } from './modules/monitoring/monitoring.module.js';
 import { NotificationsModule } from './modules/notifications/notifications.module.js';
 import { PeersModule } from './modules/peers/peers.module.js';
 import { RecoveryModule } from './modules/recovery/recovery.module.js';
+import { RehearsalModule } from './modules/rehearsal/rehearsal.module.js';
 import { ReleaseModule } from './modules/release/release.module.js';
 import { RecordsModule } from './modules/records/records.module.js';
 import { RelayModule } from './modules/relay/relay.module.js';
@@ -60,6 +61,7 @@ export class AppModule {
         ClaimsModule,
         RecoveryModule,
         InheritanceModule,
+        RehearsalModule,
         ReleaseModule,
         CasesModule,
         RelayModule,

@@ -15,6 +15,7 @@ const KitPage = lazy(() => import('./kit/kit-page.js'));
 const SplitPage = lazy(() => import('./kit/split-page.js'));
 const SheetsPage = lazy(() => import('./kit/sheets-page.js'));
 const BackupsPage = lazy(() => import('./backups/backups-page.js'));
+const RehearsalPage = lazy(() => import('./backups/rehearsal/rehearsal-page.js'));
 const ChangePage = lazy(() => import('./backups/change-page.js'));
 const NamePage = lazy(() => import('./backups/name-page.js'));
 const DeletePage = lazy(() => import('./backups/delete-page.js'));
@@ -77,6 +78,7 @@ export function App(): React.JSX.Element {
             <Route path="/kit/:federationId/split" element={<SplitPage />} />
             <Route path="/sheets" element={<SheetsPage />} />
             <Route path="/backups" element={<BackupsPage />} />
+            <Route path="/backups/:backupId/rehearse" element={<RehearsalPage />} />
             <Route path="/backups/:backupId/change" element={<ChangePage />} />
             <Route path="/backups/:backupId/name" element={<NamePage />} />
             <Route path="/backups/:backupId/delete" element={<DeletePage />} />

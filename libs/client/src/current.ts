@@ -89,6 +89,7 @@ export {
 } from './owner/inspect-vault-shares.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
+export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';

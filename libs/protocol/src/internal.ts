@@ -48,6 +48,22 @@ export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { keyToOverride } from './backups/owner-rights.js';
 export { RELATED_LIMITS, relatedItems, relatedItemsBody } from './api/peer-records.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
+export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
+export {
+  countedRehearsals,
+  isSameRehearsal,
+  rehearsalCounter,
+  rehearsalFieldsOf,
+  rehearsalLimitDecision,
+  rehearsalTicketDecision,
+  verifyRehearsalEvaluation,
+  verifyRehearsalTicket,
+  verifyRehearsalTickets,
+  type RehearsalCounter,
+  type RehearsalFields,
+} from './rehearsal/rehearsal.js';
+export { commonFields } from './statements/envelope.js';
+export { MAX_ATTEMPTS } from './statements/fields.js';
 export { committedPartId } from './backups/backup-history.js';
 export { successorSize, successorThresholds } from './membership/federation-size.js';
 export {

@@ -18,6 +18,10 @@ export const LIMITS = Object.freeze({
   evidenceListsUnadmitted: 2,
   /** Default and maximum enrolled number of wrong guesses (G) before a path locks. */
   guessLimit: 10,
+  /** Wrong guesses that the owner key can rehearse on one version. */
+  rehearsalGuesses: 3,
+  /** Rehearsals of one backup, right or wrong, in 30 days. */
+  rehearsalsPerMonth: 20,
   /** Maximum number of guesses that q guardians can allow with unlocks. */
   guessLimitMaximum: 30,
   /** Default delay between certificate and release on the recovery path, in seconds. */

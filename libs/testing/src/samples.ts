@@ -121,6 +121,7 @@ export function sampleStatements(
     method: 'in-person',
     documents: ['passport'],
   });
+  const rehearsed = { configId: config.id, backupId, manifestId: manifest.id };
   const guess = {
     configId: config.id,
     manifestId: manifest.id,
@@ -258,6 +259,21 @@ export function sampleStatements(
       requestId: releaseRequest.id,
       certificate: [vote.id],
       sealedDigest: bytes(32),
+    }),
+    'rehearsal-query': signAsOwner(federation, owner, 'rehearsal-query', rehearsed),
+    'rehearsal-request': signAsOwner(federation, owner, 'rehearsal-request', { ...rehearsed, attempt: 1, alphaDigest }),
+    'rehearsal-ticket': signAsGuardian(federation, one, 'rehearsal-ticket', { ...rehearsed, attempt: 1, alphaDigest }),
+    'rehearsal-evaluation': signAsGuardian(federation, one, 'rehearsal-evaluation', {
+      ...rehearsed,
+      attempt: 1,
+      alphaDigest,
+      beta: point(),
+      proof: bytes(64),
+    }),
+    'rehearsal-proof': signAsClaimant(federation, [claimKey], 'rehearsal-proof', {
+      ...rehearsed,
+      attempt: 1,
+      alphaDigest,
     }),
     'owner-key': signAsClaimant(federation, [session, claimKey], 'owner-key', {
       ...about,

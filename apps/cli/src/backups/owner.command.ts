@@ -8,9 +8,10 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
+import { addRehearseCommand } from './rehearse.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 
-/** `check-up`, `check-in`, `veto` and `delete`. */
+/** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'check-up',
@@ -45,6 +46,8 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       };
     },
   });
+
+  addRehearseCommand(program, session);
 
   defineCommand(program, session, {
     usage: 'veto [claim]',

@@ -68,9 +68,7 @@ export default function BackupsPage(): React.JSX.Element {
             {t('start.recover')}
           </Button>
         </EmptyState>
-      ) : backups.length > 0 && backups.every(({ isWill }) => isWill) ? null : (
-        <SectionCard title={t('backups.rehearsalTitle')} text={t('backups.rehearsalText')} />
-      )}
+      ) : null}
       {backups.length === 0 ? null : <PushNotices />}
       {backups.length === 0 ? <CallGuardians federations={known} /> : <AddressChoice federations={known} />}
       <SectionCard title={t('backups.moveTitle')} text={t('backups.moveText')}>

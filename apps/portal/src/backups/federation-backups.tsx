@@ -17,6 +17,7 @@ import { CheckInButton } from './check-in-button.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { FormerNameNotice } from './former-name-notice.js';
+import { RehearsalLink } from './rehearsal/rehearsal-link.js';
 import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 import { useCheckUp } from './use-check-up.js';
 import { Warnings } from './warnings.js';
@@ -213,6 +214,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
             {health === undefined || endsAt !== null || takenOver !== null ? null : (
               <BackupHealthList health={health} federation={federation} />
             )}
+            {takenOver === null ? <RehearsalLink backup={backup} /> : null}
             {takenOver === null ? (
               <Group gap="sm">
                 <Button variant="light" component={Link} to={`/backups/${backupId}/change`}>

@@ -19,6 +19,7 @@ import type { ExecutorInput, NamedExecutors } from '../owner/name-executors.js';
 import type { ClaimOpened, OpenClaimInput } from '../claimant/open-claim.js';
 import type { PolicyChange } from '../owner/change-policy.js';
 import type { FetchedPolicy } from '../owner/fetch-policy.js';
+import type { RehearsalRequest, RehearsalResult } from '../owner/rehearse.js';
 import type { SecretPhraseMatch, SecretPhraseTest } from '../owner/test-secret-phrase.js';
 import type { OwnPolicy } from '../owner/read-policy.js';
 import type { EvidenceReport } from '../claimant/claim/documents.js';
@@ -86,6 +87,7 @@ export interface Operations {
   readPolicy(backupId: BackupId, federationId?: FederationId): Promise<OwnPolicy>;
   fetchPolicy(backupId: BackupId, federationId?: FederationId): Promise<FetchedPolicy>;
   testSecretPhrase(test: SecretPhraseTest): Promise<SecretPhraseMatch>;
+  rehearse(request: RehearsalRequest): Promise<RehearsalResult>;
   changePolicy(change: PolicyChange): Promise<readonly GuardianOutcome[]>;
   changeOwnerContact(input: ChangeOwnerContactInput): Promise<readonly GuardianOutcome[]>;
   deleteBackup(backupId: BackupId, federationId?: FederationId): Promise<DeletionResult>;
@@ -137,6 +139,7 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   nameExecutors: 2,
   readPolicy: 2,
   fetchPolicy: 2,
+  rehearse: 1,
   testSecretPhrase: 1,
   changePolicy: 1,
   changeOwnerContact: 1,

@@ -29,6 +29,7 @@ import { fetchPolicy } from '../owner/fetch-policy.js';
 import { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { nameExecutors } from '../owner/name-executors.js';
+import { rehearse } from '../owner/rehearse.js';
 import { testSecretPhrase } from '../owner/test-secret-phrase.js';
 import { readPolicy } from '../owner/read-policy.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
@@ -106,6 +107,7 @@ function bindOperations(call: CallContext): Operations {
     nameExecutors: (executors, options) => nameExecutors(context, executors, options),
     readPolicy: (backupId, federationId) => readPolicy(context, backupId, federationId),
     fetchPolicy: (backupId, federationId) => fetchPolicy(context, backupId, federationId),
+    rehearse: (request) => rehearse(context, request),
     testSecretPhrase: (test) => testSecretPhrase(context, test),
     changePolicy: (change) => changePolicy(context, change),
     changeOwnerContact: (input) => changeOwnerContact(context, input),

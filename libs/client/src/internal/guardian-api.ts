@@ -13,6 +13,9 @@ const RESPONSE_SCHEMAS = {
   stage: protocol.stageResponse,
   commit: protocol.commitResponse,
   checkUp: protocol.checkUpResponse,
+  queryRehearsal: protocol.rehearsalQueryResponse,
+  ticketRehearsal: protocol.ticketResponse,
+  evaluateRehearsal: protocol.evaluateResponse,
   carry: protocol.submitStatementsResponse,
   openClaim: protocol.openClaimResponse,
   nameEvidence: protocol.nameEvidenceResponse,
@@ -158,6 +161,30 @@ export class GuardianApi {
   /** Requests the node's OPRF evaluation and its proof. */
   evaluate(body: z.input<typeof protocol.evaluateBody>, options?: RequestOptions): Promise<ResponseOf<'evaluate'>> {
     return this.#call('evaluate', body, options);
+  }
+
+  /** Requests the rehearsal counter. */
+  queryRehearsal(
+    body: z.input<typeof protocol.ticketBody>,
+    options?: RequestOptions,
+  ): Promise<ResponseOf<'queryRehearsal'>> {
+    return this.#call('queryRehearsal', body, options);
+  }
+
+  /** Requests a ticket for a rehearsal. */
+  ticketRehearsal(
+    body: z.input<typeof protocol.ticketBody>,
+    options?: RequestOptions,
+  ): Promise<ResponseOf<'ticketRehearsal'>> {
+    return this.#call('ticketRehearsal', body, options);
+  }
+
+  /** Requests the evaluation of a rehearsal. */
+  evaluateRehearsal(
+    body: z.input<typeof protocol.evaluateBody>,
+    options?: RequestOptions,
+  ): Promise<ResponseOf<'evaluateRehearsal'>> {
+    return this.#call('evaluateRehearsal', body, options);
   }
 
   /** Requests the node's parts, sealed to the session key. */

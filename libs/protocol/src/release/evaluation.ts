@@ -42,17 +42,25 @@ export interface ProvenEvaluation {
  * @throws ProtocolError as `verifyGuardianStatement`, EVALUATION_INVALID
  */
 export function verifyGuardianEvaluation(text: string, expected: ExpectedEvaluation): ProvenEvaluation {
-  const { membership, index, attempt, alpha, commitments } = expected;
+  const { membership, index, attempt } = expected;
   const statement = verifyGuardianStatement(text, 'evaluation', membership, { index, configId: attempt.configId });
   if (!isSameAttempt(statement.body, attempt)) {
     throw new ProtocolError('EVALUATION_INVALID', `evaluation of guardian ${index} is for another attempt`);
   }
-  const beta = pointOf(statement.body.beta, index);
+  return { guardian: statement.by.index, beta: proveEvaluation(statement.body, expected), statement };
+}
+
+/** Returns β if its DLEQ proof holds against the guardian's public share. */
+export function proveEvaluation(
+  body: { readonly beta: string; readonly proof: string },
+  { index, alpha, commitments }: Omit<ExpectedEvaluation, 'attempt'>,
+): PointBytes {
+  const beta = pointOf(body.beta, index);
   const publicPart = commitmentAt(commitments, index);
-  if (!verifyProof(publicPart, alpha, beta, decodeBase64url(statement.body.proof))) {
+  if (!verifyProof(publicPart, alpha, beta, decodeBase64url(body.proof))) {
     throw new ProtocolError('EVALUATION_INVALID', `evaluation of guardian ${index} has an invalid proof`);
   }
-  return { guardian: statement.by.index, beta, statement };
+  return beta;
 }
 
 /**
@@ -64,7 +72,7 @@ export function verifyGuardianEvaluation(text: string, expected: ExpectedEvaluat
  * @throws ProtocolError EVALUATION_INVALID if fewer than t distinct guardians evaluated
  */
 export function finishEvaluation(
-  evaluations: readonly ProvenEvaluation[],
+  evaluations: readonly Pick<ProvenEvaluation, 'guardian' | 'beta'>[],
   input: Uint8Array,
   blind: SecretBytes,
   size: FederationSize,

@@ -52,7 +52,7 @@ export function countsWhenReported(
   const { by, body } = statement;
   if (membership.isSuperseded(by) && firstReportedAt > supersededAt(statement, membership)) return false;
   // A ticket spends a guess only together with q − 1 others.
-  if (by.epoch >= witnessEpoch || body.type === 'ticket') return true;
+  if (by.epoch >= witnessEpoch || body.type === 'ticket' || body.type === 'rehearsal-ticket') return true;
   return claimEpoch !== null && isRestriction(statement, claimEpoch);
 }
 

@@ -15,6 +15,9 @@ export function conflictKey(body: AnyBody): string | null {
 
 function conflictParts(body: AnyBody): readonly (string | number)[] | null {
   switch (body.type) {
+    case 'rehearsal-ticket':
+    case 'rehearsal-proof':
+      return [body.manifestId, body.attempt];
     case 'ticket':
       return [body.manifestId, body.path, body.attempt];
     case 'vote':

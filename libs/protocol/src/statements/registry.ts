@@ -4,6 +4,7 @@ import * as backups from './backups.js';
 import * as claims from './claims.js';
 import * as inheritance from './inheritance.js';
 import * as membership from './membership.js';
+import * as rehearsal from './rehearsal.js';
 import * as release from './release.js';
 import * as reshare from './reshare.js';
 
@@ -61,6 +62,11 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   'death-notice': inheritance.deathNotice,
   veto: claims.veto,
   override: claims.override,
+  'rehearsal-query': rehearsal.rehearsalQuery,
+  'rehearsal-request': rehearsal.rehearsalRequest,
+  'rehearsal-ticket': rehearsal.rehearsalTicket,
+  'rehearsal-evaluation': rehearsal.rehearsalEvaluation,
+  'rehearsal-proof': rehearsal.rehearsalProof,
   unlock: release.unlock,
   'attempt-request': release.attemptRequest,
   ticket: release.ticket,

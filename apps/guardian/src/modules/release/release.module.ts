@@ -50,6 +50,6 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     TicketService,
     UnlockHandler,
   ],
-  exports: [GuessCounterService, UnlockService],
+  exports: [GuessCounterService, OprfService, PathCommitmentsService, UnlockService],
 })
 export class ReleaseModule {}

@@ -45,6 +45,10 @@ export class NonceRepository {
     return (await tx.run(insertNonce({ purpose, value, expires_at: expiresAt }))) === 1;
   }
 
+  async isUsed(purpose: string, value: Uint8Array): Promise<boolean> {
+    return (await this.db.scalar(countRows('nonces').where('purpose', '=', purpose).where('value', '=', value))) > 0;
+  }
+
   /** Takes one of a day's limited slots, or returns false. The limit holds across concurrent callers and processes. */
   async takeDailySlot(name: string, limit: number): Promise<boolean> {
     const day = Math.floor(this.clock.now() / DAY_MS);

@@ -54,6 +54,9 @@ export function settlePendingIdentity(enrolment: Pending, outcome: 'finished' | 
   if (outcome === 'finished' && identity !== null) keepEnrolledIdentity(enrolment.backupId, identity);
 }
 
+/** Where the time of a backup's last right rehearsal is stored, so that it is forgotten with the identity. */
+export const rehearsedAtKey = (backupId: string): string => `${PREFIX}${backupId}-rehearsed`;
+
 /** Forgets one backup's identity, or all of them. */
 export function forgetEnrolledIdentity(backupId = ''): void {
   for (const key of Object.keys(localStorage)) if (key.startsWith(`${PREFIX}${backupId}`)) localStorage.removeItem(key);

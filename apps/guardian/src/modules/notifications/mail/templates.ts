@@ -89,6 +89,15 @@ export function renderGuardianChange(
   return { subject: `Wardkeep: ${messages[`subject.changed.${reader}`]}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
+export function renderRehearsal(
+  language: string,
+  federation: string,
+): { readonly subject: string; readonly text: string } {
+  const { messages } = messagesIn(language);
+  const paragraphs = [fill(messages.rehearsal, { federation }), messages['act.rehearsal'], messages.foot];
+  return { subject: `Wardkeep: ${messages['subject.rehearsal']}`, text: `${paragraphs.join('\n\n')}\n` };
+}
+
 interface ClaimantContext extends Pick<MailContext, 'language' | 'federation'> {
   readonly kind: ClaimKind;
   readonly step: ClaimantStep;

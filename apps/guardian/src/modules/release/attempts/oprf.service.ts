@@ -1,8 +1,9 @@
 import { Injectable, Inject } from '@nestjs/common';
 import { type Rng, type PointBytes, commitmentAt, evaluate, encodeBase64url } from '@wardkeep/crypto/internal';
-import type { AttemptFields, GuardianStatement } from '@wardkeep/protocol/internal';
+import type { AttemptFields, GuardianStatement, Membership, Path } from '@wardkeep/protocol/internal';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/index.js';
+import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { wipeParts } from '../../backups/storage/parts-at-rest.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { attemptProblem } from '../attempt-problems.js';
@@ -26,16 +27,28 @@ export class OprfService {
     alpha: PointBytes,
     { membership, backup }: Omit<AllowedAttempt, 'counter'>,
   ): Promise<GuardianStatement<'evaluation'>> {
+    return this.federation.sign('evaluation', {
+      ...attempt,
+      ...(await this.applyShare(backup.row, attempt.path, alpha, membership)),
+    });
+  }
+
+  /** The caller must have verified q tickets for α. */
+  async applyShare(
+    row: BackupRow,
+    path: Path,
+    alpha: PointBytes,
+    membership: Membership,
+  ): Promise<{ beta: string; proof: string }> {
     const { index } = this.federation.self(membership);
-    const contents = await this.commitments.find(this.db, backup.row, attempt.path, membership);
-    const held = await this.parts.get(attempt.manifestId, attempt.path, membership.current.epoch);
+    const contents = await this.commitments.find(this.db, row, path, membership);
+    const held = await this.parts.get(row.manifest_id, path, membership.current.epoch);
     try {
       if (contents === null)
         throw attemptProblem('PARTS_NOT_HELD', "this guardian's commitments to its parts are missing or damaged");
       const publicPart = commitmentAt(contents.commitments.oprf, index);
       const { beta, proof } = evaluate(held.oprfPart, publicPart, alpha, this.rng);
-      const fields = { ...attempt, beta: encodeBase64url(beta), proof: encodeBase64url(proof) };
-      return await this.federation.sign('evaluation', fields);
+      return { beta: encodeBase64url(beta), proof: encodeBase64url(proof) };
     } finally {
       wipeParts(held);
     }

@@ -19,6 +19,7 @@ export const en = {
   'subject.reshare.left-behind': 'Your backup was lost: make a new one',
   'subject.changed.owner': 'Your guardians have changed',
   'subject.changed.others': 'New addresses to keep',
+  'subject.rehearsal': 'Your memorable information was tested',
   'subject.code': '{code} is your confirmation code',
   'subject.others.certified': 'An inheritance plan that names you has been claimed',
   'subject.others.soon': 'The waiting period for an inheritance ends within a week',
@@ -61,6 +62,10 @@ export const en = {
     'Your guardians at {federation} have decided to close their federation. They still hold your backup, but accept no new ones. Back up your secret with other guardians soon, while enough of these are still available. If they do not hear from you by {date}, they will notify the people named in your inheritance plan.',
   'reshare.left-behind':
     'Your guardians at {federation} have renewed their keys, but could not keep your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it.',
+  rehearsal:
+    'A device with your key asked the guardians of {federation} to test your memorable information. Nothing was released.',
+  'act.rehearsal':
+    'If this was you, there is nothing to do. If not, someone has your device or your key file. Contact your guardians, and recover your backup on a new device.',
   'changed.owner': 'Your guardians at {federation}, or their addresses, have changed. These are your guardians now:',
   'changed.others':
     'Someone gave your email address to the guardians of {federation}, so that they can reach you. The guardians, or their addresses, have changed. You can now reach them here:',

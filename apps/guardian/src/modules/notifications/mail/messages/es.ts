@@ -21,6 +21,7 @@ export const es: Messages = {
   'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: cree otra',
   'subject.changed.owner': 'Sus guardianes han cambiado',
   'subject.changed.others': 'Nuevas direcciones que conviene guardar',
+  'subject.rehearsal': 'Se ha puesto a prueba su información memorable',
   'subject.code': '{code} es su código de confirmación',
   'subject.others.certified': 'Se ha solicitado una herencia en cuyo plan figura usted',
   'subject.others.soon': 'El plazo de espera de una herencia termina en menos de una semana',
@@ -64,6 +65,10 @@ export const es: Messages = {
     'Sus guardianes de {federation} han decidido cerrar su federación. Conservan su copia, pero no aceptan copias nuevas. Guarde pronto su secreto con otros guardianes, mientras queden suficientes de los actuales. Si no tienen noticias suyas antes del {date}, avisarán a las personas de su plan de herencia.',
   'reshare.left-behind':
     'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella.',
+  rehearsal:
+    'Un dispositivo con su clave pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
+  'act.rehearsal':
+    'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves. Hable con sus guardianes y recupere su copia en un dispositivo nuevo.',
   'changed.owner': 'Sus guardianes de {federation}, o sus direcciones, han cambiado. Ahora son estos:',
   'changed.others':
     'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan contactar con usted. Los guardianes, o sus direcciones, han cambiado. Estos son sus datos actuales:',

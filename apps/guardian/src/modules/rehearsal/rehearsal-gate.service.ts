@@ -1,0 +1,64 @@
+import { Injectable } from '@nestjs/common';
+import { verifyParsed, type ParsedStatement } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database, type Reads } from '../../platform/database/index.js';
+import { defineProblems, fromInput } from '../../platform/problem/index.js';
+import { OwnerRightsService } from '../backups/policies/owner-rights.service.js';
+import { backupProblem } from '../backups/storage/backup-problems.js';
+import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
+import { PendingRecordService } from '../backups/storage/pending-record.service.js';
+import { findHeader } from '../backups/storage/stored-backup.js';
+import { FederationService } from '../membership/federation.service.js';
+import { FreezeService } from '../membership/freeze.service.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
+import { attemptProblem } from '../release/attempt-problems.js';
+
+const reject = defineProblems({
+  /** Some guardians run a release without rehearsals. */
+  REHEARSAL_UNSUPPORTED: 409,
+});
+
+type OwnerRequest = ParsedStatement<'rehearsal-query' | 'rehearsal-request'>;
+
+/** Allows a rehearsal only to the current owner key, on the recovery path of the newest version. */
+@Injectable()
+export class RehearsalGateService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly freeze: FreezeService,
+    private readonly features: FeatureService,
+    private readonly rights: OwnerRightsService,
+    private readonly backups: BackupRepository,
+    private readonly pending: PendingRecordService,
+  ) {}
+
+  /** @throws ProblemError SIGNATURE_INVALID, REHEARSAL_UNSUPPORTED, and as {@link require} */
+  async admit(request: OwnerRequest): Promise<BackupRow> {
+    await this.readiness.ensure();
+    const row = await this.require(this.db, request.body);
+    const { federationId } = await this.federation.current();
+    await fromInput(() => verifyParsed(request, { federationId, signerKey: row.owner_key }));
+    if ((await this.features.listLacking('rehearsal')).length > 0)
+      throw reject('REHEARSAL_UNSUPPORTED', 'not every guardian supports rehearsals');
+    return row;
+  }
+
+  /** @throws ProblemError FEDERATION_FROZEN, EPOCH_OVER, and as `OwnerRightsService.getLive` */
+  async require(reader: Reads, { configId, backupId, manifestId, signer }: OwnerRequest['body']): Promise<BackupRow> {
+    await this.freeze.requireNotFrozen(reader);
+    const membership = await this.federation.current();
+    await fromInput(() => membership.requireCurrent(configId));
+    await this.rights.getLive(reader, backupId, signer.key, this.clock.now());
+    // An incomplete record may lack counted guesses.
+    if ((await this.pending.findLocked(reader, [{ kind: 'backup', id: backupId }])).size > 0)
+      throw attemptProblem('PARTS_NOT_HELD', "this guardian is still fetching the backup's record");
+    const row = await this.backups.findNewestCommitted(reader, backupId);
+    if (row?.manifest_id !== manifestId || findHeader(row)?.paths.recovery === undefined)
+      throw backupProblem('BACKUP_NOT_FOUND', "only the newest version's recovery path can be rehearsed");
+    return row;
+  }
+}

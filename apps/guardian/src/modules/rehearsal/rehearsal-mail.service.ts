@@ -1,0 +1,107 @@
+import { Injectable } from '@nestjs/common';
+import { decodeBase64url, encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { rehearsalMailResponse, type RehearsalFields } from '@wardkeep/protocol/internal';
+import { z } from 'zod';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database, type Tx } from '../../platform/database/index.js';
+import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
+import { type Delivery, OutboxService } from '../../platform/outbox/outbox.service.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { FederationService } from '../membership/federation.service.js';
+import { MailQueueService } from '../notifications/mail/mail-queue.service.js';
+import { renderRehearsal } from '../notifications/mail/templates.js';
+import { RecipientsService } from '../notifications/queue/recipients.service.js';
+import { PeerClient } from '../peers/peer.client.js';
+import { isPeerFailure } from '../peers/transport.js';
+
+/** How long a guardian waits for each one whose turn comes earlier. */
+const TURN_MS = 600_000;
+const LIFETIME_MS = 30 * 86_400_000;
+const SENT = 'rehearsal-mail/sent';
+
+const Message = z.object({ digest: z.string(), backupId: z.string(), at: z.number() });
+
+/** Mails the owner once per rehearsal. Guardians take turns, and skip theirs if a peer has sent the mail. */
+@Injectable()
+export class RehearsalMailService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly outbox: OutboxService,
+    private readonly nonces: NonceRepository,
+    private readonly federation: FederationService,
+    private readonly peers: PeerClient,
+    private readonly backups: BackupRepository,
+    private readonly people: RecipientsService,
+    private readonly queues: MailQueueService,
+  ) {
+    this.outbox.register('rehearsal-mail', (delivery) => this.#send(delivery));
+  }
+
+  /** @param ticketedAt - An old rehearsal that arrives by replication is not mailed again. */
+  async queue(
+    tx: Tx,
+    { backupId, manifestId, attempt, alphaDigest }: RehearsalFields,
+    ticketedAt: number,
+  ): Promise<void> {
+    const now = this.clock.now();
+    const at = Math.min(now, ticketedAt);
+    const expiresAt = at + LIFETIME_MS;
+    const digest = sha256(utf8([manifestId, attempt, alphaDigest].join('/')));
+    if (expiresAt <= now || !(await this.nonces.useWithin(tx, 'rehearsal-mail/queued', digest, expiresAt))) return;
+    const { current } = await this.federation.current();
+    const own = this.federation.findSelf(current)?.index ?? Infinity;
+    const notBefore = now + TURN_MS * current.guardians.filter(({ index }) => index < own).length;
+    const payload = utf8(JSON.stringify({ digest: encodeBase64url(digest), backupId, at }));
+    await this.outbox.enqueue(tx, {
+      kind: 'rehearsal-mail',
+      destination: `rehearsal/${backupId}`,
+      payload,
+      notBefore,
+      expiresAt,
+    });
+  }
+
+  isSent(digest: string): Promise<boolean> {
+    return this.nonces.isUsed(SENT, decodeBase64url(digest));
+  }
+
+  async #send({ payload, signal }: Delivery): Promise<void> {
+    if (!(await this.queues.hasServer())) return;
+    const { digest, backupId, at } = Message.parse(JSON.parse(fromUtf8(payload)));
+    const { current } = await this.federation.current();
+    const others = current.guardians.filter(({ index }) => index !== this.federation.findSelf(current)?.index);
+    const reports = await Promise.all(others.map(({ index }) => this.#hasSent(index, digest, signal)));
+    if (reports.includes(true) || (await this.#mailOwner(backupId, at)))
+      await this.nonces.use(SENT, decodeBase64url(digest), at + LIFETIME_MS);
+  }
+
+  /** Uses the addresses that a claim would warn, so that a thief gains nothing by changing the address first. */
+  async #mailOwner(backupId: string, at: number): Promise<boolean> {
+    const rows = (await this.backups.listLive(this.db, backupId)).filter(({ status }) => status === 'committed');
+    const { name } = await this.federation.current();
+    const accepted: boolean[] = [];
+    for (const { place } of await this.people.list({ kind: 'recovery', opened_at: at }, rows)) {
+      const address = place.role === 'owner' ? await this.people.findAddress(place) : null;
+      if (address === null) continue;
+      const mail = {
+        to: address.mail,
+        ...renderRehearsal(address.language, name),
+        hidden: { [address.mail]: '[recipient]' },
+      };
+      accepted.push((await this.queues.send('notices', mail)) === null);
+    }
+    return accepted.length > 0 && !accepted.includes(false);
+  }
+
+  /** A peer that is down counts as not having sent it. */
+  async #hasSent(index: number, digest: string, signal: AbortSignal): Promise<boolean> {
+    try {
+      const response = await this.peers.post(index, '/peer/v1/rehearsal-mail', { digest }, { signal });
+      return rehearsalMailResponse.safeParse(response).data?.isSent ?? false;
+    } catch (error) {
+      if (isPeerFailure(error) && !signal.aborted) return false;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,132 @@
+/** The requests of a rehearsal: the counter, q tickets and t evaluations. */
+import { encodeBase64url, type PointBytes } from '@wardkeep/crypto/internal';
+import {
+  alphaDigestOf,
+  firstAttempt,
+  parseGuardianIndex,
+  signStatement,
+  verifyEpochPart,
+  verifyRehearsalEvaluation,
+  verifyRehearsalTicket,
+  type VerifiedManifest,
+} from '@wardkeep/protocol/internal';
+import {
+  collect,
+  groupByAgreement,
+  median,
+  quorumError,
+  type ClientContext,
+  type JoinedFederation,
+  type Outcome,
+} from '../internal/index.js';
+import type { DeviceOwnerKey } from './owner-key.js';
+import { ownerStatementFields } from './owner-statement.js';
+
+/** Time left to the other guardians once q have responded. */
+const GRACE_MS = 1000;
+
+export interface RehearsalTarget {
+  readonly federation: JoinedFederation;
+  readonly key: DeviceOwnerKey['key'];
+  readonly manifest: VerifiedManifest;
+}
+
+interface NextRehearsal {
+  readonly attempt: number;
+  readonly limit: number;
+  readonly commitments: readonly PointBytes[];
+}
+
+const versionOf = ({ federation, manifest }: RehearsalTarget) => ({
+  configId: federation.config.id,
+  backupId: manifest.body.header.backupId,
+  manifestId: manifest.id,
+});
+
+/** An earlier release does not have the route. */
+const lacksFeature = (outcome: Outcome<unknown>): boolean =>
+  outcome.kind === 'refused' && ['REHEARSAL_UNSUPPORTED', 'NOT_FOUND'].includes(outcome.error.code);
+
+/**
+ * Requires q guardians, so that no number is spent while too few are available.
+ *
+ * @returns null if guardians lack the feature
+ */
+export async function queryRehearsal(context: ClientContext, target: RehearsalTarget): Promise<NextRehearsal | null> {
+  const { guardians, membership, config } = target.federation;
+  const body = { ...ownerStatementFields(target, context.clock.now()), ...versionOf(target) };
+  const request = signStatement<'rehearsal-query'>({ type: 'rehearsal-query', ...body }, target.key).text;
+  const need = config.size.approvalThreshold;
+  const { ok, outcomes, enough } = await collect(
+    context,
+    guardians,
+    async (guardian, options) => {
+      const { last, limit, epochPart } = await guardian.queryRehearsal({ request }, options);
+      return {
+        last,
+        limit,
+        commitments: verifyEpochPart(epochPart, target.manifest, membership).paths.get('recovery')?.oprf ?? [],
+      };
+    },
+    { step: 'check-up', need, graceMs: GRACE_MS },
+  );
+  if (!enough && outcomes.some(lacksFeature)) return null;
+  const [agreed] = groupByAgreement(ok, ({ commitments }) => commitments.map((point) => encodeBase64url(point)).join());
+  if (!enough || agreed === undefined || !config.size.hasRecoverQuorum(agreed.indexes.map(parseGuardianIndex)))
+    throw quorumError('check-up', need, outcomes);
+  const attempt = firstAttempt(new Map(ok.map(({ index, value }) => [parseGuardianIndex(index), value.last])), config.size);
+  // A guardian that is behind may lack a refund, which does not mean that the guesses are used up.
+  const willing = ok.filter(({ value }) => attempt <= value.limit).length;
+  if (willing > 0 && willing < need && willing + guardians.length - ok.length >= need)
+    throw quorumError('check-up', need, outcomes);
+  return {
+    attempt,
+    limit: median(ok.map(({ value }) => value.limit)),
+    commitments: agreed.value.commitments,
+  };
+}
+
+/** Has α counted by q guardians, and evaluated by t. */
+export async function evaluateRehearsal(
+  context: ClientContext,
+  target: RehearsalTarget,
+  { attempt, commitments }: NextRehearsal,
+  alpha: PointBytes,
+) {
+  const { guardians, membership, config } = target.federation;
+  const { approvalThreshold, recoverThreshold } = config.size;
+  const fields = { ...versionOf(target), attempt, alphaDigest: alphaDigestOf(alpha) };
+  const common = ownerStatementFields(target, context.clock.now());
+  const request = signStatement<'rehearsal-request'>(
+    { type: 'rehearsal-request', ...common, ...fields },
+    target.key,
+  ).text;
+  const counted = await collect(
+    context,
+    guardians,
+    async (guardian, options) => {
+      const { ticket } = await guardian.ticketRehearsal({ request }, options);
+      return verifyRehearsalTicket(ticket, membership, fields, guardian.index).text;
+    },
+    { step: 'ticket', need: approvalThreshold, graceMs: GRACE_MS },
+  );
+  if (!counted.enough) throw quorumError('ticket', approvalThreshold, counted.outcomes);
+  const body = { request, alpha: encodeBase64url(alpha), tickets: counted.ok.map(({ value }) => value) };
+  const evaluated = await collect(
+    context,
+    guardians,
+    async (guardian, options) => {
+      const { evaluation } = await guardian.evaluateRehearsal(body, options);
+      return verifyRehearsalEvaluation(evaluation, {
+        membership,
+        index: guardian.index,
+        attempt: fields,
+        alpha,
+        commitments,
+      });
+    },
+    { step: 'evaluate', need: recoverThreshold },
+  );
+  if (!evaluated.enough) throw quorumError('evaluate', recoverThreshold, evaluated.outcomes);
+  return { fields, evaluations: evaluated.ok.map(({ value }) => value) };
+}

@@ -1,0 +1,124 @@
+/** Tests the owner's memorable information with the guardians (docs/protocol/rehearsal.md). */
+import { blind, cryptoReady, decodeBase64url, encodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
+import {
+  commonFields,
+  derivePathKeys,
+  finishEvaluation,
+  guessesLeft,
+  normalizeMemorable,
+  signStatement,
+  stretchMemorable,
+  verifyManifest,
+  wipeStretched,
+  type BackupId,
+  type FederationId,
+  type PathHeader,
+  type StretchedMemorable,
+} from '@wardkeep/protocol/internal';
+import { acrossEpochs } from '../internal/across-epochs.js';
+import type { ClientContext } from '../internal/index.js';
+import { submitStatements } from '../internal/submit.js';
+import { refreshFederation } from '../refresh-federation.js';
+import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
+import { openOwnBackup } from './owner-statement.js';
+import { evaluateRehearsal, queryRehearsal, type RehearsalTarget } from './rehearsal-requests.js';
+
+/** Input to {@link rehearse}. */
+export interface RehearsalRequest {
+  readonly backupId: BackupId;
+  /** The memorable information as typed. */
+  readonly memorable: string;
+  /** Optional if the device has joined only one federation. */
+  readonly federationId?: FederationId | undefined;
+}
+
+/** Result of {@link rehearse}. */
+export interface RehearsalResult {
+  /**
+   * Nothing was tested if this version's guesses are `used-up`, if rehearsals are `unsupported` by some guardian, or if
+   * the item is for `heirs-only` and has no memorable information.
+   */
+  readonly outcome: 'right' | 'wrong' | 'used-up' | 'unsupported' | 'heirs-only';
+  /** Wrong rehearsals that this version still allows; 0 if nothing was tested. */
+  readonly guessesLeft: number;
+}
+
+/**
+ * Tests whether the owner still knows a backup's memorable information, without a claim. Each version allows three wrong
+ * guesses, which do not count against a recovery. An interrupted rehearsal can cost one. Guardians mail the owner.
+ *
+ * @example
+ * ```ts
+ * const { outcome } = await rehearse(context, { backupId, memorable: 'the lake where we met' });
+ * if (outcome === 'wrong') console.log('Renew the backup while you still have the secret.');
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeMemorable`
+ * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError
+ */
+export function rehearse(context: ClientContext, request: RehearsalRequest): Promise<RehearsalResult> {
+  return rehearseWith(context, request);
+}
+
+type OutputListener = (output: SecretBytes) => void;
+
+/** As {@link rehearse}. After a right guess, `onRight` gets the OPRF output, which is wiped when it returns. */
+export async function rehearseWith(
+  context: ClientContext,
+  request: RehearsalRequest,
+  onRight?: OutputListener,
+): Promise<RehearsalResult> {
+  await cryptoReady();
+  const own = await openOwnBackup(context, request.backupId, request.federationId);
+  const newest = withNewest(own.stored, await fetchLatestVersion(context, own.federation, own.owner, request.backupId));
+  const manifest = verifyManifest(newest.manifest, { federationId: own.federation.federationId });
+  const header = manifest.body.header.paths.recovery;
+  if (header === undefined) return { outcome: 'heirs-only', guessesLeft: 0 };
+  const memorable = normalizeMemorable(request.memorable);
+  const stretched = await stretchMemorable(memorable, decodeBase64url(header.salt), header.kdf).finally(() =>
+    memorable.wipe(),
+  );
+  try {
+    // Learning of a restored guardian's new key only from its ticket would cost a guess.
+    const current = await refreshFederation(context, own.federation.federationId);
+    return await acrossEpochs(context, current, (federation) =>
+      guess(context, { federation, key: own.key, manifest }, { header, stretched }, onRight),
+    );
+  } finally {
+    wipeStretched(stretched);
+  }
+}
+
+async function guess(
+  context: ClientContext,
+  target: RehearsalTarget,
+  { header, stretched }: { readonly header: PathHeader; readonly stretched: StretchedMemorable },
+  onRight?: OutputListener,
+): Promise<RehearsalResult> {
+  const { config } = target.federation;
+  const next = await queryRehearsal(context, target);
+  if (next === null) return { outcome: 'unsupported', guessesLeft: 0 };
+  if (next.attempt > next.limit) return { outcome: 'used-up', guessesLeft: 0 };
+  // The blind is never stored: with α, it would let a thief of the device test guesses offline.
+  const blinded = blind(stretched.input.reveal(), context.rng);
+  const secrets = [blinded.blind];
+  try {
+    const { fields, evaluations } = await evaluateRehearsal(context, target, next, blinded.alpha);
+    const output = finishEvaluation(evaluations, stretched.input.reveal(), blinded.blind, config.size);
+    const { claimKey, manifestKey } = derivePathKeys(
+      stretched,
+      output.reveal(),
+      decodeBase64url(header.salt),
+      'recovery',
+    );
+    secrets.push(output, manifestKey);
+    const left = guessesLeft(next.limit, next.attempt);
+    if (encodeBase64url(claimKey.publicKey) !== header.claimKey) return { outcome: 'wrong', guessesLeft: left };
+    const common = commonFields(config, 'claimant', claimKey, context.clock.now());
+    const { text } = signStatement<'rehearsal-proof'>({ type: 'rehearsal-proof', ...common, ...fields }, claimKey);
+    await submitStatements(context, target.federation, { text }, { need: (size) => size.approvalThreshold });
+    onRight?.(output);
+    return { outcome: 'right', guessesLeft: left + 1 };
+  } finally {
+    for (const secret of secrets) secret.wipe();
+  }
+}
