@@ -45,8 +45,8 @@ describe('when an owner changes a backup', () => {
       'replaced seed',
       'dropped pin',
       'replaced identity',
-      'unknown memorable',
       'replaced phrase',
+      'unknown memorable',
     ]);
     await changeState(device, (state) => ({ ...state, backups: state.backups.map(({ contents, ...rest }) => rest) }));
     expect(lines(await previewRotation(device, same))).toContain('unknown contents');

@@ -1,13 +1,14 @@
 /** Renews a backup only with the owner's consent to what the new version may lose. */
 import { cryptoReady, fromUtf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, parseEnvelopeOf, type PathHeader } from '@wardkeep/protocol/internal';
-import type { ClientContext } from '../../internal/index.js';
+import { RefusedError, TooFewGuardiansError, type ClientContext } from '../../internal/index.js';
 import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { nameVaultShares } from '../inspect-vault-shares.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
+import { rehearse } from '../rehearse.js';
 import { inheritedSettings, rotate, type RotateRequest } from '../rotate.js';
 import { testSecretPhrase } from '../test-secret-phrase.js';
 import { comparePolicies } from './compare-policies.js';
@@ -15,8 +16,11 @@ import { compareSecrets } from './compare-secrets.js';
 import { contentsOf, type Contents } from './contents.js';
 import { previewOf, requireConsent, type ChangePreview, type Consent, type Difference } from './difference.js';
 
+type MemorableChange = 'replaced' | 'unknown' | null;
+
 /**
- * Compares a renewal with the newest version. Changes nothing and spends no guess.
+ * Compares a renewal with the newest version. It tests the memorable information with `rehearse`, so another text costs
+ * one of the version's three rehearsal guesses.
  *
  * @example
  * ```ts
@@ -25,7 +29,8 @@ import { previewOf, requireConsent, type ChangePreview, type Consent, type Diffe
  * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
  */
 export async function previewRotation(context: ClientContext, request: RotateRequest): Promise<ChangePreview> {
-  return (await compare(context, request)).preview;
+  const { previewWith } = await compare(context, request);
+  return previewWith(await compareMemorable(context, request));
 }
 
 /**
@@ -44,8 +49,10 @@ export async function rotateChecked(
   context: ClientContext,
   request: RotateRequest & Consent,
 ): Promise<EnrolmentResult> {
-  const { preview, filled } = await compare(context, request);
-  requireConsent(preview, request);
+  const { previewWith, filled } = await compare(context, request);
+  // A consent cannot name the text, or it would test guesses. So a text that was reported as unchanged is tested again.
+  const accepted = [previewWith('replaced'), previewWith('unknown')].find(({ consent }) => consent === request.consent);
+  requireConsent(accepted ?? previewWith(await compareMemorable(context, request)), request);
   return rotate(context, filled);
 }
 
@@ -71,12 +78,16 @@ async function compare(context: ClientContext, request: RotateRequest) {
   const forHeirs = filled.inheritance ?? undefined;
   const policy = policyOf(filled, forHeirs && (forHeirs.policy ?? DEFAULT_INHERITANCE), body.number + 1);
   const differences = compareContents(before, after);
-  if (paths.recovery !== undefined && request.memorable !== null)
-    differences.push({ change: 'unknown', subject: 'memorable' });
   const change = await comparePhrase(context, paths.inheritance, filled);
   if (change !== null) differences.push({ change, subject: 'phrase' });
   differences.push(...comparePolicies(body, await readPlan(newest, owner), policy, federation));
-  return { filled, preview: previewOf(backupId, body.number, differences) };
+  const previewWith = (memorable: MemorableChange): ChangePreview =>
+    previewOf(
+      backupId,
+      body.number,
+      memorable === null ? differences : [...differences, { change: memorable, subject: 'memorable' }],
+    );
+  return { filled, previewWith };
 }
 
 function compareContents(before: Contents | undefined, after: Contents): Difference[] {
@@ -100,4 +111,20 @@ async function comparePhrase(
   const phrase = typeof given === 'string' ? given : fromUtf8(given.reveal());
   const match = await testSecretPhrase(context, { backupId, federationId, phrase });
   return ({ match: null, mismatch: 'replaced', unknown: 'unknown' } as const)[match];
+}
+
+/** Rehearses the text. A backup that guardians cannot rehearse must still be renewable, since that repairs it. */
+async function compareMemorable(
+  context: ClientContext,
+  { backupId, federationId, memorable }: RotateRequest,
+): Promise<MemorableChange> {
+  if (memorable === null) return null;
+  try {
+    const { outcome } = await rehearse(context, { backupId, federationId, memorable });
+    if (outcome === 'right' || outcome === 'heirs-only') return null;
+    return outcome === 'wrong' ? 'replaced' : 'unknown';
+  } catch (error) {
+    if (error instanceof TooFewGuardiansError || error instanceof RefusedError) return 'unknown';
+    throw error;
+  }
 }
