@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 const FOLDER = join(fileURLToPath(import.meta.url), '..');
 /** Error codes that only clients and peers receive, or that these screens cannot trigger. */
 const NOT_SHOWN_TO_OPERATORS = [
-  /^(release|backups\/storage|peers|statements|replication|federation\/portal|log)\//,
+  /^(rehearsal|release|backups\/storage|peers|statements|replication|federation\/portal|log)\//,
   /^reshare\/reshare-peer\.controller/,
   /^platform.* (BODY_DIGEST_MISMATCH|BODY_TOO_LARGE|BODY_TOO_SLOW|CONTENT_TYPE_UNSUPPORTED|HOST_REFUSED)$/,
   /^platform.* (JSON_MALFORMED|JSON_TOO_COMPLEX|PARAMETER_INVALID|INTERNAL|STEP_UP_REQUIRED)$/,
