@@ -111,7 +111,8 @@ export class FrozenFederation {
 
   /** The invite code as it is printed in a file of the set. */
   inviteIn(name: string): string {
-    const [invite] = /\bwk1[a-z0-9]{100,}/.exec(readFileSync(this.path(name), 'utf8')) ?? [];
+    const [invite] =
+      /\bwk1(?:[a-z0-9]{100,}|[a-z0-9]{2}(?: [a-z0-9]{1,5}){20,})/.exec(readFileSync(this.path(name), 'utf8')) ?? [];
     if (invite === undefined) throw new Error(`${name} has no invite code`);
     return invite;
   }

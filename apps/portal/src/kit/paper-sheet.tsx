@@ -136,7 +136,7 @@ export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
       <PaperGuardians kit={kit} shown={fitting ?? kit.guardians.length} />
       <div className="portal-paper-note">
         {t('kit.inviteText')}
-        <code translate="no">{code.code}</code>
+        <code translate="no">{code.code.match(/.{1,5}/g)?.join(' ')}</code>
       </div>
       {footer}
     </article>
