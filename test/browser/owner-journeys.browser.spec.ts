@@ -108,8 +108,11 @@ describe('when an owner leaves a seed and a will to one person', () => {
     );
     await look('review-with-phrase');
     await press('Protect it now');
-    await expectText('Write the secret phrase down, then tick the box.');
-    await page.getByLabel('I have written it down').check();
+    await expectText('Write the secret phrase down, then type it back.');
+    await page.getByLabel('Type it back').fill(generateSecretPhrase());
+    await press('Protect it now');
+    await expectText('This differs from the secret phrase above.');
+    await page.getByLabel('Type it back').fill(phrase);
     await protect(/inheritance\/letters/);
     await expect(page.getByRole('button', { name: /^Print/ })).toBeVisible();
     await expectText(/Ben Sample/);
@@ -220,10 +223,19 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('With a secret phrase I choose').check();
     await typePhrase('seven green lamps');
     await page.getByLabel('Message to your beneficiary').fill('Be kind to each other.');
-    await page.getByLabel('I have written it down').check();
+    await page.getByLabel('Type it back').fill('Seven green lamps');
     await look('review-own-phrase');
     await confirmRenewal(/#\/inheritance$/);
     await expectText('These items may have a different secret phrase: Wallet seed and Will.');
+  });
+
+  it('tests a phrase later, and names the items that it does and does not open', async () => {
+    await follow('Test the phrase');
+    await typePhrase(phrase);
+    await press('Test it');
+    await expectText('This phrase opens: Wallet seed and Will.');
+    await expectText('This phrase does not open: Note.');
+    await look('test-phrase');
   });
 
   it('makes a backup a will for a second beneficiary, without a phrase', async () => {

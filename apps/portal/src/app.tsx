@@ -22,6 +22,7 @@ const DeletePage = lazy(() => import('./backups/delete-page.js'));
 const WarningsPage = lazy(() => import('./backups/warnings-page.js'));
 const InheritancePage = lazy(() => import('./inheritance/plan/inheritance-page.js'));
 const AddItemPage = lazy(() => import('./inheritance/plan/add-item-page.js'));
+const TestPhrasePage = lazy(() => import('./inheritance/plan/test-phrase-page.js'));
 const FamilyPage = lazy(() => import('./inheritance/plan/family-page.js'));
 const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
@@ -92,6 +93,7 @@ export function App(): React.JSX.Element {
             <Route path="/inheritance/include/:backupId" element={<ChangePage forPlan />} />
             <Route path="/inheritance/:backupId/item" element={<AddItemPage />} />
             <Route path="/inheritance/:backupId/will" element={<AddItemPage isWill />} />
+            <Route path="/inheritance/:backupId/phrase" element={<TestPhrasePage />} />
             <Route path="/move" element={<MovePage />} />
             <Route path="/move/show" element={<ShowPage />} />
             <Route path="/move/scan" element={<ScanPage />} />

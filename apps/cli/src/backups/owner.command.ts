@@ -9,6 +9,7 @@ import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
 import { addRehearseCommand } from './rehearse.command.js';
+import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 
 /** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
@@ -48,6 +49,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   });
 
   addRehearseCommand(program, session);
+  addTestPhraseCommand(program, session);
 
   defineCommand(program, session, {
     usage: 'veto [claim]',

@@ -12,7 +12,7 @@ interface WordsProps<Kind> {
 const items = (words: readonly string[]): React.JSX.Element[] =>
   words.map((word, at) => <li key={`${String(at)}-${word}`}>{word}</li>);
 
-/** A numbered grid under a lock: a wallet seed, a secret phrase, or another passphrase. */
+/** Words under a lock: a secret phrase as running text, and a wallet seed or a passphrase as a numbered grid. */
 export function SecretWords({ words, label, kind }: WordsProps<'seed' | 'phrase' | 'other'>): React.JSX.Element {
   const { t } = useTranslation('ui');
   return (

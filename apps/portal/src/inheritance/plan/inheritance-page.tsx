@@ -72,6 +72,11 @@ function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Eleme
         >
           {t('family.toLetters')}
         </Button>
+        {unlock === 'phrase' ? (
+          <Button variant="default" component={Link} to={`/inheritance/${id}/phrase`}>
+            {t('phrase.test.title')}
+          </Button>
+        ) : null}
       </SimpleGrid>
     </SectionCard>
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { SecretPhraseTest } from '@wardkeep/client/internal';
+import { canonicalPhrase, type SecretPhraseTest } from '@wardkeep/client/internal';
 import { generateSecretPhrase } from '@wardkeep/client/browser';
 import { firstPhraseDraft, type PhraseDraft, settlePhrase } from './phrase-draft.js';
 import { BEN, itemOf, plansWith } from './plans.fixture.js';
@@ -10,7 +10,7 @@ const [PHRASE, OTHER] = [generateSecretPhrase(), generateSecretPhrase()];
 function settle(phrases: Readonly<Record<string, string | null>>, draft: Partial<PhraseDraft>) {
   const [plan = null] = plansWith(...Object.keys(phrases).map((id) => itemOf(id, [BEN])));
   const testSecretPhrase = async ({ backupId, phrase }: SecretPhraseTest) =>
-    phrases[backupId] === null ? 'unknown' : phrases[backupId] === phrase ? 'match' : 'mismatch';
+    phrases[backupId] === null ? 'unknown' : phrases[backupId] === canonicalPhrase(phrase) ? 'match' : 'mismatch';
   return settlePhrase(
     { testSecretPhrase },
     { ...firstPhraseDraft(plan, OTHER), ...draft },
@@ -49,17 +49,25 @@ describe('when an item joins a plan', () => {
 });
 
 describe('when a new phrase is made', () => {
-  it('must be written down', async () => {
+  it('must be typed back', async () => {
     expect(await settle({}, {})).toEqual({ fault: 'unwritten' });
-    expect(await settle({}, { isWritten: true })).toEqual({ fault: null, phrase: OTHER, others: [] });
+    expect(await settle({}, { again: PHRASE })).toEqual({ fault: 'miscopied' });
+    expect(await settle({}, { source: 'own', typed: 'green lamps', again: 'green lambs' })).toEqual({
+      fault: 'miscopied',
+    });
+    expect(await settle({}, { again: `1. ${OTHER.toUpperCase()}` })).toEqual({
+      fault: null,
+      phrase: OTHER,
+      others: [],
+    });
   });
 
   it('names the items that keep the earlier phrase', async () => {
-    expect(await settle({ a: PHRASE }, { source: 'generated', isWritten: true })).toMatchObject({ others: ['a'] });
+    expect(await settle({ a: PHRASE }, { source: 'generated', again: OTHER })).toMatchObject({ others: ['a'] });
   });
 
   it('rejects a custom phrase that looks like a generated one with a typo', async () => {
-    expect(await settle({}, { source: 'own', typed: 'zoo '.repeat(7), isWritten: true })).toEqual({
+    expect(await settle({}, { source: 'own', typed: 'zoo '.repeat(7) })).toEqual({
       fault: 'lookalike',
     });
   });

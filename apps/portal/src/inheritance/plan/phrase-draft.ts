@@ -1,5 +1,6 @@
 /** Decides which secret phrase a backup gets, and refuses one that its beneficiaries do not have (ADR 40). */
 import { type BrowserClient, type CallOptions, checkSecretPhrase } from '@wardkeep/client/browser';
+import { canonicalPhrase, type SecretPhraseMatch } from '@wardkeep/client/internal';
 import { isSameMemorable } from '../../backups/enrolment/draft.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 
@@ -10,9 +11,8 @@ export interface PhraseDraft {
   readonly source: PhraseSource;
   readonly generated: string;
   readonly typed: string;
-  /** The second entry; null unless the device has been unable to test the first. */
+  /** A new phrase as typed back, or the second entry of a known one that the device cannot test. */
   readonly again: string | null;
-  readonly isWritten: boolean;
 }
 
 export type PhraseFault =
@@ -23,6 +23,7 @@ export type PhraseFault =
   | 'untested'
   | 'different'
   | 'unwritten'
+  | 'miscopied'
   | 'lookalike';
 
 type Settled =
@@ -32,13 +33,7 @@ type Settled =
 
 export function firstPhraseDraft(plan: InheritancePlan | null, generated: string): PhraseDraft {
   const source = plan === null ? 'generated' : plan.unlock === 'quorum' ? 'none' : 'known';
-  return { source, generated, typed: '', again: null, isWritten: false };
-}
-
-/** The text that a beneficiary's device sends for the same input. */
-function asSent(typed: string): string {
-  const check = checkSecretPhrase(typed);
-  return check.status === 'valid' ? check.phrase : typed;
+  return { source, generated, typed: '', again: null };
 }
 
 const looksMistyped = (typed: string): boolean => !['valid', 'other'].includes(checkSecretPhrase(typed).status);
@@ -50,6 +45,19 @@ function typedFault({ source, typed }: PhraseDraft): PhraseFault | null {
   if (!isSameMemorable(typed, typed)) return 'unusable';
   // The beneficiary's page would report a typo in the right phrase.
   return source === 'own' && looksMistyped(typed) ? 'lookalike' : null;
+}
+
+/** Tests one item at a time, because each test takes Argon2id's memory. */
+export async function testOnItems(
+  client: Pick<BrowserClient, 'testSecretPhrase'>,
+  items: readonly PlanItem[],
+  phrase: string,
+  options: CallOptions,
+): Promise<SecretPhraseMatch[]> {
+  const results: SecretPhraseMatch[] = [];
+  for (const { backupId, federationId } of items.map(({ backup }) => backup))
+    results.push(await client.testSecretPhrase({ backupId, federationId, phrase }, options));
+  return results;
 }
 
 /**
@@ -66,22 +74,19 @@ export async function settlePhrase(
   if (draft.source === 'none') return { fault: null, phrase: null, others: [] };
   const fault = typedFault(draft);
   if (fault !== null) return { fault };
-  const phrase = draft.source === 'generated' ? draft.generated : asSent(draft.typed);
+  const phrase = draft.source === 'generated' ? draft.generated : canonicalPhrase(draft.typed);
+  const isRepeated = isSameMemorable(phrase, canonicalPhrase(draft.again ?? ''));
   const items = plan?.unlock === 'phrase' ? plan.items : [];
   const accept = (unopened: readonly PlanItem[]): Settled => {
     const others = unopened.filter(({ backup }) => backup.backupId !== backupId).map(({ backup }) => backup.label);
     return { fault: null, phrase, others };
   };
-  if (draft.source !== 'known') return draft.isWritten ? accept(items) : { fault: 'unwritten' };
-  const results: string[] = [];
-  for (const { backup } of items) {
-    const test = { backupId: backup.backupId, federationId: backup.federationId, phrase };
-    results.push(await client.testSecretPhrase(test, options));
-  }
+  if (draft.source !== 'known') return isRepeated ? accept(items) : { fault: draft.again ? 'miscopied' : 'unwritten' };
+  const results = await testOnItems(client, items, draft.typed, options);
   if (!results.includes('match')) {
     if (results.includes('mismatch')) return { fault: looksMistyped(phrase) ? 'typo' : 'mismatch' };
     if (draft.again === null) return { fault: 'untested' };
-    if (!isSameMemorable(phrase, asSent(draft.again))) return { fault: 'different' };
+    if (!isRepeated) return { fault: 'different' };
   }
   return accept(items.filter((_, at) => results[at] !== 'match'));
 }

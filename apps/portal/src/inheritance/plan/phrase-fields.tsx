@@ -1,8 +1,8 @@
-import { Alert, Checkbox, Radio, Stack, Text, Textarea } from '@mantine/core';
+import { Alert, Radio, Stack, Text, Textarea } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorText, Icon, SecretWords } from '@wardkeep/ui';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { StrengthMeter } from '../../backups/enrolment/strength-meter.js';
 import { strengthOf } from '../../backups/enrolment/strength.js';
@@ -34,21 +34,25 @@ function Warning({ children }: { readonly children: string }): React.JSX.Element
 export function PhraseFields(props: PhraseFieldsProps): React.JSX.Element {
   const { heirs, draft, onChange, federation, identity, fault } = props;
   const { t } = useTranslation('later');
-  const { source, generated, typed, again, isWritten } = draft;
+  const { source, generated, typed, again } = draft;
+  // The words are blurred meanwhile, so that the owner tests her paper and not the screen.
+  const [isTypingBack, setTypingBack] = useState(false);
   const strength = useMemo(() => strengthOf(source === 'own' ? typed : '', identity), [source, typed, identity]);
   if (source === 'none') return <Warning>{t('phrase.honest', { needed: federation.size.recoverThreshold })}</Warning>;
   const field = { ...AS_TYPED, autoComplete: 'off', autosize: true, minRows: 2 };
   return (
     <Stack gap="md">
       {source === 'generated' ? (
-        <SecretWords kind="phrase" words={generated.split(' ')} label={t('phrase.label')} />
+        <div style={isTypingBack ? { filter: 'blur(8px)' } : undefined}>
+          <SecretWords kind="phrase" words={generated.split(' ')} label={t('phrase.label')} />
+        </div>
       ) : (
         <Textarea
           {...field}
           label={t('phrase.label')}
           description={t(`phrase.hints.${source}`)}
           value={typed}
-          onChange={(event) => onChange({ ...draft, typed: event.currentTarget.value, isWritten: false })}
+          onChange={(event) => onChange({ ...draft, typed: event.currentTarget.value })}
         />
       )}
       {source === 'own' ? <StrengthMeter strength={strength} federation={federation} /> : null}
@@ -67,11 +71,13 @@ export function PhraseFields(props: PhraseFieldsProps): React.JSX.Element {
         <>
           <Text>{t('phrase.keep')}</Text>
           {heirs.plan?.unlock === 'phrase' ? <Warning>{t('phrase.replaces')}</Warning> : null}
-          <Checkbox
-            size="md"
-            label={t('phrase.written')}
-            checked={isWritten}
-            onChange={(event) => onChange({ ...draft, isWritten: event.currentTarget.checked })}
+          <Textarea
+            {...field}
+            label={t('phrase.typeBack')}
+            value={again ?? ''}
+            onFocus={() => setTypingBack(true)}
+            onBlur={() => setTypingBack(false)}
+            onChange={(event) => onChange({ ...draft, again: event.currentTarget.value })}
           />
         </>
       )}
@@ -94,7 +100,7 @@ export function PhraseSources({ heirs, draft, onChange }: PhraseProps): React.JS
     <Radio.Group
       label={t('phrase.question')}
       value={draft.source}
-      onChange={(source) => onChange({ ...draft, source, typed: '', again: null, isWritten: false })}
+      onChange={(source) => onChange({ ...draft, source, typed: '', again: null })}
     >
       <Stack gap="xs" mt="xs">
         {sources.map((source) => (
