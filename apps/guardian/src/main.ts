@@ -3,7 +3,7 @@ import 'reflect-metadata';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
-import { escapeControls, findText, parseNewPassphrase, parseTextFile } from '@wardkeep/protocol/internal';
+import { escapeControls, findText, parseNewPassphrase, parseNewSecretFile } from '@wardkeep/protocol/internal';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
 import { loadConfig, type StartOptions } from './platform/config/node-config.js';
 import { removeTemporaryOnSignal } from './platform/files/temporary-files.js';
@@ -155,7 +155,7 @@ async function readStandardInput(): Promise<Buffer | null> {
 
 async function readNewPassphrase(): Promise<string | null> {
   const bytes = await readStandardInput();
-  return bytes && parseNewPassphrase(parseTextFile(bytes, 'passphrase'));
+  return bytes && parseNewPassphrase(parseNewSecretFile(bytes, 'passphrase'));
 }
 
 /** Earlier releases read the input as UTF-8 whatever its encoding, and their share files still open with it. */

@@ -5,6 +5,8 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export { MAX_EVIDENCE_BYTES } from './claims/evidence.js';
+export { findLostLetters, LOST_LETTERS_CAUSE, parseNewSecretFile } from './input/lost-letters.js';
 export { NAME_PROOFS } from './api/admin/case-actions.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {

@@ -1,6 +1,6 @@
 import { addEvidence, type DocumentInput } from '@wardkeep/client/internal';
 import { withoutMetadata } from '@wardkeep/client/node';
-import { EVIDENCE_KINDS, findEvidenceType, LIMITS } from '@wardkeep/protocol/internal';
+import { EVIDENCE_KINDS, findEvidenceType, LIMITS, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { basename } from 'node:path';
 import { z } from 'zod';
@@ -41,7 +41,7 @@ export async function readEvidence(files: readonly string[], terminal: Terminal)
   }
   const evidence: DocumentInput[] = [];
   for (const file of files) {
-    const bytes = await readInput(file, terminal, 'evidence');
+    const bytes = await readInput(file, terminal, 'evidence', MAX_EVIDENCE_BYTES);
     const mediaType = findEvidenceType(bytes);
     if (mediaType === null) throw new CliError('FILE_INVALID', `evidence file ${file} must be a PDF, PNG or JPEG`);
     const clean = withoutMetadata(mediaType, Uint8Array.from(bytes));

@@ -35,6 +35,32 @@ describe('when a new secret contains a line break or an undecodable character', 
   });
 });
 
+describe('when a pipe has turned letters into question marks', () => {
+  it.each(['????? ?????? ???? ?????\r\n', 'boat ???, 1984', '?????????1984'])(
+    'refuses %j for a new secret, with the cause',
+    async (text) => {
+      const refusal = { code: 'FILE_INVALID', message: expect.stringContaining('PowerShell 5') };
+      await expect(readMemorable('-', fakeTerminal(text), { isNew: true })).rejects.toMatchObject(refusal);
+      await expect(readNewPassphrase('-', fakeTerminal(text), 'passphrase')).rejects.toMatchObject(refusal);
+    },
+  );
+
+  it.each([
+    ['el a?o del barco', true],
+    ['????? ??????', false],
+  ])('warns about %j, which may be meant or already in use', async (text, isNew) => {
+    const terminal = fakeTerminal(text);
+    expect(await readMemorable('-', terminal, { isNew })).toBe(text);
+    expect(terminal.said.err).toContain('PowerShell 5');
+  });
+
+  it('accepts question marks beside letters that survived the pipe', async () => {
+    const terminal = fakeTerminal('где лодка ?????');
+    expect(await readMemorable('-', terminal, { isNew: true })).toBe('где лодка ?????');
+    expect(terminal.said.err).toBe('');
+  });
+});
+
 describe('when a passphrase file ends in a blank line', () => {
   it.each([
     ['passphrase', ' otter\r\n'],

@@ -1,6 +1,9 @@
 import {
   findDocumentFormat,
+  findLostLetters,
   findText,
+  LOST_LETTERS_CAUSE,
+  parseNewSecretFile,
   parseNewPassphrase,
   parseTextFile,
   findPassphraseFault,
@@ -8,7 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { readText, readWith } from './text-input.js';
+import { readWith } from './text-input.js';
 
 /**
  * Prompts without echoing. The lines of a paste are separated by line feeds.
@@ -49,6 +52,20 @@ async function readExisting(file: string | undefined, terminal: Terminal, what: 
   return askSecret(terminal, PROMPTS[what]);
 }
 
+function readNew(
+  file: string,
+  terminal: Terminal,
+  what: string,
+  parse = (text: string, _name: string) => text,
+): Promise<string> {
+  return readWith(file, terminal, what, (bytes, name) => {
+    const text = parseNewSecretFile(bytes, name);
+    if (file === '-' && findLostLetters(text) !== null)
+      terminal.err(`Warning: check that the ${name} arrived unchanged. ${LOST_LETTERS_CAUSE}.\n`);
+    return parse(text, name);
+  });
+}
+
 /**
  * Reads memorable information or an executor phrase. Line breaks in it count as spaces.
  *
@@ -61,20 +78,24 @@ export async function readMemorable(
   terminal: Terminal,
   { isNew, what = 'memorable' }: { readonly isNew: boolean; readonly what?: 'memorable' | 'phrase' },
 ): Promise<string> {
-  if (!isNew) return confirmMarkup(await readExisting(file, terminal, what), terminal, what);
+  if (!isNew) return confirmDamaged(await readExisting(file, terminal, what), terminal, what);
   if (file === undefined) requireInteractive(terminal, what);
-  const text = await (file === undefined ? askSecret(terminal, PROMPTS[what], true) : readText(file, terminal, what));
+  const text = await (file === undefined ? askSecret(terminal, PROMPTS[what], true) : readNew(file, terminal, what));
   // U+FFFD stands for a character that was lost in an earlier conversion.
   if (!text.includes('\ufffd')) return text;
   if (file === undefined) throw new CliError('USAGE', 'the terminal does not send UTF-8: change its encoding');
   throw new CliError('FILE_INVALID', `${what} file has a damaged character (\ufffd): type it again and save as UTF-8`);
 }
 
-/** Markup opens only a backup that was made with the same file, and otherwise costs a guess. */
-async function confirmMarkup(text: string, terminal: Terminal, what: SecretKind): Promise<string> {
+/** Text with markup or lost letters opens only a backup that was made with the same file, and otherwise costs a guess. */
+async function confirmDamaged(text: string, terminal: Terminal, what: SecretKind): Promise<string> {
   const format = findDocumentFormat(text);
-  if (format === null) return text;
-  terminal.err(`The ${what} file is ${format}. Unless the backup was made with this file, save it as plain text.\n`);
+  if (format === null && findLostLetters(text) !== 'certain') return text;
+  terminal.err(
+    format === null
+      ? `This text has question marks in place of letters. ${LOST_LETTERS_CAUSE}.\n`
+      : `The ${what} file is ${format}. Unless the backup was made with this file, save it as plain text.\n`,
+  );
   if (terminal.isInteractive && (await terminal.ask('Type yes to use it as it is: ')).toLowerCase() !== 'yes')
     throw new CliError('NOT_CONFIRMED', 'nothing was tried');
   return text;
@@ -102,8 +123,7 @@ export async function readNewPassphrase(
   terminal: Terminal,
   what: 'passphrase' | 'password',
 ): Promise<string> {
-  if (file !== undefined)
-    return readWith(file, terminal, what, (bytes, name) => parseNewPassphrase(parseTextFile(bytes, name), name));
+  if (file !== undefined) return readNew(file, terminal, what, parseNewPassphrase);
   requireInteractive(terminal, what);
   const text = await askSecret(terminal, `New ${what} (hidden): `, true);
   const fault = findPassphraseFault(text);

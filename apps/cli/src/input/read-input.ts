@@ -1,5 +1,6 @@
 import { open } from 'node:fs/promises';
 import { SecretBytes } from '@wardkeep/crypto/internal';
+import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { type Terminal, readUpTo } from '../terminal/terminal.js';
 import { toFileError } from './file-error.js';
@@ -11,9 +12,15 @@ const MAX_INPUT_BYTES = 17 * 1024 * 1024;
  * Reads a file, or standard input for `-`.
  *
  * @param what - names the file in errors
+ * @param limit - the limit to name for a file too large to read. The library enforces it on smaller ones.
  * @throws CliError FILE_UNREADABLE; FILE_INVALID if it is too large
  */
-export async function readInput(file: string, terminal: Terminal, what: string): Promise<Buffer> {
+export async function readInput(
+  file: string,
+  terminal: Terminal,
+  what: string,
+  limit = MAX_INPUT_BYTES,
+): Promise<Buffer> {
   const bytes =
     file === '-'
       ? await terminal.readStandardInput(MAX_INPUT_BYTES)
@@ -22,7 +29,7 @@ export async function readInput(file: string, terminal: Terminal, what: string):
         });
   if (bytes.length > MAX_INPUT_BYTES) {
     bytes.fill(0);
-    throw new CliError('FILE_INVALID', `${what} file must be at most ${String(MAX_INPUT_BYTES)} bytes`);
+    throw new CliError('FILE_INVALID', `${what} file must be at most ${String(limit)} bytes`);
   }
   return bytes;
 }
@@ -49,7 +56,7 @@ export function requireOneStandardInput(...files: (string | undefined)[]): void 
  * @throws CliError as {@link readInput}; FILE_INVALID if it is empty
  */
 export async function readSecret(file: string, terminal: Terminal): Promise<SecretBytes> {
-  const bytes = await readInput(file, terminal, 'secret');
+  const bytes = await readInput(file, terminal, 'secret', maxSecretBytes(LIMITS.payloadBytes));
   if (bytes.length === 0) throw new CliError('FILE_INVALID', 'secret file must not be empty');
   const secret = SecretBytes.from(bytes);
   bytes.fill(0);

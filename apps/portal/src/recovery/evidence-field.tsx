@@ -1,9 +1,9 @@
 import { Button, FileButton, NativeSelect, Stack } from '@mantine/core';
-import type { EvidenceInput } from '@wardkeep/protocol/internal';
+import { type EvidenceInput, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
 import { ErrorText, Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type EvidenceFault, MAX_EVIDENCE_BYTES, readEvidence } from './evidence.js';
+import { type EvidenceFault, readEvidence } from './evidence.js';
 
 /** `name` never leaves this device. */
 export interface ChosenDocument {

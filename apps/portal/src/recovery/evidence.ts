@@ -1,10 +1,7 @@
 import { withoutMetadata } from '@wardkeep/client/browser';
-import { findEvidenceType, LIMITS, type EvidenceInput } from '@wardkeep/protocol/internal';
+import { findEvidenceType, LIMITS, MAX_EVIDENCE_BYTES, type EvidenceInput } from '@wardkeep/protocol/internal';
 
 export type EvidenceFault = 'type' | 'size' | 'count' | 'empty' | 'damaged';
-
-/** Leaves room for the encryption overhead within the guardians' limit. */
-export const MAX_EVIDENCE_BYTES = LIMITS.evidenceBytes - 1024;
 
 /** Validates a document and strips image metadata. `already` is the number of documents so far. */
 export function readEvidence(bytes: Uint8Array, already: number): EvidenceInput | EvidenceFault {

@@ -120,6 +120,14 @@ function headerOf(
 
 /** Returns the padded plaintext; the caller wipes it. */
 function paddedBundle({ ownerKey, origin, paths, secrets, issuedAt, membership }: BackupToSeal): Uint8Array {
+  const maxBytes = membership.policies.payloadBytes;
+  const size = secrets.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  const tooLarge = (): ProtocolError =>
+    new ProtocolError(
+      'PAYLOAD_TOO_LARGE',
+      `the secrets have ${size} bytes; a single secret may have ${maxSecretBytes(maxBytes)}, and several a little less together`,
+    );
+  if (size > maxBytes) throw tooLarge();
   const planKey = planKeyOf(ownerKey, backupIdOf(origin));
   const { inheritance } = paths;
   const executorPhrase = inheritance?.unlock === 'phrase' ? inheritance.memorable : null;
@@ -127,14 +135,9 @@ function paddedBundle({ ownerKey, origin, paths, secrets, issuedAt, membership }
   planKey.wipe();
   const padded = padPadme(bundle);
   bundle.fill(0);
-  const maxBytes = membership.policies.payloadBytes;
-  const length = padded.length + aeadOverhead;
-  if (length <= maxBytes) return padded;
+  if (padded.length + aeadOverhead <= maxBytes) return padded;
   padded.fill(0);
-  throw new ProtocolError(
-    'PAYLOAD_TOO_LARGE',
-    `payload must be at most ${maxBytes} bytes, got ${length}; a single secret may have ${maxSecretBytes(maxBytes)}`,
-  );
+  throw tooLarge();
 }
 
 function signManifest(

@@ -64,6 +64,9 @@ function startOfPdf(bytes: Uint8Array): number {
   return start;
 }
 
+/** The largest document, in bytes before encryption. */
+export const MAX_EVIDENCE_BYTES = LIMITS.evidenceBytes - aeadOverhead;
+
 /**
  * Encrypts an evidence file under a fresh key.
  *
@@ -72,10 +75,7 @@ function startOfPdf(bytes: Uint8Array): number {
 export function sealEvidence(input: EvidenceInput, rng: Rng): SealedEvidence {
   const size = input.bytes.length + aeadOverhead;
   if (size > LIMITS.evidenceBytes) {
-    throw new ProtocolError(
-      'EVIDENCE_TOO_LARGE',
-      `evidence must be at most ${LIMITS.evidenceBytes - aeadOverhead} bytes`,
-    );
+    throw new ProtocolError('EVIDENCE_TOO_LARGE', `evidence must be at most ${MAX_EVIDENCE_BYTES} bytes`);
   }
   if (!evidenceItem.shape.mediaType.safeParse(input.mediaType).success)
     throw new ProtocolError('CLAIM_INVALID', 'evidence must be a PDF, PNG or JPEG');

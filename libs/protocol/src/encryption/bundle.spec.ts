@@ -35,18 +35,21 @@ describe('the maximum secret size', () => {
     expect(maxSecretBytes(1024)).toBe(0);
   });
 
-  it('is enforced with PAYLOAD_TOO_LARGE before any costly work starts', async () => {
-    const federation = federationOf(3);
-    const { payloadBytes } = federation.membership.policies;
-    const secrets = [{ label: 'a', kind: 'file', bytes: SecretBytes.from(new Uint8Array(payloadBytes)) }];
-    const rng = {
-      bytes: (): never => {
-        throw new Error('something was begun');
-      },
-    };
-    await expect(sealBackup({ ...backupOf(federation), secrets }, rng)).rejects.toMatchObject({
-      code: 'PAYLOAD_TOO_LARGE',
-      message: expect.stringContaining(`a single secret may have ${String(maxSecretBytes(payloadBytes))}`),
-    });
-  });
+  it.each([0, 16 * MIB])(
+    'is named in PAYLOAD_TOO_LARGE before any costly work starts, with %d more bytes',
+    async (more) => {
+      const federation = federationOf(3);
+      const { payloadBytes } = federation.membership.policies;
+      const secrets = [{ label: 'a', kind: 'file', bytes: SecretBytes.from(new Uint8Array(payloadBytes + more)) }];
+      const rng = {
+        bytes: (): never => {
+          throw new Error('something was begun');
+        },
+      };
+      await expect(sealBackup({ ...backupOf(federation), secrets }, rng)).rejects.toMatchObject({
+        code: 'PAYLOAD_TOO_LARGE',
+        message: expect.stringContaining(`a single secret may have ${String(maxSecretBytes(payloadBytes))}`),
+      });
+    },
+  );
 });

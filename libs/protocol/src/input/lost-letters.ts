@@ -1,0 +1,29 @@
+/** Detects text whose letters became question marks, as every non-ASCII letter does in a pipe of Windows PowerShell 5. */
+import { ProtocolError } from '../errors.js';
+import { parseTextFile } from './text-file.js';
+
+export const LOST_LETTERS_CAUSE =
+  'Windows PowerShell 5 turns non-English letters into ? in a pipe: type the text, or use a file saved as UTF-8';
+
+/**
+ * @returns `certain` for a word of question marks; `possible` for one beside a letter, as a password may also have
+ */
+export function findLostLetters(text: string): 'certain' | 'possible' | null {
+  if (/\P{ASCII}/u.test(text)) return null;
+  if (/\?{5}|(?:^|\s)\?{2,4}[.,!]?(?:\s|$)/.test(text)) return 'certain';
+  return /\?[a-z]|[a-z]\?/i.test(text) ? 'possible' : null;
+}
+
+/**
+ * Parses a file or pipe with text that its owner must type later.
+ *
+ * @throws ProtocolError as `parseTextFile`; PASSPHRASE_INVALID if letters were certainly lost
+ */
+export function parseNewSecretFile(bytes: Uint8Array, what: string): string {
+  const text = parseTextFile(bytes, what);
+  if (findLostLetters(text) !== 'certain') return text;
+  throw new ProtocolError(
+    'PASSPHRASE_INVALID',
+    `${what} has question marks in place of letters. ${LOST_LETTERS_CAUSE}`,
+  );
+}
