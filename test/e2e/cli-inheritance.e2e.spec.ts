@@ -1,8 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { caseOn, untilKnown, untilReplicated } from './claims/index.js';
 import { RunningFederation, waitFor, type Answer } from './harness/index.js';
-import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
+import { mustSucceed, WARDKEEP, wardkeep, wardkeepText } from './wardkeep.js';
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
 const LARS = { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '1946-02-03' };
@@ -75,6 +77,33 @@ describe('when an owner sets an inheritance policy', () => {
     expect((await show()).heirs.executors).toMatchObject([LARS, { givenNames: 'Ida' }]);
     expect(await change('--remove')).toMatchObject({ addedFrom: null, suggestsNewPhrase: true });
     expect(await show()).toEqual(before);
+  });
+
+  it.each([
+    ['phrase', 'match'],
+    ['wrong', 'mismatch'],
+  ])('tests the file %s as a %s', async (name, result) => {
+    const { backups } = await mustSucceed('test-phrase', '--phrase-file', file(name), ...state('phone'));
+    expect(backups).toMatchObject([{ result }]);
+  });
+
+  it('shows the earliest date as written, west and east of Greenwich', async () => {
+    const year = new Date().getFullYear() + 2;
+    const policy = write('dated', { heirs: { ...HEIRS, notBefore: `${year}-06-01` } });
+    await mustSucceed('join', federation.plainInvite(), ...state('other'));
+    const own = ['--identity-file', write('eva', { ...ANNA, givenNames: 'Eva' }), '--secret-file', file('seed')];
+    await mustSucceed('enrol', ...own, '--path', 'both', '--policy-file', policy, ...words(), ...state('other'));
+    for (const TZ of ['America/Los_Angeles', 'Pacific/Kiritimati']) {
+      const command = [WARDKEEP, 'policy', 'show', ...state('other')];
+      const { stdout } = await promisify(execFile)(process.execPath, command, { env: { ...process.env, TZ } });
+      expect(stdout).toContain(`Not before 1 June ${year}\n`);
+    }
+  });
+
+  it('names the limit that applies to a secret too large to read', async () => {
+    const huge = ['--secret-file', write('huge', 'x'.repeat(18 << 20)), '--memorable-file', file('memorable')];
+    const { json } = await wardkeep(['enrol', '--identity-file', file('anna'), ...huge, ...state('phone')]);
+    expect(Number(/at most (\d+) bytes/.exec(json.message)?.[1]) / 2 ** 20).toBeCloseTo(11.8, 1);
   });
 
   it("lists the backup's activity, newest last", async () => {

@@ -11,4 +11,5 @@ export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } fr
 export { changeBeneficiaries } from './owner/change-beneficiaries.js';
 export { compareItemNames, withOwnerDefaults } from './owner/own-items.js';
 export { distinctLabel } from './owner/secret-label.js';
+export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';

@@ -1,4 +1,4 @@
-import { nameExecutors, type ClientContext, type OwnPolicy } from '@wardkeep/client/internal';
+import { dayOf, nameExecutors, type ClientContext, type OwnPolicy } from '@wardkeep/client/internal';
 import {
   EMPTY_PLAN,
   withOwnerContact,
@@ -91,8 +91,7 @@ export function policyFileOf({ paths, plan }: OwnPolicy, unlock: PathHeader['unl
             papers: inheritance.papers,
             waiting: lengthOf(inheritance.waitingSeconds),
             silence: formatDuration(inheritance.silenceSeconds),
-            notBefore:
-              inheritance.notBefore === null ? null : new Date(inheritance.notBefore).toISOString().slice(0, 10),
+            notBefore: inheritance.notBefore === null ? null : dayOf(inheritance.notBefore),
             approvals: inheritance.approvals,
           },
         }),

@@ -1,6 +1,6 @@
-import type { OwnPolicy } from '@wardkeep/client/internal';
+import { dayOf, type OwnPolicy } from '@wardkeep/client/internal';
 import type { InheritancePolicy, PathHeader, Plan, RecoveryPolicy } from '@wardkeep/protocol/internal';
-import { formatDuration, formatTime } from '../terminal/time.js';
+import { formatDay, formatDuration, formatTime } from '../terminal/time.js';
 
 export function policyLines(
   backupId: string,
@@ -39,7 +39,7 @@ function heirsLines(asked: InheritancePolicy, plan: Plan | null, unlock: PathHea
       : [`  A court-appointed substitute ${standIn ? 'may' : 'may not'} replace one of them.`]),
     `  Waiting time ${lengthOf(asked.waitingSeconds)}; approvals: ${countOf(asked.approvals)}.`,
     ...(papers.length === 0 ? [] : [`  Documents required besides proof of death and identity: ${papers.join(', ')}`]),
-    ...(notBefore === null ? [] : [`  Not before ${formatTime(notBefore)}`]),
+    ...(notBefore === null ? [] : [`  Not before ${formatDay(dayOf(notBefore))}`]),
     ...(silenceSeconds === 0 ? [] : [`  You must have been inactive for ${formatDuration(silenceSeconds)}.`]),
   ];
 }

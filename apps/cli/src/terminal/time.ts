@@ -33,3 +33,8 @@ export function formatDuration(seconds: number): string {
 export function formatTime(ms: number): string {
   return new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'long' }).format(ms);
 }
+
+/** Formats a `YYYY-MM-DD` date, alike in every time zone. */
+export function formatDay(day: string): string {
+  return new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day));
+}
