@@ -90,11 +90,11 @@ describe('when an owner sets an inheritance policy', () => {
   it('shows the earliest date as written, west and east of Greenwich', async () => {
     const year = new Date().getFullYear() + 2;
     const policy = write('dated', { heirs: { ...HEIRS, notBefore: `${year}-06-01` } });
-    await mustSucceed('join', federation.plainInvite(), ...state('other'));
+    await mustSucceed('join', federation.plainInvite(), ...state('tablet'));
     const own = ['--identity-file', write('eva', { ...ANNA, givenNames: 'Eva' }), '--secret-file', file('seed')];
-    await mustSucceed('enrol', ...own, '--path', 'both', '--policy-file', policy, ...words(), ...state('other'));
+    await mustSucceed('enrol', ...own, '--path', 'both', '--policy-file', policy, ...words(), ...state('tablet'));
     for (const TZ of ['America/Los_Angeles', 'Pacific/Kiritimati']) {
-      const command = [WARDKEEP, 'policy', 'show', ...state('other')];
+      const command = [WARDKEEP, 'policy', 'show', ...state('tablet')];
       const { stdout } = await promisify(execFile)(process.execPath, command, { env: { ...process.env, TZ } });
       expect(stdout).toContain(`Not before 1 June ${year}\n`);
     }

@@ -32,6 +32,7 @@ export class Reviewer {
     for (const [size, colorScheme] of LOOKS) {
       await setDisplay(page, size, colorScheme);
       if (this.folder !== undefined) await this.#picture(page, this.folder, `${name}-${size}`);
+      if (this.folder !== undefined && size === 'phone') await this.#pictureInSpanish(page, this.folder, name);
       let overflow = await overflowOf(page);
       // What floats, such as an open menu, finds its new place a moment after the window has changed.
       for (let tries = 0; overflow > 0 && tries < 20; tries += 1) {
@@ -41,6 +42,17 @@ export class Reviewer {
       if (overflow > 0) this.faults.push(`${name} on a ${size}: ${String(overflow)} px too wide`);
       this.faults.push(...(await findAxeViolations(page)).map((fault) => `${name} on a ${size}: ${fault}`));
     }
+  }
+
+  /** Does nothing on a page that is not in English or shows no language selector. */
+  async #pictureInSpanish(page: Page, folder: string, name: string): Promise<void> {
+    const selector = page.locator('select[aria-label="Language"]');
+    if (!(await selector.isVisible())) return;
+    await selector.selectOption('es');
+    await page.locator('html[lang=es]').waitFor();
+    await this.#picture(page, folder, `${name}-phone-es`);
+    await page.locator('select[aria-label="Idioma"]').selectOption('en');
+    await selector.waitFor();
   }
 
   async #picture(page: Page, folder: string, name: string): Promise<void> {

@@ -22,8 +22,9 @@ const excessOf = (sheet: HTMLElement): number => sheet.getBoundingClientRect().h
 function fitSheet(sheet: HTMLElement): number | null {
   const width = `${String(SHEET_MM.width)}mm`;
   Object.assign(sheet.style, { width, maxWidth: width, padding: '0' });
-  sheet.removeAttribute('data-dense');
-  sheet.toggleAttribute('data-dense', excessOf(sheet) > 0);
+  const savings = ['data-dense', 'data-small-code'];
+  for (const saving of savings) sheet.removeAttribute(saving);
+  for (const saving of savings) sheet.toggleAttribute(saving, excessOf(sheet) > 0);
   const excess = excessOf(sheet);
   const bottoms = [...sheet.querySelectorAll('tr')].map((row) => row.getBoundingClientRect().bottom);
   sheet.removeAttribute('style');
