@@ -21,6 +21,7 @@ import { ChecklistsService } from './checklists.service.js';
 import { ClaimCountsRepository } from './claim-counts.repository.js';
 import { DeathNoticeViewService } from './death-notice-view.service.js';
 import { DeathNoticesController } from './death-notices.controller.js';
+import { ExecutorNameService } from './executor-name.service.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
 import { VotesController } from './votes.controller.js';
 
@@ -47,6 +48,7 @@ import { VotesController } from './votes.controller.js';
     ChecklistsService,
     ClaimCountsRepository,
     DeathNoticeViewService,
+    ExecutorNameService,
     InheritanceCaseService,
   ],
   exports: [CaseTasksService],

@@ -25,6 +25,7 @@ import { BounceService } from '../inheritance/bounce.service.js';
 import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { signerOf } from './decision-views.js';
+import { ExecutorNameService } from './executor-name.service.js';
 import { contactOf, identityView } from './identity-view.js';
 
 type HeirsView = NonNullable<CaseView['heirs']>;
@@ -44,6 +45,7 @@ export class InheritanceCaseService {
     private readonly invites: InvitesRepository,
     private readonly plans: PlanService,
     private readonly people: InheritanceIdentityService,
+    private readonly executors: ExecutorNameService,
     private readonly bounces: BounceService,
   ) {}
 
@@ -97,9 +99,14 @@ export class InheritanceCaseService {
     const { refusal, waiting } = state.heirs;
     const { claim } = snapshot;
     const applying = policiesForHeirs(policies, claim.opened_at).toReversed();
-    const plans = await Promise.all(applying.map(({ id }) => this.plans.find(id)));
-    const [plan] = plans;
-    const executors = plans.flatMap((each) => each?.executors ?? []);
+    const plans = new Map(await Promise.all(applying.map(async ({ id }) => [id, await this.plans.find(id)] as const)));
+    const [plan] = plans.values();
+    const named = await Promise.all(
+      namedSince(backup, claim.opened_at).map(async (each) => ({
+        ...each,
+        ...this.named(await this.executors.find(each.digest, plans, backup, snapshot), people),
+      })),
+    );
     const { origin } = parseEnvelopeOf(row.manifest, 'manifest').body.header;
     const change = on === 'inheritance' ? findPendingChange(policies, claim.opened_at) : null;
     return {
@@ -111,10 +118,7 @@ export class InheritanceCaseService {
       together: terms.together,
       standIn: terms.standIn,
       papers: [...terms.papers],
-      named: namedSince(backup, claim.opened_at).map((each) => ({
-        ...each,
-        ...this.named(each.digest, executors, people),
-      })),
+      named,
       ...(change === null ? {} : { change }),
       facts: plan?.facts ?? null,
       instruction: plan?.instruction ?? null,
@@ -124,11 +128,10 @@ export class InheritanceCaseService {
   }
 
   /** Suggests which heir is the named executor, for the page to preselect. A changed name yields no suggestion. */
-  private named(digest: string, executors: Plan['executors'], people: People) {
-    const known = executors.find((executor) => executor.digest === digest);
-    if (known === undefined) return { digest, identity: null, sameAs: null };
+  private named(known: Plan['executors'][number] | null, people: People) {
+    if (known === null) return { identity: null, sameAs: null };
     const same = [...people].find(([, who]) => this.identities.isSame(who.identity, known.identity));
-    return { digest, identity: this.viewOf(known.identity, contactOf(known)), sameAs: same?.[0] ?? null };
+    return { identity: this.viewOf(known.identity, contactOf(known)), sameAs: same?.[0] ?? null };
   }
 
   private personView(people: People, id: string) {

@@ -1,5 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { type BuiltClaim, digestField, type SealedBackup } from '@wardkeep/protocol/internal';
+import { decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
+import {
+  type BuiltClaim,
+  digestField,
+  identityDigest,
+  lookupId,
+  normalizeIdentity,
+  type SealedBackup,
+} from '@wardkeep/protocol/internal';
 import { DELAY, IDENTITY, keyOf, START, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
@@ -48,6 +56,42 @@ describeOnBothEngines('what guardians and claimants are told', (databases) => {
     const sealed = await node.enrol('ada', undefined, { ...leftTo(NOTARY), number: 2, backupVersion: 2 });
     const told = await query(await claimAsHeir(sealed));
     expect(told.heirs?.backups).toMatchObject([{ missing, claimAgainAt: START + 30 * DAY }]);
+  });
+
+  describe('when a new plan gives another name for the digest of a beneficiary', () => {
+    const entry = { nonce: NOTARY, contact: '', mail: null, language: 'en' };
+    async function namedAfter(first: typeof HEIR | null, second: typeof HEIR, days = 1) {
+      const { federationId } = (await node.enrol('tablet')).manifest.body;
+      const id = await lookupId(normalizeIdentity(IDENTITY, START).canonical, decodeBase64url(federationId));
+      const digest = digestField.parse(encodeBase64url(identityDigest(id, decodeBase64url(entry.nonce))));
+      const naming = (identity: typeof HEIR | null) => ({
+        heirs: leftTo(digest).heirs,
+        ...(identity !== null && { plan: { executors: [{ ...entry, digest, identity }] } }),
+      });
+      await node.enrol('ada', undefined, naming(first));
+      node.clock.time += 50 * DAY;
+      const sealed = await node.enrol('ada', undefined, { ...naming(second), number: 2, backupVersion: 2 });
+      node.clock.time += days * DAY;
+      const { backups } = await node.cases.get((await claimAsHeir()).claim.id);
+      return backups.findLast(({ backupId }) => backupId === idOf(sealed))?.heirs?.named;
+    }
+    const rightful = [{ identity: { dateOfBirth: IDENTITY.dateOfBirth }, sameAs: null }];
+
+    it('shows the person whom the owner named, and does not suggest the claimant', async () => {
+      expect(await namedAfter(IDENTITY, HEIR)).toMatchObject(rightful);
+    });
+
+    it('shows no name if the earlier policy gave none', async () => {
+      expect(await namedAfter(null, HEIR)).toMatchObject([{ identity: null, sameAs: null }]);
+    });
+
+    it('shows no false name once the earlier policy has ended', async () => {
+      expect(await namedAfter(IDENTITY, HEIR, 31)).toMatchObject([{ identity: null, sameAs: null }]);
+    });
+
+    it('shows the new name if it fits the digest', async () => {
+      expect(await namedAfter(null, IDENTITY)).toMatchObject(rightful);
+    });
   });
 
   describe('during a change of beneficiary', () => {
