@@ -4,6 +4,7 @@ import { addActivityCommand } from './backups/activity.command.js';
 import { addEnrolCommands } from './backups/enrol.command.js';
 import { addOwnBackupCommands } from './backups/owner.command.js';
 import { addBeneficiaryCommand } from './backups/beneficiary.command.js';
+import { addNameCommands } from './backups/name.command.js';
 import { addPolicyCommands } from './backups/policy.command.js';
 import { addCaseCommands } from './cases/case.command.js';
 import { addPracticeCommands } from './cases/practice.command.js';
@@ -39,6 +40,7 @@ const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] 
   addOwnBackupCommands,
   addPolicyCommands,
   addBeneficiaryCommand,
+  addNameCommands,
   addMailCommands,
   addConfirmMailCommand,
   addActivityCommand,

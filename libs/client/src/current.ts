@@ -88,6 +88,25 @@ export {
   type VaultShareInspection,
 } from './owner/inspect-vault-shares.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
+export type { BeneficiaryEffects } from './owner/life-events/beneficiary-effects.js';
+export {
+  previewBeneficiaryChange,
+  type BeneficiaryChange,
+  type BeneficiaryPreview,
+} from './owner/life-events/change-beneficiaries.js';
+export {
+  prepareInheritance,
+  type InheritanceRequest,
+  type PreparedInheritance,
+} from './owner/life-events/leave-backup.js';
+export {
+  endNameChange,
+  listNameChanges,
+  startNameChange,
+  type NameChangeRequest,
+} from './owner/life-events/name-change.js';
+export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './owner/life-events/owner-defaults.js';
+export type { NameChange } from './owner/life-events/same-person.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';

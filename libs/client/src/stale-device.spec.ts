@@ -115,6 +115,31 @@ const OWNER: readonly Row[] = [
     (device, backupId) => client.changeOwnerContact(device, { backupId, mail: 'new@example.org' }),
     [],
   ],
+  [
+    'ownerDefaults',
+    'checkUp',
+    async (device, backupId) => {
+      await client.startNameChange(device, { identity: IDENTITY, backupIds: [backupId] });
+      return client.ownerDefaults(device, { identity: IDENTITY, label: 'wallet' });
+    },
+    [],
+  ],
+  [
+    'prepareInheritance',
+    'checkUp',
+    (device, backupId) =>
+      client.prepareInheritance(device, { backupId, beneficiaries: [{ identity: IDENTITY }], phrase: null }),
+    [],
+  ],
+  [
+    'previewBeneficiaryChange',
+    'checkUp',
+    (device, backupId) =>
+      expect(client.previewBeneficiaryChange(device, { backupId, remove: [IDENTITY] })).rejects.toThrow(
+        'left to nobody',
+      ),
+    [],
+  ],
   ['resumeEnrolment', 'checkUp', (device) => client.resumeEnrolment(device), []],
   ['enrol', 'commit', (device) => client.enrol(device, request()), []],
   [
@@ -154,6 +179,9 @@ const EXEMPT: readonly OperationName[] = [
   'importState',
   'lookAtVaultShares',
   'nameExecutors',
+  'startNameChange',
+  'listNameChanges',
+  'endNameChange',
   'overview',
   'readPolicy',
 ];

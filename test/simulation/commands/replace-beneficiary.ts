@@ -1,4 +1,4 @@
-import { changeBeneficiaries } from '@wardkeep/client/internal';
+import { changePolicyChecked, previewBeneficiaryChange } from '@wardkeep/client/internal';
 import fc from 'fast-check';
 import { EXECUTORS, hasWill, heirsAddressOf, identityOf } from '../people.js';
 import { command } from './command.js';
@@ -15,9 +15,15 @@ export const replaceBeneficiary = command({
     const policy = { ...before, ...actOf(item), will: { ...before.will!, executors: [heir] } };
     const add = [{ identity: identityOf(heir), mail: heirsAddressOf(item) }];
     const remove = before.will!.executors.map((name) => identityOf(name));
-    await life.onDevice(item.device, (device) =>
-      changeBeneficiaries(device, { backupId: item.backupId!, add, remove }),
-    );
+    await life.onDevice(item.device, async (device) => {
+      const { change, consent } = await previewBeneficiaryChange(device, { backupId: item.backupId!, add, remove });
+      await changePolicyChecked(device, { ...change, consent });
+      const { executors } = change.plan;
+      item.owner.executors = [
+        ...item.owner.executors.filter(({ identity }) => identity.givenNames !== heir),
+        ...executors,
+      ];
+    });
     item.policies.push(policy);
     await life.settle();
   },

@@ -1,4 +1,4 @@
-import { changeBeneficiaries } from '@wardkeep/client/internal';
+import { type BeneficiaryEffects, changePolicyChecked, previewBeneficiaryChange } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -6,22 +6,43 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { requireOneStandardInput } from '../input/read-input.js';
+import { joinLines } from '../terminal/safe-terminal.js';
+import { formatTime } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
+import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
+import { nameOf } from './policy.view.js';
+
+function effectLines(effects: BeneficiaryEffects): string[] {
+  const { removed, added, addedFrom, hasGap, suggestsNewPhrase, stillNamedIn, otherPhraseIn } = effects;
+  const when = addedFrom === null ? 'at once' : `in claims opened after ${formatTime(addedFrom)}`;
+  return [
+    ...removed.map((person) => `${nameOf(person)} stops being a beneficiary at once, also in open claims.`),
+    ...stillNamedIn.map((label) => `They still inherit “${label}”: change that backup separately.`),
+    ...(suggestsNewPhrase ? ['They may know the secret phrase: choose a new one with wardkeep rotate.'] : []),
+    ...added.map((person) => `${nameOf(person)} counts ${when}.`),
+    ...(hasGap ? ['Until then, your beneficiaries cannot claim this backup.'] : []),
+    ...otherPhraseIn.map(
+      (label) => `Their phrase for “${label}” may not open this backup: check with wardkeep test-phrase.`,
+    ),
+  ];
+}
 
 export function addBeneficiaryCommand(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'beneficiary',
     summary: 'add, remove or replace a beneficiary of a backup',
-    help: `All other conditions stay. To give contact details, or to name a guardian, use wardkeep policy set.\n${IDENTITY_HELP}`,
+    help: `All other conditions stay. To give contact details, or to name a guardian, use wardkeep policy set.\nIf the backup has no heirs yet, use wardkeep rotate --leave-to.\n${IDENTITY_HELP}`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
+      ...REFUSE_LOSS_OPTION,
       '--add <file>': 'identity file of the person to add (- for stdin)',
       '--remove <file>': 'identity file of the person to remove (- for stdin)',
     },
     schema: z.strictObject({
       state: stateField,
       backup: z.string().optional(),
+      refuseLoss: z.boolean().default(false),
       add: z.string().optional(),
       remove: z.string().optional(),
     }),
@@ -33,15 +54,24 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
         file === undefined ? [] : [(await readIdentity(file, terminal, whose)).input];
       const add = (await read(options.add, 'the person to add')).map((identity) => ({ identity }));
       const remove = await read(options.remove, 'the person to remove');
-      const json = await withDevice(call, options.state, async (context) => {
+      return withDevice(call, options.state, async (context) => {
         const { backupId, federationId } = await chooseOwnBackup(context, options.backup);
-        return { backupId, ...(await changeBeneficiaries(context, { backupId, federationId, add, remove })) };
+        const preview = await previewBeneficiaryChange(context, { backupId, federationId, add, remove });
+        const { change, effects, differences } = preview;
+        if (preview.needsRenewal)
+          throw new CliError(
+            'USAGE',
+            'a recovery restored this will unopened: renew it with wardkeep rotate, then add the beneficiary',
+          );
+        terminal.err(joinLines(['With this change:', ...effectLines(effects).map((line) => `  ${line}`)]));
+        const consent = await askConsent(
+          { ...preview, needsConsent: preview.needsConsent || terminal.isInteractive },
+          options.refuseLoss,
+          terminal,
+        );
+        const guardians = await changePolicyChecked(context, { ...change, consent });
+        return { json: { backupId, ...effects, differences, guardians }, text: ['Beneficiaries changed.'] };
       });
-      const text = remove.length === 0 ? [] : ['Beneficiary removed. This applies immediately.'];
-      if (json.suggestsNewPhrase) text.push('They may know the secret phrase: choose a new one with wardkeep rotate.');
-      if (json.addedFrom !== null)
-        text.push(`Beneficiary added. This takes effect by ${new Date(json.addedFrom).toISOString().slice(0, 10)}.`);
-      return { json, text };
     },
   });
 }

@@ -3,7 +3,9 @@ import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { KnownPaths } from './enrol-options.js';
 
-export const OWN_BACKUP_OPTION = { '--backup <id>': 'backup id; required if this state folder has several' } as const;
+export const OWN_BACKUP_OPTION = {
+  '--backup <id>': 'backup id or label; required if this state folder has several',
+} as const;
 
 /**
  * Selects the named backup, or the only one.
@@ -12,7 +14,10 @@ export const OWN_BACKUP_OPTION = { '--backup <id>': 'backup id; required if this
  */
 export async function chooseOwnBackup(context: ClientContext, named: string | undefined): Promise<StoredBackup> {
   const { backups } = await readState(context);
-  const matches = named === undefined ? backups : backups.filter(({ backupId }) => backupId === named);
+  const matches =
+    named === undefined
+      ? backups
+      : backups.filter(({ backupId, label }) => backupId === named || (label !== '' && label === named));
   const [one, ...others] = matches;
   if (one === undefined) throw new CliError('USAGE', 'this folder has no such backup: see wardkeep check-up');
   if (others.length > 0) throw new CliError('AMBIGUOUS', 'this folder has several backups: select one with --backup');

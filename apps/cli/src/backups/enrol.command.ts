@@ -1,6 +1,6 @@
 import {
   type ClientContext,
-  compareItemNames,
+  listNameChanges,
   enrol,
   type EnrolmentResult,
   type EnrolRequest,
@@ -11,7 +11,7 @@ import {
   previewRotation,
   rotateChecked,
   type VaultShareInspection,
-  withOwnerDefaults,
+  ownerDefaults,
 } from '@wardkeep/client/internal';
 import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
@@ -24,6 +24,8 @@ import { mailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
+import { LEAVE_TO_OPTION, leavingOptions, readBeneficiaries, withBeneficiaries } from './leave-to.js';
+import { nameChangeLines } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
@@ -69,7 +71,11 @@ export function addEnrolCommands(program: Command, session: Session): void {
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {
         return await withDevice(call, call.options.state, async (context) => {
-          const request = await withOwnerDefaults(context, await requestOf(context, input, null));
+          const given = await requestOf(context, input, null);
+          const request = {
+            ...given,
+            ...(await ownerDefaults(context, { ...given, label: given.secrets[0]?.label ?? '' })),
+          };
           const shares = await inspectVaultShares(context, request);
           return outcome(await withMail(context, await enrol(context, request)), 'Enrolled.', input, shares);
         });
@@ -83,10 +89,18 @@ export function addEnrolCommands(program: Command, session: Session): void {
     usage: 'rotate',
     summary: 'replace a backup with a new version, with new keys for every guardian',
     help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION, ...BACKUP_OPTIONS, ...REFUSE_LOSS_OPTION, ...RESUME_OPTION },
+    options: {
+      ...STATE_OPTION,
+      ...OWN_BACKUP_OPTION,
+      ...BACKUP_OPTIONS,
+      ...LEAVE_TO_OPTION,
+      ...REFUSE_LOSS_OPTION,
+      ...RESUME_OPTION,
+    },
     schema: z.strictObject({
       state: stateField,
       refuseLoss: z.boolean().default(false),
+      leaveTo: z.array(z.string()).default([]),
       backup: z.string().optional(),
       ...backupFields,
       resume: z.boolean().default(false),
@@ -100,17 +114,18 @@ export function addEnrolCommands(program: Command, session: Session): void {
         const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         return { federationId, backupId, before, paths: pathsOf(manifest) };
       });
-      const input = await readBackup(call.options, files, call.terminal, known.paths);
+      const beneficiaries = await readBeneficiaries(call.options, known.paths, call.terminal);
+      const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.paths);
       try {
         const { federationId, backupId, before } = known;
         return await withDevice(call, state, async (context) => {
-          const request = { ...(await requestOf(context, input, before, federationId)), federationId, backupId };
+          const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId };
+          const request = await withBeneficiaries(context, given, beneficiaries, input);
           const shares = await inspectVaultShares(context, request);
           const preview = await previewRotation(context, request);
           const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
-          const isRenamed = preview.differences.some(({ subject }) => subject === 'identity');
-          const names = isRenamed ? nameLines(await compareItemNames(context, request)) : [];
           const result = await withMail(context, await rotateChecked(context, { ...request, consent }));
+          const names = (await listNameChanges(context)).flatMap(nameChangeLines);
           const { json, text } = outcome(result, 'Rotated.', input, shares);
           return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
         });
@@ -181,15 +196,6 @@ function outcome(
   return { json, text };
 }
 
-function nameLines(items: Awaited<ReturnType<typeof compareItemNames>>): string[] {
-  return items
-    .filter(({ name }) => name !== 'same')
-    .map(
-      ({ backupId, label, name }) =>
-        `“${label}” (${backupId}) ${name === 'other' ? 'is' : 'may be'} under another name. If you have changed yours, rotate it too.`,
-    );
-}
-
 function heirsLines(input: BackupInput | undefined): string[] {
   // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
   if (input === undefined || input.heirs === null) return [];
@@ -219,6 +225,7 @@ async function requestOf(
   const policyForHeirs = asked?.inheritance ?? before?.paths.inheritance;
   return {
     identity,
+    remembersName: true,
     memorable,
     secrets,
     despite,

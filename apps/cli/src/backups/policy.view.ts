@@ -54,7 +54,7 @@ function planLines({ owner, informed, facts, instruction }: Plan): string[] {
 }
 
 const line = (what: string, text: string): string[] => (text === '' ? [] : [`  ${what}: ${text}`]);
-const nameOf = ({ surname, givenNames }: { readonly surname: string; readonly givenNames: string }): string =>
+export const nameOf = ({ surname, givenNames }: { readonly surname: string; readonly givenNames: string }): string =>
   `${givenNames} ${surname}`.trim();
 const reachOf = ({ contact, mail }: { readonly contact: string; readonly mail: string | null }): string =>
   [...new Set([contact, mail ?? ''])].filter((each) => each !== '').join(', ');

@@ -15,6 +15,11 @@ import type { InspectVaultSharesInput, VaultShareInspection } from '../owner/ins
 import type { ReceiptOptions, EnrolmentResult } from '../owner/enrolment/stage-and-commit.js';
 import type { ClaimJoined, JoinClaimInput } from '../executor/join-claim.js';
 import type { JoinStatusReport } from '../executor/join-status.js';
+import type { BeneficiaryChange, BeneficiaryPreview } from '../owner/life-events/change-beneficiaries.js';
+import type { InheritanceRequest, PreparedInheritance } from '../owner/life-events/leave-backup.js';
+import type { NameChangeRequest } from '../owner/life-events/name-change.js';
+import type { OwnerDefaults, OwnerDefaultsRequest } from '../owner/life-events/owner-defaults.js';
+import type { NameChange } from '../owner/life-events/same-person.js';
 import type { ExecutorInput, NamedExecutors } from '../owner/name-executors.js';
 import type { ClaimOpened, OpenClaimInput } from '../claimant/open-claim.js';
 import type { PolicyChange } from '../owner/change-policy.js';
@@ -84,6 +89,12 @@ export interface Operations {
     executors: readonly ExecutorInput[],
     options?: { readonly federationId?: FederationId; readonly before?: Plan | null },
   ): Promise<NamedExecutors>;
+  previewBeneficiaryChange(request: BeneficiaryChange): Promise<BeneficiaryPreview>;
+  prepareInheritance(request: InheritanceRequest): Promise<PreparedInheritance>;
+  ownerDefaults(request: OwnerDefaultsRequest): Promise<OwnerDefaults>;
+  startNameChange(request: NameChangeRequest): Promise<void>;
+  listNameChanges(): Promise<readonly NameChange[]>;
+  endNameChange(identity: IdentityInput): Promise<void>;
   readPolicy(backupId: BackupId, federationId?: FederationId): Promise<OwnPolicy>;
   fetchPolicy(backupId: BackupId, federationId?: FederationId): Promise<FetchedPolicy>;
   testSecretPhrase(test: SecretPhraseTest): Promise<SecretPhraseMatch>;
@@ -137,6 +148,12 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   confirmMail: 1,
   veto: 1,
   nameExecutors: 2,
+  previewBeneficiaryChange: 1,
+  prepareInheritance: 1,
+  ownerDefaults: 1,
+  startNameChange: 1,
+  listNameChanges: 0,
+  endNameChange: 1,
   readPolicy: 2,
   fetchPolicy: 2,
   rehearse: 1,

@@ -28,6 +28,10 @@ import { enrol } from '../owner/enrol.js';
 import { fetchPolicy } from '../owner/fetch-policy.js';
 import { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
+import { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
+import { prepareInheritance } from '../owner/life-events/leave-backup.js';
+import { endNameChange, listNameChanges, startNameChange } from '../owner/life-events/name-change.js';
+import { ownerDefaults } from '../owner/life-events/owner-defaults.js';
 import { nameExecutors } from '../owner/name-executors.js';
 import { rehearse } from '../owner/rehearse.js';
 import { testSecretPhrase } from '../owner/test-secret-phrase.js';
@@ -105,6 +109,12 @@ function bindOperations(call: CallContext): Operations {
     confirmMail: (code) => confirmMail(context, code),
     veto: (input) => veto(context, input),
     nameExecutors: (executors, options) => nameExecutors(context, executors, options),
+    previewBeneficiaryChange: (request) => previewBeneficiaryChange(context, request),
+    prepareInheritance: (request) => prepareInheritance(context, request),
+    ownerDefaults: (request) => ownerDefaults(context, request),
+    startNameChange: (request) => startNameChange(context, request),
+    listNameChanges: () => listNameChanges(context),
+    endNameChange: (identity) => endNameChange(context, identity),
     readPolicy: (backupId, federationId) => readPolicy(context, backupId, federationId),
     fetchPolicy: (backupId, federationId) => fetchPolicy(context, backupId, federationId),
     rehearse: (request) => rehearse(context, request),

@@ -29,6 +29,7 @@ import { earlierFingerprints, type EpochFingerprint } from '../fingerprints.js';
 import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
+import { isUnrenewedWill } from '../owner/life-events/left-items.js';
 
 /** A federation as plain data. */
 export interface FederationView {
@@ -91,6 +92,10 @@ export interface BackupOverview {
   readonly backupId: BackupId;
   readonly backupVersion: number;
   readonly label: string;
+  /** The name that it is under, if the device remembers it. */
+  readonly identity?: StoredBackup['identity'];
+  /** The owner's new name, from `startNameChange` until `endNameChange`. */
+  readonly newIdentity?: StoredBackup['newIdentity'];
   readonly committedAt: number;
   /** Guardians whose receipts this device has. Empty for a backup that was recovered but not yet rotated. */
   readonly holders: readonly number[];
@@ -103,6 +108,8 @@ export interface BackupOverview {
   readonly heirs: HeirsOverview | null;
   /** True if only heirs can open the backup. */
   readonly isWill: boolean;
+  /** Set if a recovery took over this will. It must be renewed before its conditions can be loosened. */
+  readonly isUnrenewedWill?: true;
   /** The owner's last sign of life from this device (commit, policy or check-in), in milliseconds since 1970. */
   readonly signedAt: number;
   /** Time at which this device learned that the backup was released to heirs; null if it was not. */
@@ -272,6 +279,8 @@ function backupOverview(backup: StoredBackup, guardians: number): Omit<BackupOve
     backupId,
     backupVersion,
     label,
+    identity: backup.identity,
+    newIdentity: backup.newIdentity,
     committedAt,
     holders,
     guardians,
@@ -279,6 +288,7 @@ function backupOverview(backup: StoredBackup, guardians: number): Omit<BackupOve
     endsAt: backup.endsAt ?? null,
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
     isWill: recovery === undefined,
+    ...(isUnrenewedWill(backup) && { isUnrenewedWill: true }),
     signedAt: Math.max(committedAt, policy.issuedAt, ...checkInsOf(backup)),
     heirsSince: backup.heirsSince ?? null,
   };

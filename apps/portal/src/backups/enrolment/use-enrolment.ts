@@ -71,6 +71,7 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
       const request = {
         federationId,
         identity,
+        remembersName: true,
         memorable,
         secrets: [...secretsOf(secret), ...(heirs === null ? [] : messageIn(message, t('family.way.messageLabel')))],
         label: secret.label,

@@ -20,6 +20,9 @@ interface AcceptedTakeOver {
   readonly version: Pick<StoredBackup, 'manifest' | 'epochPart' | 'policy' | 'committedAt' | 'contents'>;
 }
 
+const claimedName = ({ claims }: DeviceState, backupId: string): StoredBackup['identity'] =>
+  claims.findLast(({ takeOvers }) => takeOvers.some((each) => each.backupId === backupId))?.sent?.identity;
+
 /**
  * Stores the key and the backup, which has no receipts until it is rotated.
  *
@@ -56,7 +59,11 @@ export async function storeTakeOver(
             takeOvers: claim.takeOvers.filter((entry) => !isPlanKeyFor(entry, backupId)),
           })),
           owners: state.owners.some((old) => old.key === key) ? state.owners : [...state.owners, owner],
-          backups: withEntry(state.backups, taken, (old) => old.backupId === backupId),
+          backups: withEntry(
+            state.backups,
+            { ...taken, identity: claimedName(state, backupId) },
+            (old) => old.backupId === backupId,
+          ),
           // A renewal by the replaced key can no longer be committed.
           enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
         },

@@ -10,6 +10,7 @@ import {
   sealedField,
   signingKeyField,
   timestampField,
+  typedIdentity,
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 import { secretField } from './secret-field.js';
@@ -42,6 +43,8 @@ const signedVersion = {
   ownerKey: signingKeyField,
   /** The user's name for the backup. */
   label: z.string().max(200),
+  /** The name that the version is under (ADR 64). Missing unless it was recovered, or enrolled with `remembersName`. */
+  identity: typedIdentity.optional(),
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   policy: envelopeTextField,
@@ -62,6 +65,8 @@ export const backupState = z.strictObject({
   /** Fewer than n receipts means that the backup is under-replicated. */
   receipts: perGuardian({ receipt: envelopeTextField }),
   committedAt: timestampField,
+  /** The owner's new name, while she is changing it. */
+  newIdentity: typedIdentity.optional(),
   /** Time at which a requested deletion takes effect. */
   endsAt: timestampField.optional(),
   /** Time at which this device learned of a release to heirs. */

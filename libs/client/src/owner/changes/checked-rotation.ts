@@ -72,7 +72,7 @@ async function compare(context: ClientContext, request: RotateRequest) {
   // A backup that kept the name of a dropped secret would be reported as still holding it.
   const hasNamesake = (contents?: Contents) => contents?.secrets.some(({ label }) => label === stored.label) === true;
   const label = request.label ?? (hasNamesake(before) && !hasNamesake(after) ? secrets[0]?.label : undefined);
-  const filled = { ...request, ...(await inheritedSettings(newest, owner, request)), identity, label };
+  const filled = { ...request, ...(await inheritedSettings(newest, owner, request)), label };
   const { paths } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
   const { body } = parseEnvelopeOf(newest.policy, 'policy');
   const forHeirs = filled.inheritance ?? undefined;

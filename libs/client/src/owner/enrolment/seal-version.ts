@@ -39,6 +39,7 @@ import {
 import { canonicalPhrase } from '../../secret-phrase.js';
 import { contentsOf } from '../changes/contents.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
+import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
@@ -48,6 +49,8 @@ import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
 export interface VersionToEnrol {
   /** The owner's identity as written in their identity document, or a lookup id already derived from it. */
   readonly identity: IdentityInput | LookupId;
+  /** Stores the name in the device state, to tell whose item this is. By default, only if the device has the backup's name. */
+  readonly remembersName?: boolean | undefined;
   /** The memorable information as typed; null for a will, which only heirs can open. */
   readonly memorable: string | null;
   readonly secrets: readonly SecretToEnrol[];
@@ -174,6 +177,8 @@ export async function sealVersion(
     ownerKey: owner.stored.key,
     label: version.label ?? version.secrets[0]?.label ?? '',
     manifest: sealed.manifest.text,
+    identity:
+      (version.remembersName ?? hasName(state, backupId)) ? storedIdentityOf(state, version.identity) : undefined,
     epochPart: sealed.epochPart.text,
     policy: sealed.policy.text,
     policyParcels: [...sealed.policyParcels],

@@ -65,7 +65,11 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment)
   const backup = { ...version, committedAt };
   await changeState(context, (state) => ({
     ...state,
-    backups: withEntry(state.backups, backup, (old) => isSameBackup(old, backup)),
+    backups: withEntry(
+      state.backups,
+      { ...backup, newIdentity: state.backups.find((old) => isSameBackup(old, backup))?.newIdentity },
+      (old) => isSameBackup(old, backup),
+    ),
     enrolments: state.enrolments.filter((old) => !isSameBackup(old, backup) || old.backupVersion > entry.backupVersion),
   }));
 }

@@ -1,0 +1,89 @@
+import {
+  endNameChange,
+  isSamePerson,
+  listNameChanges,
+  type NameChange,
+  startNameChange,
+} from '@wardkeep/client/internal';
+import type { Command } from 'commander';
+import { z } from 'zod';
+import { CliError } from '../command/cli-error.js';
+import { defineCommand, type CommandOutcome, type Session } from '../command/define-command.js';
+import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
+import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { chooseOwnBackup } from './choose-backup.js';
+import { nameOf } from './policy.view.js';
+
+export function nameChangeLines({ identity, renewed, remaining }: NameChange): string[] {
+  return [
+    `${String(renewed.length)} of ${String(renewed.length + remaining.length)} backups are under the name ${nameOf(identity)}.`,
+    ...remaining.map(({ backupId, label }) => `  Still under your former name: “${label}” (${backupId})`),
+    remaining.length === 0
+      ? 'A claim under your former name no longer finds them. Tell your heirs, then run wardkeep name end.'
+      : 'Renew each with wardkeep rotate and the new name. Until then, a recovery needs one claim for each name.',
+  ];
+}
+
+const outcomeOf = (nameChanges: readonly NameChange[]): CommandOutcome => ({
+  json: { nameChanges },
+  text: nameChanges.length === 0 ? ['No change of name is under way.'] : nameChanges.flatMap(nameChangeLines),
+});
+
+export function addNameCommands(program: Command, session: Session): void {
+  const group = program.command('name').description('move your backups to a new name');
+
+  defineCommand(group, session, {
+    usage: 'change',
+    summary: 'start a change of name, and list the backups to renew',
+    help: IDENTITY_HELP,
+    options: {
+      ...STATE_OPTION,
+      '--identity-file <file>': 'your new name (- for stdin; prompts if omitted)',
+      '--backup <id...>': 'your backups, by id or label (default: all, if they belong to one person)',
+    },
+    schema: z.strictObject({
+      state: stateField,
+      identityFile: z.string().optional(),
+      backup: z.array(z.string()).optional(),
+    }),
+    async run(call) {
+      const { state, identityFile, backup } = call.options;
+      const { input: identity } = await readIdentity(identityFile, call.terminal);
+      return withDevice(call, state, async (context) => {
+        const chosen = backup && (await Promise.all(backup.map((named) => chooseOwnBackup(context, named))));
+        await startNameChange(context, { identity, backupIds: chosen?.map(({ backupId }) => backupId) });
+        return outcomeOf(await listNameChanges(context));
+      });
+    },
+  });
+
+  defineCommand(group, session, {
+    usage: 'show',
+    summary: 'list the backups that are still under a former name',
+    options: STATE_OPTION,
+    schema: z.strictObject({ state: stateField }),
+    run: async (call) => outcomeOf(await withDevice(call, call.options.state, listNameChanges)),
+  });
+
+  defineCommand(group, session, {
+    usage: 'end',
+    summary: 'finish or give up a change of name; every backup keeps the name that it has now',
+    options: { ...STATE_OPTION, '--identity-file <file>': 'the new name, if several people are changing theirs' },
+    schema: z.strictObject({ state: stateField, identityFile: z.string().optional() }),
+    async run(call) {
+      const { state, identityFile } = call.options;
+      const wanted = identityFile === undefined ? null : (await readIdentity(identityFile, call.terminal)).input;
+      return withDevice(call, state, async (context) => {
+        const [ended, ...others] = (await listNameChanges(context)).filter(
+          ({ identity }) => wanted === null || isSamePerson(identity, wanted, context.clock.now()),
+        );
+        if (ended === undefined) throw new CliError('USAGE', 'no such change of name is under way');
+        if (others.length > 0)
+          throw new CliError('AMBIGUOUS', 'several names are changing: select one with --identity-file');
+        await endNameChange(context, ended.identity);
+        const left = ended.remaining.map(({ label }) => `“${label}” stays under your former name.`);
+        return { json: { ended }, text: ['The change of name has ended.', ...left] };
+      });
+    },
+  });
+}

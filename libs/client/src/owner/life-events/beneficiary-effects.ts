@@ -1,0 +1,88 @@
+/** Says what a new list of beneficiaries does, and when (docs/protocol/inheritance.md). */
+import { identityInputOf, LIMITS, type IdentityInput } from '@wardkeep/protocol/internal';
+import type { OwnPolicy } from '../read-policy.js';
+import { isSamePerson } from './same-person.js';
+
+/** An item that is left to someone. */
+export interface LeftItem {
+  readonly label: string;
+  readonly committedAt: number;
+  readonly policy: OwnPolicy;
+  readonly hasPhrase: boolean;
+}
+
+/** The consequences of a change of beneficiaries. */
+export interface BeneficiaryEffects {
+  /** They stop counting at once, also in open claims, unless `admitsAnyone`. */
+  readonly removed: readonly IdentityInput[];
+  readonly added: readonly IdentityInput[];
+  /** Claims opened from then on count the added people, in milliseconds since 1970; null if there is nothing to wait for. */
+  readonly addedFrom: number | null;
+  /** Too few beneficiaries can claim until `addedFrom`. */
+  readonly hasGap: boolean;
+  /** Nobody is named any more. The removed people still count, and after the delay so does anyone with the phrase. */
+  readonly admitsAnyone: boolean;
+  /** A removed person may know the secret phrase, which only a renewal replaces. */
+  readonly suggestsNewPhrase: boolean;
+  /** Labels of other items that still name a removed person. */
+  readonly stillNamedIn: readonly string[];
+  /** Labels of other items that an added person inherits. Their phrase may not open the changed items. */
+  readonly otherPhraseIn: readonly string[];
+}
+
+const DELAY_MS = LIMITS.looserInheritanceSeconds * 1000;
+
+const namedIn = ({ paths }: OwnPolicy) => paths.inheritance?.executors ?? [];
+
+/** The beneficiaries whose names this device can read. */
+export const beneficiariesOf = (policy: OwnPolicy): IdentityInput[] =>
+  (policy.plan?.executors ?? [])
+    .filter(({ digest }) => namedIn(policy).some((each) => each.digest === digest))
+    .map(({ identity }) => identityInputOf(identity));
+
+/** Naming someone in place of anyone is stricter, but a list that the present policy replaced may still apply. */
+function countsFrom({ policy, committedAt }: LeftItem, now: number): number {
+  if (namedIn(policy).length > 0) return now + DELAY_MS;
+  return policy.number === 1 ? now : Math.max(policy.issuedAt, committedAt) + DELAY_MS;
+}
+
+/**
+ * @param changed - the items that get the list
+ * @param wanted - beneficiaries whose names this device cannot read stay as well
+ * @param others - the remaining items
+ */
+export function beneficiaryEffects(
+  changed: readonly LeftItem[],
+  wanted: { readonly people: readonly IdentityInput[]; readonly together: number },
+  others: readonly LeftItem[],
+  now: number,
+): BeneficiaryEffects {
+  const { people, together } = wanted;
+  const has = (list: readonly IdentityInput[], person: IdentityInput) =>
+    list.some((each) => isSamePerson(each, person, now));
+  const naming = (items: readonly LeftItem[], some: readonly IdentityInput[]): string[] =>
+    items.filter(({ policy }) => some.some((person) => has(beneficiariesOf(policy), person))).map(({ label }) => label);
+  const stayingIn = (policy: OwnPolicy): number =>
+    namedIn(policy).length - beneficiariesOf(policy).filter((person) => !has(people, person)).length;
+  const removed = changed
+    .flatMap(({ policy }) => beneficiariesOf(policy))
+    .filter((person, at, all) => !has([...people, ...all.slice(0, at)], person));
+  const added = people.filter((person) => naming(changed, [person]).length < changed.length);
+  const from = added.length === 0 ? now : Math.max(...changed.map((item) => countsFrom(item, now)));
+  const hasPhrase = changed.some((item) => item.hasPhrase);
+  const isShort = ({ policy }: LeftItem): boolean =>
+    namedIn(policy).length > 0 && stayingIn(policy) < Math.max(together, policy.paths.inheritance?.together ?? 1);
+  return {
+    removed,
+    added,
+    addedFrom: from > now ? from : null,
+    hasGap: from > now && changed.some(isShort),
+    admitsAnyone: removed.length > 0 && people.length === 0 && changed.some(({ policy }) => stayingIn(policy) === 0),
+    suggestsNewPhrase: hasPhrase && removed.length > 0,
+    stillNamedIn: naming(others, removed),
+    otherPhraseIn: naming(
+      others.filter((item) => hasPhrase && item.hasPhrase),
+      added,
+    ),
+  };
+}

@@ -1,0 +1,100 @@
+/** Adds, removes or replaces the beneficiaries of a backup, and keeps its other conditions. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import {
+  EMPTY_PLAN,
+  normalizeIdentity,
+  type BackupId,
+  type FederationId,
+  type IdentityInput,
+} from '@wardkeep/protocol/internal';
+import { InputError, type ClientContext } from '../../internal/index.js';
+import type { PolicyChange } from '../change-policy.js';
+import { previewPolicyChange } from '../changes/checked-policy.js';
+import type { ChangePreview } from '../changes/difference.js';
+import { nameExecutors, type ExecutorInput } from '../name-executors.js';
+import { openOwnBackup } from '../owner-statement.js';
+import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
+import { fetchItem, fetchOtherItems, isUnrenewedWill } from './left-items.js';
+import { isSamePerson } from './same-person.js';
+
+/** Input to {@link previewBeneficiaryChange}. */
+export interface BeneficiaryChange {
+  readonly backupId: BackupId;
+  readonly add?: readonly ExecutorInput[] | undefined;
+  readonly remove?: readonly IdentityInput[] | undefined;
+  /** Optional if the device has joined only one federation. */
+  readonly federationId?: FederationId | undefined;
+}
+
+/** What a change of beneficiaries would do. */
+export interface BeneficiaryPreview extends ChangePreview {
+  /** Pass this to `changePolicyChecked`, with the consent. */
+  readonly change: PolicyChange;
+  readonly effects: BeneficiaryEffects;
+  /** Guardians would refuse the change with `WILL_NOT_RENEWED`: renew the will first. */
+  readonly needsRenewal: boolean;
+}
+
+const invalid = (message: string): InputError => new InputError('INPUT_INVALID', message);
+
+/** @throws InputError INPUT_INVALID if a person is listed twice; ProtocolError as `normalizeIdentity` */
+export function requireDistinct(people: readonly IdentityInput[], now: number): void {
+  if (new Set(people.map((person) => normalizeIdentity(person, now).canonical)).size < people.length)
+    throw invalid('the person to add is already a beneficiary');
+}
+
+/**
+ * Prepares a policy with other beneficiaries, and says when it would take effect. Changes nothing.
+ *
+ * @example
+ * ```ts
+ * const { effects, change, consent } = await previewBeneficiaryChange(context, { backupId, add: [{ identity: sister }] });
+ * // Show the effects, and continue only if the owner agrees.
+ * await changePolicyChecked(context, { ...change, consent });
+ * ```
+ * @throws InputError INPUT_INVALID if the people do not fit the present list, or if too few would remain
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeIdentity`
+ */
+export async function previewBeneficiaryChange(
+  context: ClientContext,
+  request: BeneficiaryChange,
+): Promise<BeneficiaryPreview> {
+  await cryptoReady();
+  const { backupId, add = [], remove = [] } = request;
+  if (add.length + remove.length === 0) throw invalid('name someone to add or remove');
+  const { stored } = await openOwnBackup(context, backupId, request.federationId);
+  const { federationId, ownerKey } = stored;
+  const item = await fetchItem(context, stored);
+  const { paths, manifest } = item.policy;
+  const { inheritance } = paths;
+  if (inheritance === undefined) throw invalid('this backup is left to nobody: renew it, and leave it to someone');
+  if (item.policy.plan === null && inheritance.executors.length > 0)
+    throw invalid('this device cannot read who the beneficiaries are: set a whole new policy');
+  const now = context.clock.now();
+  const present = beneficiariesOf(item.policy);
+  if (!remove.every((person) => present.some((each) => isSamePerson(each, person, now))))
+    throw invalid('the person to remove is not a beneficiary of this backup');
+  requireDistinct([...present, ...add.map(({ identity }) => identity)], now);
+  const plan = item.policy.plan ?? EMPTY_PLAN;
+  const removed = plan.executors.filter(({ identity }) => remove.some((each) => isSamePerson(each, identity, now)));
+  const stays = ({ digest }: { readonly digest: string }): boolean => removed.every((each) => each.digest !== digest);
+  const { named, told } = await nameExecutors(context, add, { federationId });
+  const executors = [...inheritance.executors.filter(stays), ...named];
+  // An empty list would admit anyone with the phrase, including the person just removed.
+  if (executors.length === 0)
+    throw invalid('this is the last beneficiary: add another, renew the backup without heirs, or delete it');
+  if (executors.length < inheritance.together)
+    throw invalid('too few beneficiaries would remain to claim together: change that condition first');
+  const next = {
+    paths: { ...paths, inheritance: { ...inheritance, executors } },
+    plan: { ...plan, executors: [...plan.executors.filter(stays), ...told] },
+  };
+  const wanted = { people: beneficiariesOf({ ...item.policy, ...next }), together: inheritance.together };
+  const change = { backupId, federationId, ...next };
+  return {
+    ...(await previewPolicyChange(context, change)),
+    change,
+    effects: beneficiaryEffects([item], wanted, await fetchOtherItems(context, stored), now),
+    needsRenewal: add.length > 0 && present.length > 0 && isUnrenewedWill({ manifest, ownerKey }),
+  };
+}

@@ -1,0 +1,35 @@
+/** Loads items with their newest conditions for heirs. */
+import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
+import { readState, type ClientContext, type StoredBackup } from '../../internal/index.js';
+import { fetchPolicy, type FetchedPolicy } from '../fetch-policy.js';
+import type { LeftItem } from './beneficiary-effects.js';
+import { haveSameOwner } from './same-person.js';
+
+interface FetchedItem extends LeftItem {
+  readonly backupId: BackupId;
+  readonly policy: FetchedPolicy;
+}
+
+export async function fetchItem(context: ClientContext, stored: StoredBackup): Promise<FetchedItem> {
+  const { backupId, federationId, label, committedAt } = stored;
+  const policy = await fetchPolicy(context, backupId, federationId);
+  const { inheritance } = parseEnvelopeOf(policy.manifest, 'manifest').body.header.paths;
+  return { backupId, label, committedAt, policy, hasPhrase: inheritance?.unlock === 'phrase' };
+}
+
+/** The other items with the same guardians, oldest first, except those known to be someone else's. */
+export async function fetchOtherItems(context: ClientContext, own: StoredBackup): Promise<readonly FetchedItem[]> {
+  const others = (await readState(context)).backups
+    .filter(
+      (item) => item.federationId === own.federationId && item.backupId !== own.backupId && item.endsAt === undefined,
+    )
+    .filter((item) => !item.identity || !own.identity || haveSameOwner(item, own, context.clock.now()))
+    .sort((a, b) => a.committedAt - b.committedAt);
+  return Promise.all(others.map((item) => fetchItem(context, item)));
+}
+
+/** Whether a recovery took over this will without opening it. Guardians then accept nothing looser until it is renewed. */
+export function isUnrenewedWill({ manifest, ownerKey }: Pick<StoredBackup, 'manifest' | 'ownerKey'>): boolean {
+  const { header } = parseEnvelopeOf(manifest, 'manifest').body;
+  return header.paths.recovery === undefined && header.ownerKey !== ownerKey;
+}

@@ -1,0 +1,197 @@
+import { beforeEach, describe, expect, it } from '@jest/globals';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import {
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  heirsTermsOn,
+  parseEnvelopeOf,
+  PUBLIC_ROUTES,
+  type BackupId,
+  type InheritancePolicy,
+} from '@wardkeep/protocol/internal';
+import { buildFederation, drop, inMemoryNodes, type InMemoryNodes } from '@wardkeep/testing';
+import * as client from '../../current.js';
+import { deviceOf, inviteTo } from '../../epoch-transition.fixture.js';
+
+const DAY = 86_400_000;
+const PHRASE = 'under the old oak';
+const federation = buildFederation({ guardians: 3 });
+const person = (givenNames: string, surname = 'Müller') => ({ surname, givenNames, dateOfBirth: '1980-02-03' });
+const [ANNA, MARRIED] = [person('Anna'), person('Anna', 'Berg')];
+const named = (...names: string[]) => names.map((name) => ({ identity: person(name) }));
+const itemOf = (label: string, identity = ANNA) => ({
+  identity,
+  memorable: 'third oven',
+  secrets: [{ label, kind: 'note', bytes: SecretBytes.from(utf8('legal winner')) }],
+});
+
+let nodes: InMemoryNodes;
+let device: client.ClientContext;
+beforeEach(async () => {
+  nodes = inMemoryNodes(federation);
+  device = deviceOf(client.memoryStore(), nodes.transport);
+  await client.join(device, inviteTo(federation));
+});
+
+const enrol = async (label: string, more: Partial<client.EnrolRequest> = {}) =>
+  (await client.enrol(device, { ...itemOf(label), remembersName: true, ...more })).backupId;
+async function leave(label: string, names: string[], conditions: Partial<InheritancePolicy> = {}) {
+  const { named: executors, told } = await client.nameExecutors(
+    device,
+    named(...names).map((each) => ({ ...each, contact: '555' })),
+  );
+  const inheritance = { phrase: PHRASE, policy: { ...DEFAULT_INHERITANCE, ...conditions, executors } };
+  return enrol(label, { inheritance, plan: { ...EMPTY_PLAN, executors: told }, mail: 'anna@example.org' });
+}
+async function renew(request: client.RotateRequest) {
+  const { consent } = await client.previewRotation(device, request);
+  await client.rotateChecked(device, { ...request, consent });
+}
+
+describe('a change of beneficiaries', () => {
+  const preview = (backupId: BackupId, add: string[], remove: string[]) =>
+    client.previewBeneficiaryChange(device, {
+      backupId,
+      add: named(...add),
+      remove: remove.map((name) => person(name)),
+    });
+
+  it.each([
+    [['Ben'], ['Ida'], ['Ben'], [], true],
+    [['Ben', 'Eva'], ['Ida'], ['BEN'], ['Eva'], true],
+    [['Ben', 'Eva'], [], ['Ben'], ['Eva'], false],
+    [[], ['Ida'], [], ['Ida'], false],
+  ])(
+    'from %j, adding %j and removing %j, takes effect under the guardians’ rules when it says',
+    async (before, add, remove, atOnce, waits) => {
+      const backupId = await leave('seed', before, { waitingSeconds: 9_000_000 });
+      const signed = async () => parseEnvelopeOf((await client.readState(device)).backups[0]!.policy, 'policy').body;
+      const first = await signed();
+      const { change, consent, effects } = await preview(backupId, add, remove);
+      await client.changePolicyChecked(device, { ...change, consent });
+      const policies = [first, await signed()].map((body) => ({ body, receivedAt: body.issuedAt }));
+      const { membership } = await client.openFederation(device);
+      const countedAt = (at: number) =>
+        heirsTermsOn('inheritance', policies, { membership, unlock: 'phrase' }, at)!.named.map(
+          ({ digest }) => change.plan.executors.find((each) => each.digest === digest)?.identity.givenNames,
+        );
+      const from = effects.addedFrom ?? device.clock.now();
+      expect(effects.addedFrom !== null).toBe(waits);
+      expect(countedAt(from - DAY)).toEqual(atOnce);
+      expect(countedAt(from + DAY)).toEqual([...new Set([...atOnce, ...add])]);
+      expect(effects).toMatchObject({ hasGap: atOnce.length === 0, suggestsNewPhrase: remove.length > 0 });
+      expect(await client.readPolicy(device, backupId)).toMatchObject({
+        paths: { inheritance: { waitingSeconds: 9_000_000 } },
+        plan: { owner: { mail: 'anna@example.org' } },
+      });
+    },
+  );
+
+  it('makes a person wait while a list that was just emptied still applies', async () => {
+    const backupId = await leave('seed', ['Ben']);
+    await client.changePolicy(device, {
+      backupId,
+      paths: { recovery: {}, inheritance: DEFAULT_INHERITANCE },
+      plan: EMPTY_PLAN,
+    });
+    expect((await preview(backupId, ['Ida'], [])).effects.addedFrom).toBeGreaterThan(device.clock.now() + 29 * DAY);
+  });
+
+  it('lists the other items of both children, and needs consent', async () => {
+    const backupId = await leave('seed', ['Ben']);
+    await leave('photos', ['Ben']);
+    await leave('savings', ['Eva']);
+    const { effects, change } = await preview(backupId, ['Eva'], ['Ben']);
+    expect(effects).toMatchObject({ stillNamedIn: ['photos'], otherPhraseIn: ['savings'] });
+    await expect(client.changePolicyChecked(device, change)).rejects.toThrowCode('CHANGE_NOT_CONFIRMED');
+  });
+
+  it('rejects people who do not fit the list', async () => {
+    const backupId = await leave('seed', ['Ben', 'Eva'], { together: 2 });
+    await expect(preview(await enrol('own'), ['Ben'], [])).rejects.toThrow('left to nobody');
+    await expect(preview(backupId, [], [])).rejects.toThrow('name someone');
+    await expect(preview(backupId, [], ['Ida'])).rejects.toThrow('not a beneficiary');
+    await expect(preview(backupId, ['EVA'], [])).rejects.toThrow('already a beneficiary');
+    await expect(preview(backupId, [], ['Ben', 'Eva'])).rejects.toThrow('last beneficiary');
+    await expect(preview(backupId, [], ['Ben'])).rejects.toThrow('claim together');
+  });
+});
+
+describe('leaving an existing backup to someone', () => {
+  it('takes the phrase and conditions of that child, and not those of the other', async () => {
+    await leave('seed', ['Ben'], { waitingSeconds: 9_000_000 });
+    const backupId = await enrol('savings', { mail: 'work@example.org' });
+    const prepare = (name: string, phrase: string) =>
+      client.prepareInheritance(device, { backupId, beneficiaries: named(name), phrase });
+    await expect(prepare('Ben', 'under the old elm')).rejects.toThrow('another secret phrase');
+    expect((await prepare('Eva', 'under the old elm')).inheritance.policy).not.toHaveProperty('waitingSeconds');
+    await renew({ ...itemOf('savings'), backupId, ...(await prepare('Ben', PHRASE)) });
+    expect(await client.readPolicy(device, backupId)).toMatchObject({
+      paths: { inheritance: { waitingSeconds: 9_000_000 } },
+      plan: { owner: { mail: 'work@example.org' }, executors: [{ identity: person('Ben'), contact: '555' }] },
+    });
+    await expect(prepare('Eva', PHRASE)).rejects.toThrow('already has heirs');
+  });
+});
+
+describe('a change of name', () => {
+  const remaining = async () =>
+    (await client.listNameChanges(device)).map((each) => each.remaining.map(({ label }) => label));
+
+  it('counts an item once it is committed under the new name, and continues on another device', async () => {
+    const [seed, savings] = [await enrol('seed'), await enrol('savings')];
+    await client.startNameChange(device, { identity: MARRIED });
+    await renew({ ...itemOf('savings'), backupId: savings });
+    const cutOff = deviceOf(device.store, nodes.transport, drop(PUBLIC_ROUTES.commit.path));
+    await expect(client.rotate(cutOff, { ...itemOf('seed', MARRIED), backupId: seed })).rejects.toThrowCode(
+      'TOO_FEW_GUARDIANS',
+    );
+    expect(await remaining()).toEqual([['seed', 'savings']]);
+    await client.resumeEnrolment(device);
+    const exported = await client.exportPlainState(device);
+    device = deviceOf(client.memoryStore(), nodes.transport);
+    await client.importState(device, exported);
+    expect(await remaining()).toEqual([['savings']]);
+    await renew({ ...itemOf('savings', MARRIED), backupId: savings });
+    expect(await remaining()).toEqual([[]]);
+    await client.endNameChange(device, MARRIED);
+    expect(await remaining()).toEqual([]);
+  });
+
+  it('asks which items are hers if the device does not know their names, and follows their renewal', async () => {
+    const backupId = await enrol('seed', { remembersName: undefined });
+    await enrol('savings');
+    await expect(client.startNameChange(device, { identity: MARRIED })).rejects.toThrow('several people');
+    await client.startNameChange(device, { identity: MARRIED, backupIds: [backupId] });
+    await renew({ ...itemOf('seed', MARRIED), backupId });
+    expect(await remaining()).toEqual([[]]);
+  });
+
+  it('leaves a spouse’s items alone, and rejects an unchanged name or a deleted item', async () => {
+    const backupIds = [await enrol('hers')];
+    await enrol('his', { identity: person('Bo') });
+    await expect(client.startNameChange(device, { identity: MARRIED })).rejects.toThrow('several people');
+    await expect(client.startNameChange(device, { identity: person('ANNA'), backupIds })).rejects.toThrow(
+      'already have',
+    );
+    await client.startNameChange(device, { identity: MARRIED, backupIds });
+    expect(await remaining()).toEqual([['hers']]);
+    await client.deleteBackup(device, backupIds[0]!);
+    expect(await remaining()).toEqual([]);
+    await expect(client.startNameChange(device, { identity: MARRIED, backupIds })).rejects.toThrowCode('NOT_ENROLLED');
+  });
+});
+
+describe('a further item', () => {
+  it('gets its own label, and the warning address under either of her names but not her husband’s', async () => {
+    const reach = { mail: 'anna@example.org', language: 'es' };
+    await enrol('wallet', reach);
+    await client.startNameChange(device, { identity: MARRIED });
+    const defaults = (identity: typeof ANNA, contact?: string) =>
+      client.ownerDefaults(device, { identity, contact, label: 'Wallet' });
+    for (const identity of [ANNA, MARRIED])
+      expect(await defaults(identity)).toEqual({ ...reach, label: 'Wallet 2', remembersName: true });
+    expect(await defaults(person('Bo'))).toEqual({ label: 'Wallet 2', remembersName: true });
+    expect(await defaults(ANNA, 'work@example.org')).toEqual({ label: 'Wallet 2', remembersName: true });
+  });
+});

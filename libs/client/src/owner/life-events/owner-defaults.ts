@@ -1,0 +1,52 @@
+/** What a further item takes from its owner's earlier ones. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import { findMailAddress, findOwnerMail } from '@wardkeep/protocol/internal';
+import { openFederation, readState, type ClientContext } from '../../internal/index.js';
+import type { EnrolRequest } from '../enrol.js';
+import { fetchPolicy } from '../fetch-policy.js';
+import { distinctLabel } from '../secret-label.js';
+import { itemsOfPerson } from './same-person.js';
+import { storedIdentityOf } from './stored-identity.js';
+
+/** Input to {@link ownerDefaults}: the fields of an enrolment that bear on them. */
+export type OwnerDefaultsRequest = Pick<
+  EnrolRequest,
+  'identity' | 'federationId' | 'mail' | 'language' | 'contact' | 'plan'
+> & {
+  readonly label: string;
+};
+
+/** Fields to spread into the enrolment. */
+export type OwnerDefaults = Pick<EnrolRequest, 'label' | 'remembersName' | 'mail' | 'language'>;
+
+/**
+ * Gives a new item a label that no other has and, unless the request has a warning address, that of the same person's
+ * newest item. A spouse who shares the device does not get it. To tell them apart, the device remembers each item's
+ * name, so use this for the first item too.
+ *
+ * @example
+ * ```ts
+ * const defaults = await ownerDefaults(context, { identity, label: 'wallet' });
+ * await enrol(context, { identity, memorable, secrets, ...defaults });
+ * ```
+ * @throws InputError NOT_JOINED
+ */
+export async function ownerDefaults(context: ClientContext, request: OwnerDefaultsRequest): Promise<OwnerDefaults> {
+  await cryptoReady();
+  const { federationId } = await openFederation(context, request.federationId);
+  const state = await readState(context);
+  const items = state.backups.filter((item) => item.federationId === federationId);
+  const label = distinctLabel(
+    request.label,
+    items.map((item) => item.label),
+  );
+  const always = { label, remembersName: true };
+  const given = request.mail ?? (request.plan ? findOwnerMail(request.plan) : findMailAddress(request.contact ?? ''));
+  if (given !== null) return always;
+  for (const { backupId } of itemsOfPerson(items, storedIdentityOf(state, request.identity), context.clock.now())) {
+    const { plan } = await fetchPolicy(context, backupId, federationId);
+    const mail = plan === null ? null : findOwnerMail(plan);
+    if (mail !== null) return { ...always, mail, language: request.language ?? plan?.owner.language };
+  }
+  return always;
+}

@@ -1,0 +1,62 @@
+/** Tells one person's items from the others on a device, which may be a spouse's or under a former name. */
+import { identityInputOf, isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
+import type { StoredBackup } from '../../internal/index.js';
+
+/** The names of a stored backup, or of its overview. */
+export type ItemNames = Pick<StoredBackup, 'identity' | 'newIdentity'>;
+
+type Name = IdentityInput | ItemNames['identity'] | null;
+
+/** Compares identities as guardians do. False if either is unknown or invalid. */
+export function isSamePerson(a: Name, b: Name, now: number): boolean {
+  if (!a || !b) return false;
+  try {
+    return (
+      normalizeIdentity(identityInputOf(a), now).canonical === normalizeIdentity(identityInputOf(b), now).canonical
+    );
+  } catch (error) {
+    if (isProtocolError(error)) return false;
+    throw error;
+  }
+}
+
+/** Whether two items belong to one person, even halfway through a change of name. */
+export const haveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean =>
+  [a.identity, a.newIdentity].some(
+    (name) => isSamePerson(name, b.identity, now) || isSamePerson(name, b.newIdentity, now),
+  );
+
+/** One person's items, newest first. */
+export const itemsOfPerson = <Item extends ItemNames & { readonly committedAt: number }>(
+  items: readonly Item[],
+  identity: Name,
+  now: number,
+): Item[] =>
+  items
+    .filter((item) => haveSameOwner(item, { identity: identity ?? undefined }, now))
+    .sort((a, b) => b.committedAt - a.committedAt);
+
+/** A change of name that the owner has started, and not yet ended. */
+export interface NameChange<Item = Pick<StoredBackup, 'federationId' | 'backupId' | 'label'>> {
+  /** The new name. */
+  readonly identity: IdentityInput;
+  /** Only a claim under the new name finds these, so earlier kits and letters do not. */
+  readonly renewed: readonly Item[];
+  /** Only a claim under the former name finds these. */
+  readonly remaining: readonly Item[];
+}
+
+/** Groups items by their new name. */
+export function nameChangesOf<Item extends ItemNames>(items: readonly Item[], now: number): NameChange<Item>[] {
+  return items.flatMap((item) => {
+    const { newIdentity } = item;
+    const group = items.filter((other) => isSamePerson(other.newIdentity, newIdentity, now));
+    if (newIdentity === undefined || group[0] !== item) return [];
+    const renewed = group.filter(({ identity }) => isSamePerson(identity, newIdentity, now));
+    return {
+      identity: identityInputOf(newIdentity),
+      renewed,
+      remaining: group.filter((each) => !renewed.includes(each)),
+    };
+  });
+}
