@@ -113,8 +113,9 @@ export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from 
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';
-export { previewRotation, rotateChecked } from './owner/changes/checked-rotation.js';
-export type { ChangePreview, Consent, Difference } from './owner/changes/difference.js';
+export { previewRotation, rotateChecked, type CheckedRotateRequest } from './owner/changes/checked-rotation.js';
+export type { Consent } from './owner/changes/consent.js';
+export type { ChangePreview, Difference, UnknownReason } from './owner/changes/difference.js';
 export { rotate, type RotateRequest } from './owner/rotate.js';
 export { toLabel, withExtension } from './owner/secret-label.js';
 export { checkSecret, type SecretToCheck, type SecretWarning } from './secret-check/check-secret.js';

@@ -6,6 +6,7 @@
  */
 export { listUnreachableGuardians } from './list-unreachable-guardians.js';
 export * from './current.js';
+export { renewedLabel } from './owner/changes/renewed-label.js';
 export { findKeys, isOnlyValidKey, warningsOfKeys } from './secret-check/keys.js';
 export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { beneficiaryEffects, type LeftItem } from './owner/life-events/beneficiary-effects.js';

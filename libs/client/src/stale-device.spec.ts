@@ -50,6 +50,13 @@ const newcomerMails: Fault = async (sent, next) => {
   return isAsked ? { ...answer, body: { ...(answer.body as object), mailCode: 'sent' } } : answer;
 };
 
+/** In-memory nodes cannot evaluate a rehearsal, so they respond like an earlier release. */
+const withoutRehearsals: Fault = async (sent, next) => {
+  const answer = await next(sent);
+  const body = { type: 'about:blank', title: 'Not found', status: 404, code: 'NOT_FOUND', requestId: 'r' };
+  return sent.path === PUBLIC_ROUTES.queryRehearsal.path ? { status: 404, body } : answer;
+};
+
 /** Before the first vote, a response about a claim holds nothing that reveals the epoch. */
 const undecided: Fault = async (sent, next) => {
   const answer = await next(sent);
@@ -73,6 +80,19 @@ async function recallStoredGuess(device: client.ClientContext): Promise<unknown>
   }));
   return client.recallGuess(device, { claimId: claims[0]!.claimId, memorable: MEMORABLE });
 }
+
+/** A copy of the device previews, so that the device itself is still stale when it signs. */
+async function rotateAsPreviewed(device: client.ClientContext, backupId: BackupId): Promise<unknown> {
+  const copy = { ...device, store: client.memoryStore((await device.store.load())!) };
+  const { consent } = await client.previewRotation(copy, { ...request(), backupId });
+  return client.rotateChecked(device, { ...request(), backupId, consent });
+}
+
+const stricter = (backupId: BackupId): client.PolicyChange => ({
+  backupId,
+  paths: { recovery: { heirs: false } },
+  plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: 'anna@example.org' } },
+});
 
 type Row = readonly [
   name: OperationName,
@@ -149,6 +169,16 @@ const OWNER: readonly Row[] = [
     [],
   ],
   ['rotate', 'commit', (device, backupId) => client.rotate(device, { ...request(), backupId }), []],
+  ['previewRotation', 'checkUp', (device, backupId) => client.previewRotation(device, { ...request(), backupId }), []],
+  ['rotateChecked', 'commit', rotateAsPreviewed, []],
+  ['previewPolicyChange', 'checkUp', (device, backupId) => client.previewPolicyChange(device, stricter(backupId)), []],
+  ['changePolicyChecked', 'carry', (device, backupId) => client.changePolicyChecked(device, stricter(backupId)), []],
+  [
+    'rehearse',
+    'queryRehearsal',
+    (device, backupId) => client.rehearse(device, { backupId, memorable: MEMORABLE }),
+    [withoutRehearsals],
+  ],
 ];
 
 const CLAIMANT: readonly Row[] = [

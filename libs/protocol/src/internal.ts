@@ -47,6 +47,7 @@ export type {
 export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './owner/versions.js';
 export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './replication/owner-history.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
+export { sealBackupWithClaimKey } from './backups/seal-backup.js';
 export { keyToOverride } from './backups/owner-rights.js';
 export { RELATED_LIMITS, relatedItems, relatedItemsBody } from './api/peer-records.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';

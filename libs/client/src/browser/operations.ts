@@ -1,7 +1,9 @@
 /** The operations that a page can call in the worker. */
 import type { BackupId, FederationId, IdentityInput, Plan } from '@wardkeep/protocol/internal';
 import type { ChangeOwnerContactInput } from '../owner/change-owner-contact.js';
-import type { ChangePreview, Consent } from '../owner/changes/difference.js';
+import type { CheckedRotateRequest } from '../owner/changes/checked-rotation.js';
+import type { Consent } from '../owner/changes/consent.js';
+import type { ChangePreview } from '../owner/changes/difference.js';
 import type { CheckInResult } from '../owner/check-in.js';
 import type { MailCodeSent } from '../owner/send-mail-code.js';
 import type { PushInput } from '../owner/subscribe-to-push.js';
@@ -73,8 +75,8 @@ export interface Operations {
   enrol(request: EnrolRequest): Promise<EnrolmentResult>;
   resumeEnrolment(backupId?: BackupId, options?: ReceiptOptions): Promise<EnrolmentResult>;
   dropEnrolment(backupId?: BackupId): Promise<void>;
-  previewRotation(request: RotateRequest): Promise<ChangePreview>;
-  rotateChecked(request: RotateRequest & Consent): Promise<EnrolmentResult>;
+  previewRotation(request: CheckedRotateRequest): Promise<ChangePreview>;
+  rotateChecked(request: CheckedRotateRequest & Consent): Promise<EnrolmentResult>;
   previewPolicyChange(change: PolicyChange): Promise<ChangePreview>;
   changePolicyChecked(change: PolicyChange & Consent): Promise<readonly GuardianOutcome[]>;
   rotate(request: RotateRequest): Promise<EnrolmentResult>;

@@ -96,6 +96,8 @@ export interface BackupOverview {
   readonly identity?: StoredBackup['identity'];
   /** The owner's new name, from `startNameChange` until `endNameChange`. */
   readonly newIdentity?: StoredBackup['newIdentity'];
+  /** The labels of its secrets. Missing if this device has not seen them. */
+  readonly holds?: readonly string[];
   readonly committedAt: number;
   /** Guardians whose receipts this device has. Empty for a backup that was recovered but not yet rotated. */
   readonly holders: readonly number[];
@@ -281,6 +283,7 @@ function backupOverview(backup: StoredBackup, guardians: number): Omit<BackupOve
     label,
     identity: backup.identity,
     newIdentity: backup.newIdentity,
+    ...(backup.contents?.secrets && { holds: backup.contents.secrets.map((secret) => secret.label) }),
     committedAt,
     holders,
     guardians,

@@ -1,5 +1,5 @@
 /** Tests the owner's memorable information with the guardians (docs/protocol/rehearsal.md). */
-import { blind, cryptoReady, decodeBase64url, encodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
+import { blind, cryptoReady, decodeBase64url, encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   commonFields,
   derivePathKeys,
@@ -59,9 +59,9 @@ export function rehearse(context: ClientContext, request: RehearsalRequest): Pro
   return rehearseWith(context, request);
 }
 
-type OutputListener = (output: SecretBytes) => void;
+type OutputListener = (claimKey: SigningKey) => void;
 
-/** As {@link rehearse}. After a right guess, `onRight` gets the OPRF output, which is wiped when it returns. */
+/** As {@link rehearse}. After a right guess, `onRight` gets the claim key, which it must not store. */
 export async function rehearseWith(
   context: ClientContext,
   request: RehearsalRequest,
@@ -116,7 +116,7 @@ async function guess(
     const common = commonFields(config, 'claimant', claimKey, context.clock.now());
     const { text } = signStatement<'rehearsal-proof'>({ type: 'rehearsal-proof', ...common, ...fields }, claimKey);
     await submitStatements(context, target.federation, { text }, { need: (size) => size.approvalThreshold });
-    onRight?.(output);
+    onRight?.(claimKey);
     return { outcome: 'right', guessesLeft: left + 1 };
   } finally {
     for (const secret of secrets) secret.wipe();

@@ -72,6 +72,14 @@ const NONCE_BYTES = 32;
  * @throws ProtocolError MEMORABLE_REUSED, PAYLOAD_TOO_LARGE, BUNDLE_INVALID, MANIFEST_INVALID, STATEMENT_MALFORMED
  */
 export async function sealBackup(input: BackupToSeal, rng: Rng): Promise<SealedBackup> {
+  return (await sealBackupWithClaimKey(input, rng)).sealed;
+}
+
+/** As {@link sealBackup}, and also returns the claim key of the recovery path, if any. Never store or send that key. */
+export async function sealBackupWithClaimKey(
+  input: BackupToSeal,
+  rng: Rng,
+): Promise<{ readonly sealed: SealedBackup; readonly claimKey: SigningKey | null }> {
   const { current: config } = input.membership;
   const asked = pathEntries(input.paths);
   if (asked.length === 0) throw new ProtocolError('MANIFEST_INVALID', 'a backup must have at least one path');
@@ -97,7 +105,8 @@ export async function sealBackup(input: BackupToSeal, rng: Rng): Promise<SealedB
     Promise.all(config.guardians.map((guardian) => parcelFor(guardian, input, manifest, { lookupId, nonce }, split))),
   ]);
   for (const path of split) path.wipe();
-  return { manifest, epochPart, policy, policyParcels, parcels: new Map(parcels), payload };
+  const sealed = { manifest, epochPart, policy, policyParcels, parcels: new Map(parcels), payload };
+  return { sealed, claimKey: locked.find(({ path }) => path === 'recovery')?.claimKey ?? null };
 }
 
 function headerOf(

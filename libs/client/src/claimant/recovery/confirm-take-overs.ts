@@ -29,9 +29,9 @@ export async function confirmTakeOvers(context: ClientContext, known: JoinedFede
       );
       if (version === undefined) continue;
       const { newOwnerKey: key, seed } = pending;
-      const planKey = claim.takeOvers.find((entry) => isPlanKeyFor(entry, pending.backupId))?.seed;
+      const { seed: planKey, contents } = claim.takeOvers.find((entry) => isPlanKeyFor(entry, pending.backupId)) ?? {};
       // Without the memorable information, any blind may be of the correct text.
-      await storeTakeOver(context, federation, { key, seed, planKey, version }, (old) =>
+      await storeTakeOver(context, federation, { key, seed, planKey, version: { ...version, ...(contents && { contents }) } }, (old) =>
         eraseBlinds(old, () => 'erased'),
       );
     }

@@ -189,7 +189,8 @@ async function installOwnerKey(
       [],
     );
   }
-  const { seed, statement } = await prepare(context, correct, backupId, planKey);
+  const contents = await contentsOf(backupId, claim.stored.lookupId.reveal(), wanted.secrets, correct.keys.claimKey);
+  const { seed, statement } = await prepare(context, correct, backupId, { planKey, contents });
   const { outcomes } = await withProgress(context, 'install-owner-key', () =>
     submitStatements(context, federation, [...releases, statement], {
       need: ({ recoverThreshold }) => recoverThreshold,
@@ -197,7 +198,6 @@ async function installOwnerKey(
   );
   const key = parseEnvelopeOf(statement, 'owner-key').body.newOwnerKey;
   const { manifest, epochPart, committedAt } = backup;
-  const contents = contentsOf(backupId, claim.stored.lookupId.reveal(), wanted.secrets);
   const version = { manifest: manifest.text, epochPart: epochPart.text, policy: policy.text, committedAt, contents };
   await storeTakeOver(
     context,
@@ -208,7 +208,7 @@ async function installOwnerKey(
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
 }
 
-async function prepare(context: ClientContext, correct: CorrectGuess, backupId: BackupId, planKey: SecretBytes) {
+async function prepare(context: ClientContext, correct: CorrectGuess, backupId: BackupId, { planKey, contents }: Pick<TakeOverInput, 'planKey'> & Pick<StoredBackup, 'contents'>) {
   const { claim, path, backup } = correct.guess;
   // All items of a claim get one key, so that they keep one owner.
   const [earlier] = takeOversOf(claim.stored);
@@ -225,7 +225,7 @@ async function prepare(context: ClientContext, correct: CorrectGuess, backupId: 
   const statement = buildOwnerKey(wanted, claim.federation.config, signers, context.clock.now()).text;
   const entry = { backupId, seed: key.seed(), statement };
   // The owner key comes last, because that is the one which an earlier release uses after dropping the claim.
-  const entries = [planKeyEntry(entry, planKey), entry];
+  const entries = [{ ...planKeyEntry(entry, planKey), contents }, entry];
   const stored = await changeClaim(context, claim.claimId, (old) =>
     old.takeOvers.some((each) => each.backupId === backupId)
       ? old

@@ -17,6 +17,7 @@ import {
   typedIdentity,
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
+import { contentsState } from './contents-state.js';
 import { secretField } from './secret-field.js';
 
 /** One guess. Stored before any ticket is requested, so that the device reuses the same α after a crash. */
@@ -37,6 +38,8 @@ const takeOverState = z.strictObject({
   backupId: backupIdField,
   seed: secretField(32),
   statement: envelopeTextField,
+  /** What the opened version holds, kept with the plan key until the take-over is confirmed. */
+  contents: contentsState.optional(),
 });
 
 /** An encrypted evidence document. */

@@ -13,6 +13,7 @@ import {
   typedIdentity,
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
+import { contentsState } from './contents-state.js';
 import { secretField } from './secret-field.js';
 
 /** An owner key of this device. */
@@ -49,12 +50,7 @@ const signedVersion = {
   epochPart: envelopeTextField,
   policy: envelopeTextField,
   /** What the version holds (ADR 63). Missing if an earlier release or another device made it. */
-  contents: z
-    .strictObject({
-      identity: z.string(),
-      secrets: z.array(z.strictObject({ label: z.string(), kind: z.string(), check: z.string().nullable() })),
-    })
-    .optional(),
+  contents: contentsState.optional(),
   /** Missing if the backup has none. */
   vaultShares: z.array(vaultShareState).optional(),
 };

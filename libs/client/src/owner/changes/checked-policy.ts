@@ -7,7 +7,8 @@ import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
 import { comparePolicies } from './compare-policies.js';
-import { previewOf, requireConsent, type ChangePreview, type Consent } from './difference.js';
+import { consentTo, needsConsent, notConfirmed, previewOf, type Consent } from './consent.js';
+import type { ChangePreview } from './difference.js';
 
 /**
  * Compares a change with the newest policy, even if another device of the owner signed it. Changes nothing.
@@ -20,11 +21,12 @@ import { previewOf, requireConsent, type ChangePreview, type Consent } from './d
  */
 export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
   await cryptoReady();
-  const { backupId } = change;
+  const { backupId, paths, plan } = change;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
   const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
   const { body } = parseEnvelopeOf(newest.policy, 'policy');
-  return previewOf(backupId, body.number, comparePolicies(body, await readPlan(newest, owner), change, federation));
+  const differences = comparePolicies(body, await readPlan(newest, owner), change, federation);
+  return previewOf(differences, consentTo(context, { replaces: body, paths, plan }));
 }
 
 /**
@@ -45,11 +47,13 @@ export async function changePolicyChecked(
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
   const { federation } = await openOwnBackup(context, change.backupId, change.federationId);
-  return amendPolicy(context, change, (newest, plan) => {
-    requireConsent(
-      previewOf(change.backupId, newest.number, comparePolicies(newest, plan, change, federation)),
-      change,
-    );
+  const { consent, paths, plan } = change;
+  return amendPolicy(context, change, (newest, oldPlan) => {
+    const isAgreed =
+      consent === undefined
+        ? !needsConsent(comparePolicies(newest, oldPlan, change, federation))
+        : consent === consentTo(context, { replaces: newest, paths, plan });
+    if (!isAgreed) throw notConfirmed();
     return change;
   });
 }

@@ -1,40 +1,49 @@
 /** Renews a backup only with the owner's consent to what the new version may lose. */
-import { cryptoReady, fromUtf8 } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, parseEnvelopeOf, type PathHeader } from '@wardkeep/protocol/internal';
-import { RefusedError, TooFewGuardiansError, type ClientContext } from '../../internal/index.js';
+import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../internal/index.js';
 import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { nameVaultShares } from '../inspect-vault-shares.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
-import { rehearse } from '../rehearse.js';
+import { rehearseWith } from '../rehearse.js';
 import { inheritedSettings, rotate, type RotateRequest } from '../rotate.js';
 import { testSecretPhrase } from '../test-secret-phrase.js';
 import { comparePolicies } from './compare-policies.js';
 import { compareSecrets } from './compare-secrets.js';
-import { contentsOf, type Contents } from './contents.js';
-import { previewOf, requireConsent, type ChangePreview, type Consent, type Difference } from './difference.js';
+import { consentTo, needsConsent, notConfirmed, previewOf, type Consent } from './consent.js';
+import { describeSecrets, identityCheckOf } from './contents.js';
+import type { ChangePreview, Difference, UnknownReason } from './difference.js';
+import { renewedLabel } from './renewed-label.js';
 
-type MemorableChange = 'replaced' | 'unknown' | null;
+/** Input to {@link previewRotation} and {@link rotateChecked}. */
+export interface CheckedRotateRequest extends RotateRequest {
+  /** The owner means to replace her memorable information, so it is not rehearsed. */
+  readonly isNewMemorable?: boolean | undefined;
+}
 
 /**
- * Compares a renewal with the newest version. It tests the memorable information with `rehearse`, so another text costs
- * one of the version's three rehearsal guesses.
+ * Compares a renewal with the newest version. It tests the memorable information with `rehearse`, so guardians mail
+ * the owner, and another text costs one of the version's three rehearsal guesses. If the memorable information is among
+ * the differences, have the owner type it twice.
  *
  * @example
  * ```ts
  * const { differences } = await previewRotation(context, { backupId, identity, secrets, memorable });
  * ```
  * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
+ * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
  */
-export async function previewRotation(context: ClientContext, request: RotateRequest): Promise<ChangePreview> {
-  const { previewWith } = await compare(context, request);
-  return previewWith(await compareMemorable(context, request));
+export async function previewRotation(context: ClientContext, request: CheckedRotateRequest): Promise<ChangePreview> {
+  const renewal = await prepareRenewal(context, request);
+  return previewOf(await compareRenewal(context, renewal), renewal.consent);
 }
 
 /**
- * Replaces a backup with a new version, if the owner has agreed to the differences.
+ * Replaces a backup with a new version, if the owner has agreed to the differences. Omitted conditions are kept.
+ * Without `consent` it makes the preview itself, and continues only if nothing can be lost.
  *
  * @example
  * ```ts
@@ -47,84 +56,105 @@ export async function previewRotation(context: ClientContext, request: RotateReq
  */
 export async function rotateChecked(
   context: ClientContext,
-  request: RotateRequest & Consent,
+  { consent, ...request }: CheckedRotateRequest & Consent,
 ): Promise<EnrolmentResult> {
-  const { previewWith, filled } = await compare(context, request);
-  // A consent cannot name the text, or it would test guesses. So a text that was reported as unchanged is tested again.
-  const accepted = [previewWith('replaced'), previewWith('unknown')].find(({ consent }) => consent === request.consent);
-  requireConsent(accepted ?? previewWith(await compareMemorable(context, request)), request);
-  return rotate(context, filled);
+  const renewal = await prepareRenewal(context, request);
+  if (consent === undefined ? needsConsent(await compareRenewal(context, renewal)) : consent !== renewal.consent)
+    throw notConfirmed();
+  return rotate(context, renewal.request);
 }
 
-async function compare(context: ClientContext, request: RotateRequest) {
+type Renewal = Awaited<ReturnType<typeof prepareRenewal>>;
+
+/** Finds the version that a renewal replaces, and fills in what the request omits. */
+async function prepareRenewal(context: ClientContext, asked: CheckedRotateRequest) {
   await cryptoReady();
-  const { backupId, despite } = request;
-  const { federation, stored, owner } = await openOwnBackup(context, backupId, request.federationId);
-  const { secrets } = await nameVaultShares(context, request.secrets, {
-    federationId: stored.federationId,
-    backupId,
-    despite,
-  });
+  const { backupId, despite, identity, memorable } = asked;
+  const { federation, stored, owner } = await openOwnBackup(context, backupId, asked.federationId);
+  const { federationId } = federation;
+  const { secrets } = await nameVaultShares(context, asked.secrets, { federationId, backupId, despite });
   const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
-  const identity = await lookupIdOf(request.identity, federation, context.clock.now());
-  const before = newest.manifest === stored.manifest ? stored.contents : undefined;
-  const after = contentsOf(backupId, identity, secrets);
-  // A backup that kept the name of a dropped secret would be reported as still holding it.
-  const hasNamesake = (contents?: Contents) => contents?.secrets.some(({ label }) => label === stored.label) === true;
-  const label = request.label ?? (hasNamesake(before) && !hasNamesake(after) ? secrets[0]?.label : undefined);
-  const filled = { ...request, ...(await inheritedSettings(newest, owner, request)), label };
-  const { paths } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
-  const { body } = parseEnvelopeOf(newest.policy, 'policy');
-  const forHeirs = filled.inheritance ?? undefined;
-  const policy = policyOf(filled, forHeirs && (forHeirs.policy ?? DEFAULT_INHERITANCE), body.number + 1);
-  const differences = compareContents(before, after);
-  const change = await comparePhrase(context, paths.inheritance, filled);
-  if (change !== null) differences.push({ change, subject: 'phrase' });
-  differences.push(...comparePolicies(body, await readPlan(newest, owner), policy, federation));
-  const previewWith = (memorable: MemorableChange): ChangePreview =>
-    previewOf(
-      backupId,
-      body.number,
-      memorable === null ? differences : [...differences, { change: memorable, subject: 'memorable' }],
-    );
-  return { filled, previewWith };
+  const state = await readState(context);
+  const old = {
+    paths: parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths,
+    policy: parseEnvelopeOf(newest.policy, 'policy').body,
+    plan: await readPlan(newest, owner),
+    // Guardians may have committed a renewal whose response was lost.
+    contents: [stored, ...state.enrolments].find(({ manifest }) => manifest === newest.manifest)?.contents,
+  };
+  const { inheritance: heirs, ...kept } = await inheritedSettings(newest, owner, asked);
+  const inheritance = heirs && { ...heirs, policy: heirs.policy ?? old.policy.paths.inheritance ?? DEFAULT_INHERITANCE };
+  const label = asked.label ?? renewedLabel(state, stored, secrets);
+  const request = { ...asked, ...kept, inheritance, label };
+  const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
+  const replaces = [newest.manifest, newest.policy];
+  const consent = consentTo(context, { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy });
+  return { federation, old, request, secrets, policy, consent };
 }
 
-function compareContents(before: Contents | undefined, after: Contents): Difference[] {
-  if (before === undefined)
-    return [
-      { change: 'unknown', subject: 'contents' },
-      { change: 'unknown', subject: 'identity' },
-    ];
-  const secrets = compareSecrets(before.secrets, after.secrets);
-  return before.identity === after.identity ? secrets : [...secrets, { change: 'replaced', subject: 'identity' }];
+async function compareRenewal(context: ClientContext, renewal: Renewal): Promise<Difference[]> {
+  const { federation, old, request, secrets, policy } = renewal;
+  // These reject unusable input before it costs a rehearsal.
+  const identity = await compareIdentity(context, renewal);
+  const phrase = await comparePhrase(context, renewal);
+  const rehearsed = await rehearseRenewal(context, renewal);
+  const [claimKey, reason] = typeof rehearsed === 'string' ? [null, rehearsed] : [rehearsed, null];
+  const held = old.contents?.secrets;
+  return [
+    ...(held === undefined
+      ? [notRecorded('contents')]
+      : compareSecrets(held, await describeSecrets(request.backupId, secrets, claimKey), reason ?? 'not-recorded')),
+    ...identity,
+    ...(request.memorable === null ? [] : compareMemorable(reason)),
+    ...phrase,
+    ...comparePolicies(old.policy, old.plan, policy, federation),
+  ];
 }
 
-async function comparePhrase(
-  context: ClientContext,
-  before: PathHeader | undefined,
-  { inheritance, backupId, federationId }: RotateRequest,
-): Promise<Difference['change'] | null> {
+const notRecorded = (subject: Difference['subject']): Difference => ({
+  change: 'unknown',
+  subject,
+  reason: 'not-recorded',
+});
+
+async function compareIdentity(context: ClientContext, { federation, old, request }: Renewal): Promise<Difference[]> {
+  const lookupId = await lookupIdOf(request.identity, federation, context.clock.now());
+  if (old.contents === undefined) return [notRecorded('identity')];
+  const isSame = old.contents.identity === identityCheckOf(request.backupId, lookupId);
+  return isSame ? [] : [{ change: 'replaced', subject: 'identity' }];
+}
+
+async function comparePhrase(context: ClientContext, { old, request }: Renewal): Promise<Difference[]> {
+  const { inheritance, backupId, federationId } = request;
   const given = inheritance?.phrase ?? null;
-  if (before?.unlock !== 'phrase') return given === null ? null : 'added';
-  if (given === null) return 'dropped';
+  if (old.paths.inheritance?.unlock !== 'phrase') return given === null ? [] : [{ change: 'added', subject: 'phrase' }];
+  if (given === null) return [{ change: 'dropped', subject: 'phrase' }];
   const phrase = typeof given === 'string' ? given : fromUtf8(given.reveal());
   const match = await testSecretPhrase(context, { backupId, federationId, phrase });
-  return ({ match: null, mismatch: 'replaced', unknown: 'unknown' } as const)[match];
+  if (match === 'unknown') return [notRecorded('phrase')];
+  return match === 'match' ? [] : [{ change: 'replaced', subject: 'phrase' }];
 }
 
-/** Rehearses the text. A backup that guardians cannot rehearse must still be renewable, since that repairs it. */
-async function compareMemorable(
-  context: ClientContext,
-  { backupId, federationId, memorable }: RotateRequest,
-): Promise<MemorableChange> {
-  if (memorable === null) return null;
+/** @param reason - null after a right rehearsal */
+function compareMemorable(reason: UnknownReason | null): Difference[] {
+  if (reason === null || reason === 'heirs-only') return [];
+  const subject = 'memorable';
+  return [reason === 'other-memorable' ? { change: 'replaced', subject } : { change: 'unknown', subject, reason }];
+}
+
+/** @returns the old version's claim key if the memorable information is unchanged, otherwise why there is none */
+async function rehearseRenewal(context: ClientContext, { old, request }: Renewal): Promise<SigningKey | UnknownReason> {
+  const { backupId, federationId, memorable, isNewMemorable } = request;
+  if (old.paths.recovery === undefined) return 'heirs-only';
+  if (memorable === null || isNewMemorable === true) return 'other-memorable';
   try {
-    const { outcome } = await rehearse(context, { backupId, federationId, memorable });
-    if (outcome === 'right' || outcome === 'heirs-only') return null;
-    return outcome === 'wrong' ? 'replaced' : 'unknown';
+    const keys: SigningKey[] = [];
+    const { outcome } = await rehearseWith(context, { backupId, federationId, memorable }, (key) => keys.push(key));
+    return outcome === 'right' || outcome === 'wrong' ? (keys[0] ?? 'other-memorable') : outcome;
   } catch (error) {
-    if (error instanceof TooFewGuardiansError || error instanceof RefusedError) return 'unknown';
+    // A backup that guardians cannot rehearse must still be renewable, since that repairs it.
+    if (error instanceof TooFewGuardiansError) return 'unavailable';
+    if (error instanceof RefusedError) return error.code === 'REHEARSALS_TOO_MANY' ? 'used-up' : 'unavailable';
     throw error;
   }
 }

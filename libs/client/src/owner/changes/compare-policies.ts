@@ -30,7 +30,7 @@ export function comparePolicies(
       ? compareInheritance(inheritance, paths.inheritance, federation)
       : presence('inheritance', inheritance, paths.inheritance)),
     ...compareExecutors(inheritance, paths.inheritance, people),
-    ...(isUnread ? [{ change: 'unknown', subject: 'plan' } as const] : comparePlans(oldPlan ?? EMPTY_PLAN, plan)),
+    ...(isUnread ? [{ change: 'unknown', subject: 'plan', reason: 'not-recorded' } as const] : comparePlans(oldPlan ?? EMPTY_PLAN, plan)),
   ];
 }
 
@@ -112,6 +112,15 @@ function compareExecutors(
   });
 }
 
+function compareLanguages(a: Plan, b: Plan): Difference[] {
+  const languagesOf = ({ owner, executors, informed }: Plan): Map<string | null, string> =>
+    new Map([...informed, ...executors, owner].map(({ mail, language }) => [mail, language]));
+  const after = languagesOf(b);
+  return [...languagesOf(a)].flatMap(([mail, language]) =>
+    mail === null ? [] : named(mail, text('language', language, after.get(mail) ?? language)),
+  );
+}
+
 function comparePlans(a: Plan, b: Plan): Difference[] {
   const informed = (plan: Plan): string[] => plan.informed.map((each) => `${each.name} ${reachOf(each)}`.trim());
   const only = (one: Plan, other: Plan, change: Difference['change']): Difference[] =>
@@ -127,6 +136,7 @@ function comparePlans(a: Plan, b: Plan): Difference[] {
       const next = b.executors.find(({ digest }) => digest === old.digest);
       return next === undefined ? [] : named(nameOf(old), text('personContact', reachOf(old), reachOf(next)));
     }),
+    ...compareLanguages(a, b),
     ...text('facts', a.facts, b.facts),
     ...text('instruction', a.instruction, b.instruction),
   ];

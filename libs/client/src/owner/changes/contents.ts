@@ -1,30 +1,55 @@
-/** What a device remembers of a version's contents (ADR 63). Nothing here tests a text that could be guessed. */
-import { encodeBase64url, hkdfSha512, utf8 } from '@wardkeep/crypto/internal';
+/** What a device remembers of a version's contents (ADR 63). Nothing here tests a guessable secret offline. */
+import { encodeBase64url, hkdfSha512, sha256, utf8, type SigningKey } from '@wardkeep/crypto/internal';
 import type { BackupId, BackupSecret } from '@wardkeep/protocol/internal';
-import type { StoredBackup } from '../../internal/index.js';
+import type { StoredContents, StoredSecret } from '../../internal/state/contents-state.js';
 import { canonicalSecret } from '../../secret-check/check-secret.js';
-
-export type Contents = NonNullable<StoredBackup['contents']>;
 
 const CHECK_BYTES = 8;
 const MAX_SEED_BYTES = 1024;
 
-/** Derives the value by which a device recognises a retyped identity, seed or key. */
-const checkOf = (value: Uint8Array, backupId: BackupId): string =>
-  encodeBase64url(hkdfSha512(value, utf8(backupId), utf8('wardkeep/1/contents-check'), CHECK_BYTES));
+/** Derives the value by which a device recognises a retyped identity. */
+export const identityCheckOf = (backupId: BackupId, lookupId: Uint8Array): string =>
+  encodeBase64url(hkdfSha512(lookupId, utf8(backupId), utf8('wardkeep/1/identity-check'), CHECK_BYTES));
 
-export function contentsOf(backupId: BackupId, lookupId: Uint8Array, secrets: readonly BackupSecret[]): Contents {
-  const described = secrets.map((secret) => ({
-    label: secret.label,
-    kind: secret.kind,
-    check: secretCheck(secret, backupId),
-  }));
-  return { identity: checkOf(lookupId, backupId), secrets: described };
+/** Derives the value by which a device recognises a retyped seed or private key. */
+const plainCheckOf = (backupId: BackupId, canonical: string): string =>
+  encodeBase64url(hkdfSha512(utf8(canonical), utf8(backupId), utf8('wardkeep/1/secret-check'), CHECK_BYTES));
+
+/** Derives the value by which a device recognises any secret, once a rehearsal has given it the claim key. */
+function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
+  const [seed, digest] = [claimKey.seed(), sha256(bytes.reveal())];
+  const check = hkdfSha512(seed.reveal(), digest, utf8('wardkeep/1/keyed-secret-check'), CHECK_BYTES);
+  seed.wipe();
+  digest.fill(0);
+  return encodeBase64url(check);
 }
 
-/** @returns null unless the whole secret is a valid seed or key: anything else may be as short as a PIN */
-function secretCheck({ kind, bytes }: BackupSecret, backupId: BackupId): string | null {
-  if (kind === 'bip39-passphrase' || bytes.length > MAX_SEED_BYTES) return null;
-  const canonical = canonicalSecret(new TextDecoder().decode(bytes.reveal()));
-  return canonical === null ? null : checkOf(utf8(canonical), backupId);
+/** @param claimKey - of the recovery path, which follows from its OPRF output; null if there is none or it is unknown */
+export function describeSecrets(
+  backupId: BackupId,
+  secrets: readonly BackupSecret[],
+  claimKey: SigningKey | null,
+): Promise<StoredSecret[]> {
+  return Promise.all(
+    secrets.map(async (secret) => {
+      const { label, kind, bytes } = secret;
+      const mayBeSeed = kind !== 'bip39-passphrase' && bytes.length <= MAX_SEED_BYTES;
+      const canonical = mayBeSeed ? await canonicalSecret(new TextDecoder().decode(bytes.reveal())) : null;
+      return {
+        label,
+        kind,
+        ...(canonical !== null && { check: plainCheckOf(backupId, canonical) }),
+        ...(claimKey !== null && { keyedCheck: keyedCheckOf(claimKey, secret) }),
+      };
+    }),
+  );
+}
+
+export async function contentsOf(
+  backupId: BackupId,
+  lookupId: Uint8Array,
+  secrets: readonly BackupSecret[],
+  claimKey: SigningKey | null,
+): Promise<StoredContents> {
+  return { identity: identityCheckOf(backupId, lookupId), secrets: await describeSecrets(backupId, secrets, claimKey) };
 }

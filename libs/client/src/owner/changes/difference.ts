@@ -1,6 +1,13 @@
-/** The result of comparing a change with what it replaces, and the owner's consent to it. */
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
-import { InputError } from '../../internal/index.js';
+/** The result of comparing a change with what it replaces. */
+
+/**
+ * Why the device cannot compare.
+ * - `not-recorded`: an earlier release or another device saved the old value.
+ * - `heirs-only`: the item has no memorable information, without which only seeds and keys can be compared.
+ * - `other-memorable`: the request does not have the old version's memorable information.
+ * - `used-up`, `unsupported`, `unavailable`: no rehearsal is left, a guardian lacks the feature, or too few took part.
+ */
+export type UnknownReason = 'not-recorded' | 'heirs-only' | 'other-memorable' | 'used-up' | 'unsupported' | 'unavailable';
 
 /** One thing that a change alters, or may alter. */
 export interface Difference {
@@ -30,12 +37,15 @@ export interface Difference {
     | 'silence'
     | 'plan'
     | 'mail'
+    | 'language'
     | 'contact'
     | 'informed'
     | 'personContact'
     | 'facts'
     | 'instruction';
-  /** The secret's label, the person's name or the kind of document. */
+  /** Set if `change` is `unknown`. */
+  readonly reason?: UnknownReason;
+  /** The secret's label, the person's name, the kind of document, or the address whose `language` changes. */
   readonly name?: string;
   /** The old and new value, never a secret. Periods are in seconds, `notBefore` in milliseconds; 0 or '' is none. */
   readonly values?: readonly [before: string | number, after: string | number];
@@ -46,27 +56,9 @@ export interface ChangePreview {
   readonly differences: readonly Difference[];
   /** Whether anything is replaced, dropped or loosened, or cannot be compared. */
   readonly needsConsent: boolean;
-  /** Pass this to the checked call once the owner agrees. It is valid only for these differences. */
+  /**
+   * Pass this to the checked call once the owner agrees. It is valid for the same request, in the same process or
+   * worker, until the backup changes.
+   */
   readonly consent: string;
-}
-
-/** The owner's agreement to a preview. */
-export interface Consent {
-  /** From the preview. Optional if the change only adds or tightens. */
-  readonly consent?: string | undefined;
-}
-
-/** @param policyNumber - of the replaced policy; it rises with every version and change, which outdates a consent */
-export function previewOf(backupId: string, policyNumber: number, differences: readonly Difference[]): ChangePreview {
-  return {
-    differences,
-    needsConsent: differences.some(({ change }) => change !== 'added' && change !== 'tightened'),
-    consent: encodeBase64url(sha256(utf8(JSON.stringify([backupId, policyNumber, differences])))),
-  };
-}
-
-/** @throws InputError CHANGE_NOT_CONFIRMED */
-export function requireConsent(preview: ChangePreview, { consent }: Consent): void {
-  if (consent === undefined ? preview.needsConsent : consent !== preview.consent)
-    throw new InputError('CHANGE_NOT_CONFIRMED', 'nothing was changed: preview the change and confirm its differences');
 }

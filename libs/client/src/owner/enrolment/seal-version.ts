@@ -12,7 +12,7 @@ import {
   pathEntries,
   planKeyOf,
   QUORUM_PHRASE,
-  sealBackup,
+  sealBackupWithClaimKey,
   withOwnerContact,
   type BackupId,
   type BackupOrigin,
@@ -152,8 +152,8 @@ export async function sealVersion(
   // Not awaited, so that its Argon2id call runs concurrently with those of the paths.
   const lookupId = lookupIdOf(version.identity, federation, now);
   lookupId.catch(() => undefined);
-  const sealed = await withProgress(context, 'seal-parts', async () =>
-    sealBackup(
+  const { sealed, claimKey } = await withProgress(context, 'seal-parts', async () =>
+    sealBackupWithClaimKey(
       {
         membership,
         ownerKey: owner.key,
@@ -184,7 +184,7 @@ export async function sealVersion(
     policyParcels: [...sealed.policyParcels],
     parcels: [...sealed.parcels].map(([index, parcel]) => ({ index, parcel })),
     payload: encodeBase64url(sealed.payload),
-    contents: contentsOf(backupId, await lookupId, secrets),
+    contents: await contentsOf(backupId, await lookupId, secrets, claimKey),
     receipts: [],
     ...(vaultShares.length === 0 ? {} : { vaultShares: [...vaultShares] }),
     commit: null,
