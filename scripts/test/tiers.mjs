@@ -112,7 +112,7 @@ export const LISTED = Object.freeze({
     `),
     // Further rules and faults
     ...e2e(`
-      access address-change attempts bad-requests byzantine-claim-responses certificate-expiry claims-and-reshares
+      access address-change attempts bad-requests byzantine-claim-responses certificate-expiry changes claims-and-reshares
       cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-notices cli-practice cli-reshare
       cli-system-errors clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
@@ -129,7 +129,7 @@ export const LISTED = Object.freeze({
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       several-backups
       enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
-      inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input
+      inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],

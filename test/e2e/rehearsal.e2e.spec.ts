@@ -1,14 +1,6 @@
 /** One owner's rehearsals across a restore, a reshare, a renewal and a recovery (promise 9). */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import {
-  changeOwnerContact,
-  claimStatus,
-  previewRotation,
-  recover,
-  rehearse,
-  rotate,
-  rotateChecked,
-} from '@wardkeep/client/internal';
+import { changeOwnerContact, claimStatus, recover, rehearse, rotate } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { writeFileSync } from 'node:fs';
 import { claimAs, enrolPerson, failureOf, newIdentity, textOf, untilReleasable, type Person } from './claims/index.js';
@@ -55,21 +47,6 @@ it('counts each item and version separately', async () => {
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('under the oak')) }];
   await rotate(device, { backupId, identity, memorable: 'a green kite over Chur', secrets });
   expect(await attempt(second, 'a green kite over Chur')).toBe('right 3');
-});
-
-it('confirms unchanged memorable information in a renewal, and needs consent for a typo', async () => {
-  const { device, backupId, identity, memorable } = await enrolPerson(federation);
-  const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('under the oak')) }];
-  const same = { backupId, identity, memorable, secrets };
-  const typo = { ...same, memorable: `${memorable}x` };
-  const { differences, consent } = await previewRotation(device, same);
-  expect(differences.map(({ subject }) => subject)).not.toContain('memorable');
-  expect((await previewRotation(device, typo)).differences).toContainEqual({
-    change: 'replaced',
-    subject: 'memorable',
-  });
-  expect(await failureOf(rotateChecked(device, { ...typo, consent }))).toBe('InputError CHANGE_NOT_CONFIRMED');
-  expect(await rotateChecked(device, { ...same, consent })).toMatchObject({ backupVersion: 2 });
 });
 
 it.each([

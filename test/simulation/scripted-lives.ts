@@ -1,4 +1,5 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
+import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import * as the from './commands/index.js';
 import { replaceBeneficiary } from './commands/replace-beneficiary.js';
 import { rehearse } from './commands/rehearse.js';
@@ -77,6 +78,22 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.die),
     inherit('Ada', 'Stranger'),
     wait(70),
+  ),
+  'checked-changes': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', changePlanChecked, terms({ silenceDays: 180 })),
+    wait(8),
+    replace(1),
+    on('Ada', changePlanChecked, terms()),
+    on('Ada', renewChecked, { terms: terms(), isSameSecret: false }),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(2),
+    on("Ada's claim 1", the.recover, { isDefault: true, isAll: false }),
+    on('Ada', renewChecked, { terms: terms(), isSameSecret: true }),
+    on('Ada', the.die),
+    inherit('Ada'),
+    concludeClaims,
   ),
   'renewed-after-drop': script(
     '2-of-3',

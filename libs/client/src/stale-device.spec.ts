@@ -16,6 +16,7 @@ import {
   dropResponse,
   guardianAt,
   inMemoryNodes,
+  problem,
   type Fault,
   type InMemoryNodes,
   type ScriptedTransport,
@@ -48,13 +49,6 @@ const newcomerMails: Fault = async (sent, next) => {
   const answer = await next(sent);
   const isAsked = sent.url === `${NEWCOMER}${PUBLIC_ROUTES.checkUp.path}`;
   return isAsked ? { ...answer, body: { ...(answer.body as object), mailCode: 'sent' } } : answer;
-};
-
-/** In-memory nodes cannot evaluate a rehearsal, so they respond like an earlier release. */
-const withoutRehearsals: Fault = async (sent, next) => {
-  const answer = await next(sent);
-  const body = { type: 'about:blank', title: 'Not found', status: 404, code: 'NOT_FOUND', requestId: 'r' };
-  return sent.path === PUBLIC_ROUTES.queryRehearsal.path ? { status: 404, body } : answer;
 };
 
 /** Before the first vote, a response about a claim holds nothing that reveals the epoch. */
@@ -173,12 +167,7 @@ const OWNER: readonly Row[] = [
   ['rotateChecked', 'commit', rotateAsPreviewed, []],
   ['previewPolicyChange', 'checkUp', (device, backupId) => client.previewPolicyChange(device, stricter(backupId)), []],
   ['changePolicyChecked', 'carry', (device, backupId) => client.changePolicyChecked(device, stricter(backupId)), []],
-  [
-    'rehearse',
-    'queryRehearsal',
-    (device, backupId) => client.rehearse(device, { backupId, memorable: MEMORABLE }),
-    [withoutRehearsals],
-  ],
+  ['rehearse', 'queryRehearsal', (device, backupId) => client.rehearse(device, { backupId, memorable: MEMORABLE }), []],
 ];
 
 const CLAIMANT: readonly Row[] = [
@@ -269,6 +258,8 @@ describe.each([
     owner = (await store.load())!;
     await holding.move(REPLACED);
     rejectAsDeparted(holding.transport);
+    // In-memory nodes cannot evaluate a rehearsal, so they respond like an earlier release.
+    for (const script of holding.transport.nodes.values()) script.queryRehearsal ??= () => problem(404, 'NOT_FOUND');
   });
 
   beforeAll(async () => {

@@ -54,6 +54,23 @@ export async function typeMemorable(page: Page, memorable: string): Promise<void
   await clickContinue(page);
 }
 
+/** Submits the review of a renewal that changes something. Returns lines such as "Removed: “Seed passphrase”". */
+export async function reviewRenewal(page: Page): Promise<string[]> {
+  await page.getByRole('button', { name: 'Protect it now' }).click();
+  const items = page.getByRole('region', { name: 'Check what changes' }).getByRole('listitem');
+  await items.first().waitFor();
+  return items.evaluateAll((all) =>
+    all.map((item) => `${item.closest('section')?.querySelector('h3')?.textContent}: ${item.textContent}`),
+  );
+}
+
+/** As {@link reviewRenewal}, and agrees to the differences. */
+export async function confirmRenewal(page: Page): Promise<string[]> {
+  const differences = await reviewRenewal(page);
+  await page.getByRole('button', { name: 'Make these changes' }).click();
+  return differences;
+}
+
 /** From the start page to the owner's kit. */
 export async function enrolNote(page: Page, invite: string, { identity, memorable, note }: Protected): Promise<void> {
   await page.getByRole('link', { name: /^Protect a secret/ }).click();

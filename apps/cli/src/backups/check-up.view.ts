@@ -76,6 +76,7 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
   }
   return [
     `${name}: ${String(healthy)} of ${String(guardians.length)} guardians have proven that they hold their part.`,
+    ...(backup.holds?.some((each) => each !== label) === true ? [`  It holds: ${backup.holds.join(', ')}`] : []),
     ...guardians
       .filter(({ holding }) => holding !== 'healthy')
       .map(({ index, holding }) => `  guardian ${String(index)}: ${holding.replace('-', ' ')}`),

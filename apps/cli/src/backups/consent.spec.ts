@@ -22,3 +22,15 @@ describe('when a change loosens a condition', () => {
     await expect(askConsent(preview, true, terminal)).rejects.toMatchObject({ code: 'NOT_CONFIRMED' });
   });
 });
+
+describe('when a renewal cannot be compared', () => {
+  it('says why, and refuses with --refuse-loss', async () => {
+    const terminal = fakeTerminal();
+    const differences = [{ change: 'unknown', subject: 'memorable', reason: 'used-up' }] as const;
+    await expect(askConsent({ ...preview, differences }, true, terminal)).rejects.toMatchObject({
+      code: 'NOT_CONFIRMED',
+      extras: { differences },
+    });
+    expect(terminal.said.err).toContain('cannot compare: memorable information (the rehearsals are used up)');
+  });
+});

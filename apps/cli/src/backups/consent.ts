@@ -1,11 +1,11 @@
-import type { ChangePreview, Difference } from '@wardkeep/client/internal';
+import { dayOf, type ChangePreview, type Difference, type UnknownReason } from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { formatDuration } from '../terminal/time.js';
 
 export const REFUSE_LOSS_OPTION = {
-  '--refuse-loss': 'fail if anything would be replaced, dropped or loosened; what cannot be compared is only a warning',
+  '--refuse-loss': 'fail if anything would be replaced, dropped or loosened, or cannot be compared',
 } as const;
 
 const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
@@ -31,6 +31,7 @@ const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
   silence: 'heirs.silence',
   plan: 'contacts and notes for guardians',
   mail: 'warning address',
+  language: 'language of mail to',
   contact: 'your contact details',
   informed: 'informed person',
   personContact: 'contact details of',
@@ -38,16 +39,26 @@ const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
   instruction: 'instruction',
 };
 
-function lineOf({ change, subject, name, values }: Difference): string {
+const REASONS: Readonly<Record<UnknownReason, string>> = {
+  'not-recorded': 'saved by an earlier release or another device',
+  'heirs-only': 'without memorable information, only seeds and keys can be compared',
+  'other-memorable': 'that takes the former memorable information',
+  'used-up': 'the rehearsals are used up',
+  unsupported: 'some guardian does not support rehearsals yet',
+  unavailable: 'too few guardians took part in the rehearsal',
+};
+
+function lineOf({ change, subject, name, values, reason }: Difference): string {
   const show = (value: string | number): string => {
     if (value === 0 || value === '') return 'none';
     if (typeof value === 'string') return value;
-    if (subject === 'notBefore') return new Date(value).toISOString().slice(0, 10);
+    if (subject === 'notBefore') return dayOf(value);
     return ['recoveryDelay', 'waiting', 'silence'].includes(subject) ? formatDuration(value) : String(value);
   };
   const what = name === undefined ? SUBJECTS[subject] : `${SUBJECTS[subject]} “${name}”`;
   const how = values === undefined ? '' : `, from ${values.map(show).join(' to ')}`;
-  return `  ${change === 'unknown' ? 'cannot compare' : change}: ${what}${how}`;
+  const why = reason === undefined ? '' : ` (${REASONS[reason]})`;
+  return `  ${change === 'unknown' ? 'cannot compare' : change}: ${what}${how}${why}`;
 }
 
 /**
@@ -63,9 +74,10 @@ export async function askConsent(
 ): Promise<string> {
   const heading = needsConsent ? 'Warning: only what you give now will count.' : 'Changes:';
   if (differences.length > 0) terminal.err(joinLines([heading, ...differences.map(lineOf)]));
-  if (refusesLoss && differences.some(({ change }) => ['replaced', 'dropped', 'loosened'].includes(change)))
-    throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss');
-  if (needsConsent && terminal.isInteractive && (await terminal.ask('Type yes to sign: ')).toLowerCase() !== 'yes')
-    throw new CliError('NOT_CONFIRMED', 'nothing was changed');
+  if (!needsConsent) return consent;
+  const extras = { differences };
+  if (refusesLoss) throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss', { extras });
+  if (terminal.isInteractive && (await terminal.ask('Type yes to sign: ')).trim().toLowerCase() !== 'yes')
+    throw new CliError('NOT_CONFIRMED', 'nothing was changed', { extras });
   return consent;
 }

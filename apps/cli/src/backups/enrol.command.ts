@@ -7,6 +7,8 @@ import {
   fetchPolicy,
   inspectVaultShares,
   type OwnPolicy,
+  readState,
+  renewedLabel,
   resumeEnrolment,
   previewRotation,
   rotateChecked,
@@ -88,17 +90,19 @@ export function addEnrolCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'rotate',
     summary: 'replace a backup with a new version, with new keys for every guardian',
-    help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
+    help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. It rehearses the memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
       ...BACKUP_OPTIONS,
       ...LEAVE_TO_OPTION,
+      '--new-memorable': 'replace the memorable information without testing whether it is the same',
       ...REFUSE_LOSS_OPTION,
       ...RESUME_OPTION,
     },
     schema: z.strictObject({
       state: stateField,
+      newMemorable: z.boolean().default(false),
       refuseLoss: z.boolean().default(false),
       leaveTo: z.array(z.string()).default([]),
       backup: z.string().optional(),
@@ -119,8 +123,12 @@ export function addEnrolCommands(program: Command, session: Session): void {
       try {
         const { federationId, backupId, before } = known;
         return await withDevice(call, state, async (context) => {
-          const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId };
-          const request = await withBeneficiaries(context, given, beneficiaries, input);
+          const label = await labelOf(context, backupId, input);
+          const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId, label };
+          const request = {
+            ...(await withBeneficiaries(context, given, beneficiaries, input)),
+            isNewMemorable: call.options.newMemorable,
+          };
           const shares = await inspectVaultShares(context, request);
           const preview = await previewRotation(context, request);
           const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
@@ -145,6 +153,16 @@ async function resume(
     withMail(context, await resumeEnrolment(context, undefined, { minReceipts })),
   );
   return outcome(result, done);
+}
+
+/** Earlier releases did not record the contents, but this command named every backup after its first secret. */
+async function labelOf(
+  context: ClientContext,
+  backupId: string,
+  { secrets }: BackupInput,
+): Promise<string | undefined> {
+  const stored = await chooseOwnBackup(context, backupId);
+  return stored.contents?.secrets ? undefined : renewedLabel(await readState(context), stored, secrets, [stored]);
 }
 
 function filesOf({ secretFile }: { readonly secretFile?: readonly string[] | undefined }): readonly string[] {

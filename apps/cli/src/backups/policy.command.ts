@@ -54,7 +54,7 @@ export function addPolicyCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'set',
     summary: 'change the policy of a backup',
-    help: `Sections that the file omits are unchanged. Stricter conditions apply immediately. Looser ones apply after ${formatDuration(LIMITS.ownerChangeSeconds)} for recovery and ${formatDuration(LIMITS.looserInheritanceSeconds)} for inheritance.\n${POLICY_HELP}`,
+    help: `Sections that the file omits are unchanged, but a section that it has is replaced whole: start from wardkeep policy show --as-file. On a terminal, the command asks before anything is replaced, dropped or loosened. Stricter conditions apply immediately. Looser ones apply after ${formatDuration(LIMITS.ownerChangeSeconds)} for recovery and ${formatDuration(LIMITS.looserInheritanceSeconds)} for inheritance.\n${POLICY_HELP}`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,

@@ -41,14 +41,17 @@ export type CliErrorCode = keyof typeof CLI_ERROR_CODES;
 /** An error that the CLI detected itself. */
 export class CliError extends Error {
   override readonly name = 'CliError';
+  /** Additional `--json` fields. */
+  readonly extras: Readonly<Record<string, unknown>>;
 
   /** @param message - lower case, no full stop, no secret; says what to do */
   constructor(
     readonly code: CliErrorCode,
     message: string,
-    options?: ErrorOptions,
+    options?: ErrorOptions & { readonly extras?: CliError['extras'] },
   ) {
     super(message, options);
+    this.extras = options?.extras ?? {};
   }
 }
 

@@ -51,7 +51,7 @@ const REJECTION_NAMES: ReadonlySet<string> = new Set(['RefusedError', 'ProtocolE
 /** Classifies any thrown value. Matches names and codes, not classes, so that it need not load the whole client. */
 export function failureOf(error: unknown): Failure {
   if (error instanceof CliError) {
-    return { exitCode: CLI_ERROR_CODES[error.code], code: error.code, message: error.message, extras: {} };
+    return { exitCode: CLI_ERROR_CODES[error.code], code: error.code, message: error.message, extras: error.extras };
   }
   if (error instanceof NodeError) {
     const { code, message, extras } = error;

@@ -1,7 +1,7 @@
 import { Button, List, Stack } from '@mantine/core';
 import { Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { Link, Navigate, useNavigate, useParams } from 'react-router';
+import { Link, Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
 import type { HeirsChoice } from '../inheritance/plan/heirs-choice.js';
 import { HeirsStep } from '../inheritance/plan/heirs-step.js';
 import { OwnPlans, type Plans } from '../inheritance/plan/own-plans.js';
@@ -20,16 +20,25 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
   const { t } = useTranslation(['app', 'later']);
   const { backupId = '' } = useParams();
   const navigate = useNavigate();
-  const [isBegun, setBegun] = usePlace('place', false);
+  const [search] = useSearchParams();
+  // The query does not survive a step, so the place records it.
+  const [place, goTo] = usePlace<'intro' | 'renew' | 'forgot'>('place', 'intro');
+  const begin = (): void => goTo(search.has('forgot') ? 'forgot' : 'renew');
   const backup = own.overview.backups.find((each) => each.backupId === backupId);
   const current: HeirsChoice = { to: 'plan', plan: backupId };
   const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-heirs-${backupId}`, { to: 'nobody' });
   const federation = own.overview.federations.find((each) => each.federationId === backup?.federationId);
   if (backup === undefined || federation === undefined) return <Navigate replace to="/backups" />;
   const { label } = backup;
-  if (isBegun) {
+  if (place !== 'intro') {
     return (
-      <ProtectSteps {...{ federation, own }} replaces={backup} choice={forPlan ? chosen : current} onStored={forget} />
+      <ProtectSteps
+        {...{ federation, own }}
+        replaces={backup}
+        choice={forPlan ? chosen : current}
+        isNewMemorable={place === 'forgot'}
+        onStored={forget}
+      />
     );
   }
   if (forPlan) {
@@ -44,7 +53,7 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
           onBack={() => void navigate(-1)}
           onDone={(choice) => {
             keep(choice);
-            setBegun(true);
+            begin();
           }}
         />
       </Page>
@@ -61,7 +70,7 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
       </SectionCard>
       <SectionCard title={t('change.needTitle')} text={t('change.needText')} />
       <Stack gap="sm">
-        <Button size="lg" onClick={() => setBegun(true)}>
+        <Button size="lg" onClick={begin}>
           {t('change.begin')}
         </Button>
         <Button size="lg" variant="default" component={Link} to="/backups">

@@ -1,56 +1,76 @@
-import { List, Text } from '@mantine/core';
-import type { Difference } from '@wardkeep/client/internal';
-import { Page, SectionCard, useFormat } from '@wardkeep/ui';
+import { List, Stack, Text, Title } from '@mantine/core';
+import { dayOf, type Difference } from '@wardkeep/client/internal';
+import { SectionCard, useFormat } from '@wardkeep/ui';
+import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { BackAndNext } from '../../shell/back-and-next.js';
 
 const ORDER = ['dropped', 'replaced', 'loosened', 'unknown', 'added', 'tightened'] as const;
+const PAPERS = ['appointment', 'court-order', 'other'] as const;
+
+interface DifferencesProps {
+  readonly differences: readonly Difference[];
+  /** The level of the headings. */
+  readonly order?: 2 | 3;
+}
 
 /** What a change does to a backup, losses first. */
-export function Differences({ differences }: { readonly differences: readonly Difference[] }): React.JSX.Element {
+export function Differences({ differences, order = 2 }: DifferencesProps): React.JSX.Element {
   const { t, i18n } = useTranslation('later');
   const format = useFormat();
   const show = (subject: Difference['subject'], value: string | number): string => {
     if (value === 0 || value === '') return t('differences.none');
+    if (subject === 'language')
+      return new Intl.DisplayNames(i18n.language, { type: 'language' }).of(String(value)) ?? String(value);
     if (typeof value === 'string') return value;
-    if (subject === 'notBefore')
-      return new Date(value).toLocaleDateString(i18n.language, { dateStyle: 'long', timeZone: 'UTC' });
+    if (subject === 'notBefore') return format.date(Date.parse(`${dayOf(value)}T12:00`));
     return ['recoveryDelay', 'waiting', 'silence'].includes(subject) ? format.duration(value * 1000) : String(value);
   };
+  const lineOf = ({ subject, name = '', values }: Difference): string => {
+    const paper = PAPERS.find((each) => subject === 'papers' && each === name);
+    const what = t(`differences.subjects.${subject}`, { name: paper ? t(`family.conditions.paper.${paper}`) : name });
+    return values === undefined ? what : `${what}: ${values.map((value) => show(subject, value)).join(' → ')}`;
+  };
+  const notesOf = ({ change, subject, reason }: Difference): string[] => [
+    ...(reason === undefined ? [] : [t(`differences.reasons.${reason}`)]),
+    ...(subject === 'memorable' ? [t('differences.typedTwice')] : []),
+    ...(subject === 'phrase' && change === 'replaced' ? [t('differences.newPhrase')] : []),
+  ];
   return (
     <>
-      {ORDER.filter((change) => differences.some((each) => each.change === change)).map((change) => (
-        <SectionCard key={change} title={t(`differences.changes.${change}`)}>
-          <List spacing="xs">
-            {differences
-              .filter((each) => each.change === change)
-              .map(({ subject, name = '', values }, at) => (
-                <List.Item key={at}>
-                  {t(`differences.subjects.${subject}`, { name })}
-                  {values === undefined ? null : `: ${values.map((value) => show(subject, value)).join(' → ')}`}
-                </List.Item>
+      {ORDER.map((change) => {
+        const group = differences.filter((each) => each.change === change);
+        const notes = [...new Set(group.flatMap(notesOf))];
+        return group.length === 0 ? null : (
+          <SectionCard key={change} order={order} title={t(`differences.changes.${change}`)}>
+            <List spacing="xs" style={{ overflowWrap: 'anywhere' }}>
+              {group.map((each, at) => (
+                <List.Item key={at}>{lineOf(each)}</List.Item>
               ))}
-          </List>
-          {change === 'unknown' ? <Text size="sm">{t('differences.unknownText')}</Text> : null}
-        </SectionCard>
-      ))}
+            </List>
+            {notes.length === 0 ? null : <Text size="sm">{notes.join(' ')}</Text>}
+          </SectionCard>
+        );
+      })}
     </>
   );
 }
 
-interface DifferencesPageProps {
-  readonly differences: readonly Difference[];
-  readonly onBack: () => void;
-  readonly onAgree: () => void;
-}
-
-/** Asks for consent to a renewal. */
-export function DifferencesPage({ differences, onBack, onAgree }: DifferencesPageProps): React.JSX.Element {
+/** The differences of a renewal, within its review. It takes the focus, so that a second key press signs nothing. */
+export function RenewalDifferences({ differences }: DifferencesProps): React.JSX.Element {
   const { t } = useTranslation('later');
+  const id = useId();
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.scrollIntoView();
+  }, []);
   return (
-    <Page title={t('differences.title')} text={t('differences.text')}>
-      <Differences differences={differences} />
-      <BackAndNext onBack={onBack} onNext={onAgree} next={t('differences.go')} />
-    </Page>
+    <Stack component="section" aria-labelledby={id}>
+      <Title order={2} id={id} ref={heading} tabIndex={-1} style={{ outline: 'none', scrollMarginTop: '5rem' }}>
+        {t('differences.title')}
+      </Title>
+      <Text>{t('differences.text')}</Text>
+      <Differences differences={differences} order={3} />
+    </Stack>
   );
 }

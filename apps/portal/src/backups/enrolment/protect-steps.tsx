@@ -2,7 +2,7 @@ import { Alert, Button, Group, Stack, Textarea } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
 import { distinctLabel } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
-import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
+import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
@@ -18,7 +18,7 @@ import { backupIdsOf, personKey } from '../../inheritance/plan/plans.js';
 import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
-import { DifferencesPage } from './differences.js';
+import { RenewalDifferences } from './differences.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
 import { findEnrolledIdentity, findNewName } from './enrolled-identity.js';
 import { Folded } from './folded.js';
@@ -47,6 +47,8 @@ interface ProtectStepsProps {
   readonly choice: HeirsChoice;
   /** Enrols a will. It takes one screen if the device knows the owner's name. */
   readonly isWill?: boolean;
+  /** The owner has forgotten the memorable information of the backup that is replaced. */
+  readonly isNewMemorable?: boolean;
   /** Number of steps that came before. */
   readonly earlier?: number;
   readonly onStored?: () => void;
@@ -74,6 +76,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   // Preloads the `later` messages, or the page would flash at the steps that need them.
   const { t } = useTranslation(['app', 'later']);
   const navigate = useNavigate();
+  const format = useFormat();
   const nameOf = usePlanName();
   const now = useNow(60_000);
   const { federationId } = federation;
@@ -97,6 +100,8 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const enrolment = useEnrolment({
     federation,
     replaces,
+    isNewMemorable: props.isNewMemorable === true,
+    inputs: [secret, typed, recovery, choice, phrase, message],
     onFault: (found) => {
       setFault(found);
       if (found === 'untested') setPhrase((draft) => ({ ...draft, again: '' }));
@@ -106,9 +111,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
       props.onStored?.();
     },
   });
-  const { preview, dismissPreview } = enrolment;
-  // The owner may change her input at another step.
-  useEffect(dismissPreview, [wanted, dismissPreview]);
+  const { preview } = enrolment;
   const held = useRef<DraftSecret | null>(null);
   useEffect(
     () => () => {
@@ -177,12 +180,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     plan?.items.some(({ backup }) => backup.backupId !== backupId) === true &&
     known.identity !== NOBODY.identity &&
     personKey(known.identity, now) !== personKey(owner.identity, now);
-  if (preview !== null && secret !== null)
-    return (
-      <UnsavedInputGuard isStored={false}>
-        <DifferencesPage differences={preview.differences} onBack={dismissPreview} onAgree={() => start(secret)} />
-      </UnsavedInputGuard>
-    );
   const heading = shown === 'secret' && props.isWill === true ? 'will' : shown;
   return (
     <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>
@@ -193,6 +190,12 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         text={t(`protect.texts.${heading}`)}
       >
         {shown === 'secret' ? <UnreachableNotice federation={federation} /> : null}
+        {shown === 'secret' && replaces?.holds !== undefined ? (
+          <Hint>{t('change.holds', { labels: format.list(replaces.holds) })}</Hint>
+        ) : null}
+        {shown === 'owner' && replaces?.isWill === false && !isWill ? (
+          <Hint>{t(props.isNewMemorable === true ? 'change.newMemorable' : 'change.sameMemorable')}</Hint>
+        ) : null}
         {shown === 'run' ? <GuardianProgress progress={enrolment.progress} federation={federation} /> : null}
         {shown === 'secret' ? (
           <SecretStep
@@ -285,10 +288,11 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             <Hint>{t(isWill ? 'protect.texts.will' : 'review.forgets')}</Hint>
             {isWill && heirs === null ? <ErrorText>{t('review.willNeedsBeneficiary')}</ErrorText> : null}
             <ErrorNotice error={enrolment.error} />
+            {preview === null ? null : <RenewalDifferences differences={preview.differences} />}
             <BackAndNext
               onBack={back}
               onNext={() => start(secret)}
-              next={t('review.go')}
+              next={t(preview === null ? 'review.go' : 'differences.go')}
               loading={enrolment.isRunning}
               disabled={isWill && heirs === null}
             />

@@ -1,7 +1,7 @@
-import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import type { ChangePreview } from '@wardkeep/client/internal';
+import type { BackupOverview, BrowserClient, CallOptions, FederationView } from '@wardkeep/client/browser';
+import type { ChangePreview, EnrolRequest } from '@wardkeep/client/internal';
 import { errorCode, errorDetail } from '@wardkeep/ui';
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { useFreshOverview } from '../../device/use-overview.js';
@@ -28,71 +28,90 @@ interface EnrolmentTarget {
   readonly federation: FederationView;
   /** The backup that gets a new version. Undefined for a new backup. */
   readonly replaces?: BackupOverview | undefined;
+  /** The owner has forgotten her memorable information, so a renewal does not test it. */
+  readonly isNewMemorable: boolean;
+  /** The form's state. A preview lapses when any of these changes. */
+  readonly inputs: readonly unknown[];
   /** Called when the secret phrase is refused, before anything is encrypted. */
   readonly onFault: (fault: PhraseFault) => void;
   /** Called once the device has stored the encrypted backup, so that the input can be forgotten. */
   readonly onStored: () => void;
 }
 
+/** A version that is ready to be signed. */
+interface Prepared extends Pick<EnrolmentTarget, 'inputs'> {
+  readonly request: EnrolRequest;
+  /** The labels of the plan's items that the secret phrase is not known to open. */
+  readonly others: readonly string[];
+  /** Null for a new backup. */
+  readonly preview: ChangePreview | null;
+}
+
 interface Enrolment extends Omit<ReturnType<typeof useTask>, 'run'> {
-  /** True from the acceptance of the secret phrase until the page is left, or the enrolment fails. */
+  /** True from the acceptance of the input until the page is left, or the enrolment fails. */
   readonly isSending: boolean;
   /** The differences of a renewal. While they are set, `start` means that the owner agrees to them. */
   readonly preview: ChangePreview | null;
-  readonly dismissPreview: () => void;
   readonly start: (draft: EnrolmentDraft) => void;
 }
 
 /** Checks the secret phrase, enrols the backup, and opens the page that comes next. */
-export function useEnrolment({ federation, replaces, onFault, onStored }: EnrolmentTarget): Enrolment {
+export function useEnrolment(target: EnrolmentTarget): Enrolment {
+  const { federation, replaces, isNewMemorable, inputs, onFault, onStored } = target;
   const { t, i18n } = useTranslation('later');
   const navigate = useNavigate();
   const { run, ...task } = useTask();
   const freshOverview = useFreshOverview();
   const [isAccepted, setAccepted] = useState(false);
-  const [preview, setPreview] = useState<ChangePreview | null>(null);
-  const dismissPreview = useCallback(() => setPreview(null), []);
+  const [asked, setAsked] = useState<Prepared | null>(null);
+  const shown = asked?.inputs.every((input, at) => input === inputs[at]) === true ? asked : null;
   const { federationId } = federation;
   const backupId = replaces?.backupId;
-  const start = ({ secret, owner, memorable, heirs, message, ...draft }: EnrolmentDraft): void => {
+  const prepare = async (
+    client: BrowserClient,
+    { secret, owner, memorable, heirs, message, ...draft }: EnrolmentDraft,
+    options: CallOptions,
+  ): Promise<Prepared | null> => {
+    const plan = heirs?.plan ?? null;
+    const wanted = heirs === null ? { ...draft.phrase, source: 'none' as const } : draft.phrase;
+    const settled = await settlePhrase(client, wanted, { plan, backupId }, options);
+    if (settled.fault !== null) {
+      onFault(settled.fault);
+      return null;
+    }
+    setAccepted(backupId === undefined);
+    const { identity, contact, mail } = owner;
+    const { language } = i18n;
+    const request = {
+      federationId,
+      identity,
+      remembersName: true,
+      memorable,
+      secrets: [...secretsOf(secret), ...(heirs === null ? [] : messageIn(message, t('family.way.messageLabel')))],
+      label: secret.label,
+      despite: secret.despite,
+      ...(contact === '' ? {} : { contact }),
+      ...(mail === '' ? {} : { mail, language: mail === replaces?.mail?.address ? undefined : language }),
+      ...(await forHeirs(client, heirs, { federation, backupId, phrase: settled.phrase, contact, language }, options)),
+    };
+    const preview =
+      backupId === undefined ? null : await client.previewRotation({ ...request, backupId, isNewMemorable }, options);
+    return { inputs, request, others: settled.others, preview };
+  };
+  const start = (draft: EnrolmentDraft): void => {
     void run(async (client, options) => {
-      setPreview(null);
+      setAsked(null);
       setAccepted(false);
-      const plan = heirs?.plan ?? null;
-      const wanted = heirs === null ? { ...draft.phrase, source: 'none' as const } : draft.phrase;
-      const settled = await settlePhrase(client, wanted, { plan, backupId }, options);
-      if (settled.fault !== null) {
-        onFault(settled.fault);
+      const prepared = shown ?? (await prepare(client, draft, options));
+      if (prepared === null) return;
+      const { request, others, preview } = prepared;
+      if (shown === null && preview !== null && preview.differences.length > 0) {
+        setAsked(prepared);
         return;
       }
       setAccepted(true);
-      const { identity, contact, mail } = owner;
-      const { language } = i18n;
-      const request = {
-        federationId,
-        identity,
-        remembersName: true,
-        memorable,
-        secrets: [...secretsOf(secret), ...(heirs === null ? [] : messageIn(message, t('family.way.messageLabel')))],
-        label: secret.label,
-        despite: secret.despite,
-        ...(contact === '' ? {} : { contact }),
-        ...(mail === '' ? {} : { mail, language: mail === replaces?.mail?.address ? undefined : language }),
-        ...(await forHeirs(
-          client,
-          heirs,
-          { federation, backupId, phrase: settled.phrase, contact, language },
-          options,
-        )),
-      };
-      if (backupId !== undefined && preview === null) {
-        const found = await client.previewRotation({ ...request, backupId }, options);
-        if (found.differences.length > 0) {
-          setAccepted(false);
-          setPreview(found);
-          return;
-        }
-      }
+      const { heirs } = draft;
+      const { identity } = draft.owner;
       const startedAt = Date.now();
       try {
         const result = await (backupId === undefined
@@ -100,7 +119,7 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
           : client.rotateChecked({ ...request, backupId, consent: preview?.consent }, options));
         keepEnrolledIdentity(result.backupId, identity);
         onStored();
-        const { others } = settled;
+        const plan = heirs?.plan ?? null;
         const isPlainRenewal = plan !== null && findPlan([plan], backupId) !== null && others.length === 0;
         const path =
           heirs === null || isPlainRenewal
@@ -124,5 +143,5 @@ export function useEnrolment({ federation, replaces, onFault, onStored }: Enrolm
       }
     });
   };
-  return { ...task, isSending: isAccepted && task.error === null, preview, dismissPreview, start };
+  return { ...task, isSending: isAccepted && task.error === null, preview: shown?.preview ?? null, start };
 }

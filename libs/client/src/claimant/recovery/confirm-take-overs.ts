@@ -31,8 +31,11 @@ export async function confirmTakeOvers(context: ClientContext, known: JoinedFede
       const { newOwnerKey: key, seed } = pending;
       const { seed: planKey, contents } = claim.takeOvers.find((entry) => isPlanKeyFor(entry, pending.backupId)) ?? {};
       // Without the memorable information, any blind may be of the correct text.
-      await storeTakeOver(context, federation, { key, seed, planKey, version: { ...version, ...(contents && { contents }) } }, (old) =>
-        eraseBlinds(old, () => 'erased'),
+      await storeTakeOver(
+        context,
+        federation,
+        { key, seed, planKey, version: { ...version, ...(contents && { contents }) } },
+        (old) => eraseBlinds(old, () => 'erased'),
       );
     }
   }

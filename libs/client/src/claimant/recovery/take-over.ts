@@ -208,7 +208,12 @@ async function installOwnerKey(
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
 }
 
-async function prepare(context: ClientContext, correct: CorrectGuess, backupId: BackupId, { planKey, contents }: Pick<TakeOverInput, 'planKey'> & Pick<StoredBackup, 'contents'>) {
+async function prepare(
+  context: ClientContext,
+  correct: CorrectGuess,
+  backupId: BackupId,
+  { planKey, contents }: Pick<TakeOverInput, 'planKey'> & Pick<StoredBackup, 'contents'>,
+) {
   const { claim, path, backup } = correct.guess;
   // All items of a claim get one key, so that they keep one owner.
   const [earlier] = takeOversOf(claim.stored);

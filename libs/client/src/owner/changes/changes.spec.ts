@@ -1,12 +1,14 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
-import { buildFederation, inMemoryNodes } from '@wardkeep/testing';
+import { buildFederation, inMemoryNodes, problem, type InMemoryNodes } from '@wardkeep/testing';
 import { deviceOf, inviteTo } from '../../epoch-transition.fixture.js';
 import { changeState, memoryStore, readState, type ClientContext } from '../../internal/index.js';
 import { join } from '../../join.js';
 import { enrol } from '../enrol.js';
 import { nameExecutors } from '../name-executors.js';
+import { readPolicy } from '../read-policy.js';
+import { rotate } from '../rotate.js';
 import { changePolicyChecked, previewPolicyChange } from './checked-policy.js';
 import { previewRotation, rotateChecked } from './checked-rotation.js';
 import type { ChangePreview } from './difference.js';
@@ -18,23 +20,28 @@ const pin = () => secret('pin', '1234');
 const phrase = 'seven otters cross the bridge';
 const version = () => ({ identity, memorable: 'third oven', secrets: [seed(), pin()], inheritance: { phrase } });
 const lines = ({ differences }: ChangePreview) =>
-  differences.map((each) => `${each.change} ${each.name ?? each.subject}`);
+  differences.map((each) => `${each.change} ${each.name ?? each.subject} ${each.reason ?? ''}`.trim());
 
 describe('when an owner changes a backup', () => {
   let device: ClientContext;
   let backupId: BackupId;
+  let nodes: InMemoryNodes;
 
   beforeEach(async () => {
     await cryptoReady();
     const federation = buildFederation({ guardians: 3 });
-    device = deviceOf(memoryStore(), inMemoryNodes(federation).transport);
+    nodes = inMemoryNodes(federation);
+    device = deviceOf(memoryStore(), nodes.transport);
     await join(device, inviteTo(federation));
     ({ backupId } = await enrol(device, version()));
   });
 
   it('names another seed, identity and phrase, and says what it cannot compare', async () => {
     const same = { ...version(), backupId };
-    expect(lines(await previewRotation(device, same))).toEqual(['unknown pin', 'unknown memorable']);
+    expect(lines(await previewRotation(device, same))).toEqual([
+      'unknown pin unavailable',
+      'unknown memorable unavailable',
+    ]);
     const other = {
       ...same,
       identity: { ...identity, surname: 'Miller' },
@@ -45,21 +52,64 @@ describe('when an owner changes a backup', () => {
       'replaced seed',
       'dropped pin',
       'replaced identity',
+      'unknown memorable unavailable',
       'replaced phrase',
-      'unknown memorable',
     ]);
     await changeState(device, (state) => ({ ...state, backups: state.backups.map(({ contents, ...rest }) => rest) }));
-    expect(lines(await previewRotation(device, same))).toContain('unknown contents');
+    expect(lines(await previewRotation(device, same))).toContain('unknown contents not-recorded');
   });
 
-  it('drops a secret only with consent, then forgets its name, and stores no check of a PIN', async () => {
+  it('drops a secret only with consent, and then forgets its name', async () => {
     const request = { ...version(), backupId, secrets: [pin()] };
     await expect(rotateChecked(device, request)).rejects.toThrowCode('CHANGE_NOT_CONFIRMED', 'InputError');
     const { consent } = await previewRotation(device, request);
     await rotateChecked(device, { ...request, consent });
     expect((await readState(device)).backups).toMatchObject([
-      { backupVersion: 2, label: 'pin', contents: { secrets: [{ label: 'pin', check: null }] } },
+      { backupVersion: 2, label: 'pin', contents: { secrets: [{ label: 'pin' }] } },
     ]);
+  });
+
+  it('says that guardians lack rehearsals, and renews with consent', async () => {
+    for (const script of nodes.transport.nodes.values()) script.queryRehearsal = () => problem(404, 'NOT_FOUND');
+    const preview = await previewRotation(device, { ...version(), backupId });
+    expect(lines(preview)).toEqual(['unknown pin unsupported', 'unknown memorable unsupported']);
+    const agreed = { ...version(), backupId, consent: preview.consent };
+    expect(await rotateChecked(device, agreed)).toMatchObject({ backupVersion: 2 });
+  });
+
+  it('stores no check value of a guessable secret in a will, and recognises its retyped seed', async () => {
+    const words = `${'abandon '.repeat(11)}about`;
+    const guessable = [
+      pin(),
+      secret('seed and pin', `${words} 1234`),
+      secret('mistyped', 'abandon '.repeat(12)),
+      { ...secret('passphrase', words), kind: 'bip39-passphrase' },
+    ];
+    const will = { ...version(), memorable: null };
+    const { backupId } = await enrol(device, { ...will, secrets: [seed(), ...guessable] });
+    const stored = (await readState(device)).backups.find((each) => each.backupId === backupId);
+    expect(stored?.contents?.secrets?.slice(1)).toEqual(guessable.map(({ label, kind }) => ({ label, kind })));
+    const secrets = [secret('renamed', words.toUpperCase()), ...guessable];
+    expect(lines(await previewRotation(device, { ...will, backupId, secrets }))).toEqual(
+      guessable.map(({ label }) => `unknown ${label} heirs-only`),
+    );
+  });
+
+  it('outdates a consent and the stored contents when another device renews', async () => {
+    const request = { ...version(), backupId };
+    const { consent } = await previewRotation(device, request);
+    const tablet = deviceOf(memoryStore((await device.store.load())!), nodes.transport);
+    await rotate(tablet, { ...request, secrets: [secret('note', 'under the oak')] });
+    await expect(rotateChecked(device, { ...request, consent })).rejects.toThrowCode('CHANGE_NOT_CONFIRMED');
+    expect(lines(await previewRotation(device, request))).toContain('unknown contents not-recorded');
+  });
+
+  it('keeps the conditions for heirs that a renewal omits', async () => {
+    const paths = { recovery: {}, inheritance: { ...DEFAULT_INHERITANCE, silenceSeconds: 90 * 86_400 } };
+    await changePolicyChecked(device, { backupId, paths, plan: EMPTY_PLAN });
+    const request = { ...version(), backupId };
+    await rotateChecked(device, { ...request, consent: (await previewRotation(device, request)).consent });
+    expect((await readPolicy(device, backupId)).paths).toEqual(paths);
   });
 
   it('tightens without consent, and loosens only as previewed', async () => {

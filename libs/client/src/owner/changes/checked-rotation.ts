@@ -83,8 +83,11 @@ async function prepareRenewal(context: ClientContext, asked: CheckedRotateReques
     contents: [stored, ...state.enrolments].find(({ manifest }) => manifest === newest.manifest)?.contents,
   };
   const { inheritance: heirs, ...kept } = await inheritedSettings(newest, owner, asked);
-  const inheritance = heirs && { ...heirs, policy: heirs.policy ?? old.policy.paths.inheritance ?? DEFAULT_INHERITANCE };
-  const label = asked.label ?? renewedLabel(state, stored, secrets);
+  const inheritance = heirs && {
+    ...heirs,
+    policy: heirs.policy ?? old.policy.paths.inheritance ?? DEFAULT_INHERITANCE,
+  };
+  const label = asked.label ?? renewedLabel(state, stored, [...asked.secrets, ...secrets]);
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
   const replaces = [newest.manifest, newest.policy];

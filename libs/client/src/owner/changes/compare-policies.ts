@@ -30,7 +30,9 @@ export function comparePolicies(
       ? compareInheritance(inheritance, paths.inheritance, federation)
       : presence('inheritance', inheritance, paths.inheritance)),
     ...compareExecutors(inheritance, paths.inheritance, people),
-    ...(isUnread ? [{ change: 'unknown', subject: 'plan', reason: 'not-recorded' } as const] : comparePlans(oldPlan ?? EMPTY_PLAN, plan)),
+    ...(isUnread
+      ? [{ change: 'unknown', subject: 'plan', reason: 'not-recorded' } as const]
+      : comparePlans(oldPlan ?? EMPTY_PLAN, plan)),
   ];
 }
 

@@ -37,7 +37,9 @@ export function compareSecrets(
       added.delete(next);
       if (isSame(old, next)) continue;
       const isCertain = old.check !== undefined || (old.keyedCheck !== undefined && next.keyedCheck !== undefined);
-      differences.push(isCertain ? { change: 'replaced', ...about(old) } : { change: 'unknown', ...about(old), reason });
+      differences.push(
+        isCertain ? { change: 'replaced', ...about(old) } : { change: 'unknown', ...about(old), reason },
+      );
     }
   }
   for (const secret of dropped) differences.push({ change: 'dropped', ...about(secret) });

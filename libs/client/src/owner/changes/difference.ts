@@ -7,7 +7,13 @@
  * - `other-memorable`: the request does not have the old version's memorable information.
  * - `used-up`, `unsupported`, `unavailable`: no rehearsal is left, a guardian lacks the feature, or too few took part.
  */
-export type UnknownReason = 'not-recorded' | 'heirs-only' | 'other-memorable' | 'used-up' | 'unsupported' | 'unavailable';
+export type UnknownReason =
+  | 'not-recorded'
+  | 'heirs-only'
+  | 'other-memorable'
+  | 'used-up'
+  | 'unsupported'
+  | 'unavailable';
 
 /** One thing that a change alters, or may alter. */
 export interface Difference {

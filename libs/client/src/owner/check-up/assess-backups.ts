@@ -60,7 +60,14 @@ export function assessBackups(
     const isUnderHeld = healthy.length < size.guardians;
     const deletedFrom = deletedFromOf(manifest.id, responses, size);
     const isRecoverable = size.hasApprovalQuorum(healthy.map(parseGuardianIndex)) && now < (deletedFrom ?? Infinity);
-    const version = { backupId, backupVersion, label, ...(deletedFrom !== null && { deletedFrom }) };
+    const holds = stored.contents?.secrets?.map((secret) => secret.label);
+    const version = {
+      backupId,
+      backupVersion,
+      label,
+      ...(holds && { holds }),
+      ...(deletedFrom !== null && { deletedFrom }),
+    };
     const takenOver = takeOverOf(backupId, responses, size);
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };

@@ -22,14 +22,16 @@ export interface BackupHealth {
   readonly backupId: string;
   readonly backupVersion: number;
   readonly label: string;
+  /** The labels of its secrets. Missing if this device has not seen them. */
+  readonly holds?: readonly string[];
   readonly guardians: ReadonlyMap<number, HoldingStatus>;
   /** Number of healthy guardians. */
   readonly healthy: number;
-  /** True if the backup is under-replicated. `rotate` repairs it if the missing guardians do not return. */
+  /** True if the backup is under-replicated. A renewal repairs it if the missing guardians do not return. */
   readonly isUnderHeld: boolean;
   /** True if at least q guardians are healthy, and no deletion has taken effect. */
   readonly isRecoverable: boolean;
-  /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. `rotate` undoes it. */
+  /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */
   readonly deletedFrom?: number;
   /** Set if the backup has a new owner. Guardians do not report its health to a former owner. */
   readonly takenOver: TakeOver | null;
