@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { parseEnvelope, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { findRow, listRows, updateRows } from '../../testing/tables.js';
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { DroppedVersionService } from '../backups/retention/dropped-version.service.js';
 import { RecordWorker } from '../records/record.worker.js';
 import { StatementStoreService } from '../statements/statement-store.service.js';
+import { StatementRepository } from '../statements/statement.repository.js';
 import { RecordHandoverService } from './dealing/record-handover.service.js';
 import { type Enrolled, enrolOn } from './enrolled.fixture.js';
 import { Lifetime } from './lifetime.fixture.js';
@@ -27,6 +28,18 @@ describe('when a reshare to two newcomers has not carried a renewal', () => {
     return node.get(Database).write((tx) => node.get(StatementStoreService).record(tx, [entry]));
   }
 
+  /** Relayed statements get their log index after a delay, which a fast reshare does not outlast. */
+  function pauseLogAtFreezeCall(node: FederationNode): () => void {
+    const statements = node.get(StatementRepository);
+    const listUnnumbered = statements.listUnnumbered.bind(statements);
+    const spy = jest.spyOn(statements, 'listUnnumbered').mockImplementation(async (...args) => {
+      const rows = await listUnnumbered(...args);
+      const call = rows.findIndex(({ text }) => parseEnvelope(text).body.type === 'reshare-freeze-call');
+      return call === -1 ? rows : rows.slice(0, call);
+    });
+    return () => spy.mockRestore();
+  }
+
   const count = async (node: FederationNode, type: string, { manifest }: Enrolled): Promise<number> =>
     (await listRows(node.get(Database), 'statements', { type, manifest_id: manifest.id })).length;
   const rowOf = (node: FederationNode, { manifest }: Enrolled) =>
@@ -44,9 +57,12 @@ describe('when a reshare to two newcomers has not carried a renewal', () => {
     const spreadDuringFreeze = (node: FederationNode) => {
       const handover = node.get(RecordHandoverService);
       const fetchFinal = handover.fetchFinal.bind(handover);
+      const resumeLog = pauseLogAtFreezeCall(node);
       jest.spyOn(handover, 'fetchFinal').mockImplementation(async (record) => {
         await (logged ??= Promise.all(life.guardians.map((old) => logCommit(old, frozen.renewal))));
-        return fetchFinal(record);
+        const isComplete = await fetchFinal(record);
+        if (isComplete) resumeLog();
+        return isComplete;
       });
     };
     await life.replace(undefined, { before: (newcomers) => newcomers.forEach(spreadDuringFreeze) });

@@ -19,6 +19,8 @@ const STATEMENT = {
   origin: 'text',
   received_at: 'integer',
   not_before: 'integer?',
+  /** Gives the log's order at once, whereas `log_index` is null until the next append. */
+  seq: 'integer',
   log_index: 'integer?',
 } as const;
 /** A stored statement without its attachments. */

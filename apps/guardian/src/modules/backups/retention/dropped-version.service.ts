@@ -104,7 +104,7 @@ export class DroppedVersionService {
     const { index } = this.federation.self(membership);
     for (const type of ['reshare-freeze', 'reshare-active'] as const)
       for (const step of await this.statements.listOnFederation(this.db, type)) {
-        if (step.signer_index !== index || (step.log_index ?? Infinity) >= (commit.log_index ?? Infinity)) continue;
+        if (step.signer_index !== index || step.seq > commit.seq) continue;
         const { reshareId } = parseEnvelopeOf(step.text, type).body;
         if (since.some(({ certificate }) => certificate?.reshareId === reshareId)) return true;
       }
@@ -135,7 +135,7 @@ export class DroppedVersionService {
     const calls = (await this.statements.listOnFederation(this.db, 'reshare-freeze-call')).filter(
       ({ text }) => parseEnvelopeOf(text, 'reshare-freeze-call').body.epoch === epoch,
     );
-    return calls.length > 0 && calls.every((call) => (call.log_index ?? Infinity) < (commit.log_index ?? Infinity));
+    return calls.length > 0 && calls.every((call) => call.seq < commit.seq);
   }
 }
 
