@@ -24,6 +24,8 @@ export interface RealVersion extends Version {
   readonly phrases: Readonly<Record<Kind, string>>;
   readonly item: RealItem;
   readonly wrongGuesses: Record<Kind, number>;
+  /** Whether each evaluated rehearsal was right. */
+  readonly rehearsals: boolean[];
   /** Guardians that do not hold it intact, and since when. */
   readonly damagedOn: Map<Guardian, number>;
   /** Guardians that were seen to hold it after they should have erased it, and when. */

@@ -2,7 +2,7 @@
 import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import * as the from './commands/index.js';
 import { replaceBeneficiary } from './commands/replace-beneficiary.js';
-import { rehearse } from './commands/rehearse.js';
+import { checkRehearsalMail } from './commands/rehearse.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { concludeClaims } from './random-life.js';
@@ -60,15 +60,17 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
   rehearsals: script(
     '3-of-4',
     enrol('Ada'),
-    on('Ada', rehearse, { isRight: false }),
-    on('Ada', rehearse, { isRight: true }),
+    on('Ada', the.rehearse, { isRight: false, times: 1 }),
+    on('Ada', the.rehearse, { isRight: true, times: 1 }),
     wait(8),
     replace(2),
-    on('Ada', rehearse, { isRight: false }),
-    on('Ada', rehearse, { isRight: true }),
+    on('Ada', the.rehearse, { isRight: false, times: 1 }),
+    on('Ada', the.rehearse, { isRight: true, times: 1 }),
     on('Ada', the.stealDevice),
-    on('Ada', rehearse, { isRight: false }),
-    on('Ada', rehearse, { isRight: false }),
+    on('Ada', the.rehearse, { isRight: false, times: 1 }),
+    on('Ada', the.rehearse, { isRight: false, times: 1 }),
+    wait(1),
+    checkRehearsalMail,
   ),
   'renewal-dropped': script(
     '2-of-3',

@@ -46,6 +46,7 @@ const DURING: Menu = {
     the.reportDeath,
     the.viewClaim,
     the.guess,
+    the.rehearse,
     the.awaitDeadline,
   ],
   2: [the.approve, the.continueClaim, the.partition],

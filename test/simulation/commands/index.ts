@@ -21,6 +21,7 @@ export { comeBack, goOffline, partition } from './outage.js';
 export { override } from './override.js';
 export { plant, plantOddParts } from './plant.js';
 export { recover, viewClaim } from './recover.js';
+export { rehearse } from './rehearse.js';
 export { reject, withdrawApproval } from './reject.js';
 export { addHeirs, removeHeirs, renew, undoDeletion } from './renew.js';
 export { reportDeath } from './report-death.js';

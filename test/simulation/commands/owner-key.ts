@@ -164,6 +164,7 @@ export function addVersion(
   item.versions.push({
     ...{ at, key, isByThief, policy, item, name: nextName(item), manifestId, secret, phrases },
     ...{ wrongGuesses: { recovery: 0, inheritance: 0 }, isErased: false, isLost: false, overdueOn: new Map() },
+    rehearsals: [],
     damagedOn: new Map(absent.map((guardian) => [guardian, Date.now()])),
   });
 }

@@ -7,7 +7,7 @@ export const INVARIANTS = {
   isolation: 'a damaged backup does not make a reshare leave another one behind',
   redundancy: 'every guardian holds every backup again, without its owner',
   'check-up': 'a check-up counts exactly the guardians that hold the backup intact',
-  guesses: 'no path allows more than ten wrong guesses',
+  guesses: 'no path allows more than ten wrong guesses, and no version more than three wrong rehearsals',
   notice: 'each guardian notifies the owner, at every address that counts',
   status: 'what operators, owners and claimants are shown about a claim is true',
   deadlines: 'the dates shown for the end of a wait and of a claim are true',
