@@ -71,7 +71,7 @@ export const LISTED = Object.freeze({
       release/quorum-read release/shares/releases replication/epochs records/records
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
       federation/portal/portal-monitor.worker inheritance/heirs-claim-intake monitoring/metrics/metrics.integration
-      notifications/webhooks/webhook.integration release/races release/shares/peer-releases
+      notifications/webhooks/webhook.integration rehearsal/rehearsal release/races release/shares/peer-releases
       records/missed-items records/slow-witness reshare/different-epoch-parts
       reshare/faulty-proposer reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),

@@ -2,6 +2,7 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { supportsFeature } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
 import { approveOn, newIdentity } from '../e2e/claims/people.js';
@@ -35,10 +36,10 @@ function testUpgradeFrom(commit: string): void {
   /** Enrolled and claimed with the old client on old nodes, and recovered last. */
   let early: { owner: FrozenOwner; state: string };
 
-  async function enrol(cli: Cli): Promise<FrozenOwner> {
+  async function enrol(cli: Cli, state = cli.newPath()): Promise<FrozenOwner> {
     const identity = newIdentity();
     const secrets = { wallet: Buffer.from(`the seed of ${identity.surname}`).toString('base64') };
-    const [state, memorable] = [cli.newPath(), 'the blue boat at Arosa'];
+    const memorable = 'the blue boat at Arosa';
     await cli.run('join', federation.plainInvite(), '--state', state);
     const who = ['--identity-file', cli.file(identity), '--memorable-file', cli.file(memorable)];
     await cli.run('enrol', '--state', state, ...who, ...cli.secretOptions(secrets));
@@ -101,6 +102,21 @@ function testUpgradeFrom(commit: string): void {
         return versions.join() === expected.join() && versions;
       });
       expect(shown).toEqual(expected);
+    });
+
+    it('rehearses only once every guardian has the feature', async () => {
+      const cli = clients.new;
+      const state = cli.newPath();
+      const { memorable } = await enrol(cli, state);
+      const isSupported = upgraded === 3 || supportsFeature(oldVersion, 'rehearsal');
+      for (const node of isSupported ? federation.nodes : [])
+        await waitFor('the versions of the peers', async () => {
+          const { peers } = await node.get('/admin/v1/federation');
+          return peers.every((peer: { softwareVersion: string }) => supportsFeature(peer.softwareVersion, 'rehearsal'));
+        });
+      expect(await cli.attempt('rehearse', '--state', state, '--memorable-file', cli.file(memorable))).toMatchObject(
+        isSupported ? { outcome: 'right' } : { code: 'REHEARSAL_UNSUPPORTED' },
+      );
     });
 
     it('keeps counting the guesses of a claim from before the upgrade', async () => {

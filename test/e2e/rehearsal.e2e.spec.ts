@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { claimAs, enrolPerson, failureOf, newIdentity, textOf, untilReleasable, type Person } from './claims/index.js';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from './harness/index.js';
 import { MailInbox } from './mail-inbox.js';
-import { mustSucceed, restoreElsewhere } from './wardkeep.js';
+import { mustSucceed, restoreElsewhere, wardkeep } from './wardkeep.js';
 
 jest.setTimeout(120_000);
 
@@ -79,6 +79,9 @@ it('rehearses from the command line', async () => {
     ...state,
   );
   expect(await mustSucceed('rehearse', ...memorable, ...state)).toMatchObject({ outcome: 'right', guessesLeft: 3 });
+  const wrong = () => wardkeep(['rehearse', '--memorable-file', '-', ...state], 'a red boat');
+  for (const guessesLeft of [2, 1, 0]) expect(await wrong()).toMatchObject({ code: 3, json: { guessesLeft } });
+  expect(await wrong()).toMatchObject({ code: 5, json: { code: 'REHEARSALS_USED_UP' } });
 });
 
 it('keeps the count on a restored guardian', async () => {

@@ -6,7 +6,10 @@ import { sourcesOf } from './source.js';
 
 /** Each part begins at the node's files that match, and leaves out what an earlier part lists. */
 const PARTS: readonly (readonly [title: string, roots: RegExp])[] = [
-  ['Tickets, evaluations and releases', /\/(ticket|evaluation|release|recovery-claim|inheritance-claim)\.service\.ts$/],
+  [
+    'Tickets, evaluations and releases',
+    /\/(ticket|evaluation|release|rehearsal|recovery-claim|inheritance-claim)\.service\.ts$/,
+  ],
   [
     'Storing and erasing the facts',
     /\.handler\.ts$|\/(staging|commit|vote|override|match|unlock|delivery-result)\.service\.ts$|\/(retirement|record|claim-expiry)\.worker\.ts$/,

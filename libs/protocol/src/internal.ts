@@ -55,9 +55,11 @@ export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from
 export {
   countedRehearsals,
   isSameRehearsal,
+  nextRehearsal,
   rehearsalCounter,
   rehearsalFieldsOf,
   rehearsalLimitDecision,
+  rehearsalQuotaDecision,
   rehearsalTicketDecision,
   verifyRehearsalEvaluation,
   verifyRehearsalTicket,
@@ -65,6 +67,7 @@ export {
   type RehearsalCounter,
   type RehearsalFields,
 } from './rehearsal/rehearsal.js';
+export { finishOprf } from './release/evaluation.js';
 export { commonFields } from './statements/envelope.js';
 export { MAX_ATTEMPTS } from './statements/fields.js';
 export { committedPartId } from './backups/backup-history.js';

@@ -20,8 +20,10 @@ export const LIMITS = Object.freeze({
   guessLimit: 10,
   /** Wrong guesses that the owner key can rehearse on one version. */
   rehearsalGuesses: 3,
-  /** Rehearsals of one backup, right or wrong, in 30 days. */
+  /** Rehearsals of one backup by one owner key, right or wrong, in 30 days. */
   rehearsalsPerMonth: 20,
+  /** Rehearsals of one backup by one owner key in all, which bounds the backup's record. */
+  rehearsalsPerKey: 250,
   /** Maximum number of guesses that q guardians can allow with unlocks. */
   guessLimitMaximum: 30,
   /** Default delay between certificate and release on the recovery path, in seconds. */

@@ -262,7 +262,12 @@ export function sampleStatements(
     }),
     'rehearsal-query': signAsOwner(federation, owner, 'rehearsal-query', rehearsed),
     'rehearsal-request': signAsOwner(federation, owner, 'rehearsal-request', { ...rehearsed, attempt: 1, alphaDigest }),
-    'rehearsal-ticket': signAsGuardian(federation, one, 'rehearsal-ticket', { ...rehearsed, attempt: 1, alphaDigest }),
+    'rehearsal-ticket': signAsGuardian(federation, one, 'rehearsal-ticket', {
+      ...rehearsed,
+      attempt: 1,
+      alphaDigest,
+      ownerKey: manifest.body.header.ownerKey,
+    }),
     'rehearsal-evaluation': signAsGuardian(federation, one, 'rehearsal-evaluation', {
       ...rehearsed,
       attempt: 1,

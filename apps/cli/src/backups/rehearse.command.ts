@@ -1,21 +1,22 @@
-import { rehearse, type RehearsalResult } from '@wardkeep/client/internal';
+import { rehearse, WrongMemorableError, type RehearsalResult } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { RENEWAL_ADVICE } from '../command/advice.js';
+import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { readMemorable } from '../input/ask-secret.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
 
-const RENEW = 'If you are unsure, set new memorable information while you still have the secret: wardkeep rotate';
-
-function linesOf({ outcome, guessesLeft }: RehearsalResult): string[] {
-  return {
-    right: ['That is the right memorable information.'],
-    wrong: [`Wrong. Rehearsals left: ${String(guessesLeft)}. A recovery has its own guesses.`, RENEW],
-    'used-up': ['Not tested: the rehearsals of this version are used up. A recovery has its own guesses.', RENEW],
-    unsupported: ['Not tested: some guardians must upgrade first.', RENEW],
-    'heirs-only': ['Not tested: only heirs can open this item, so it has no memorable information.'],
-  }[outcome];
+/** Scripts rely on the exit code, so only a right answer succeeds. */
+function requireRight({ outcome, guessesLeft }: RehearsalResult): void {
+  if (outcome === 'wrong') throw new WrongMemorableError(guessesLeft);
+  if (outcome === 'used-up')
+    throw new CliError('REHEARSALS_USED_UP', 'not tested: the rehearsals of this version are used up');
+  if (outcome === 'unsupported')
+    throw new CliError('REHEARSAL_UNSUPPORTED', 'not tested: some guardians must upgrade first');
+  if (outcome === 'heirs-only')
+    throw new CliError('USAGE', 'only heirs can open this item, so it has no memorable information');
 }
 
 /** `rehearse`. */
@@ -36,7 +37,9 @@ export function addRehearseCommand(program: Command, session: Session): void {
         const memorable = await readMemorable(memorableFile, call.terminal, { isNew: false });
         return { backupId, ...(await rehearse(context, { backupId, federationId, memorable })) };
       });
-      return { json: result, text: linesOf(result) };
+      if (result.outcome === 'wrong') call.terminal.err(`${RENEWAL_ADVICE}\n`);
+      requireRight(result);
+      return { json: result, text: ['That is the right memorable information.'] };
     },
   });
 }

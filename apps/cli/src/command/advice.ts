@@ -4,6 +4,9 @@ import type { UnavailableBackup } from '@wardkeep/protocol/internal';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';
 
+export const RENEWAL_ADVICE =
+  'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep rotate';
+
 const REPAIR_ADVICE =
   'Ask the guardians to repair the backup (wardkeep guardian scrub), then try again. If they cannot, their share files may still open it.';
 /** By the reason that a claim cannot open a backup. */
@@ -69,6 +72,10 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   DELAY_NOT_OVER: 'The waiting time is not over: wardkeep claim status shows when it ends.',
   PATH_LOCKED: 'Only the guardians can allow more guesses: wardkeep case unlock',
   ATTEMPTS_TOO_MANY: 'Waiting does not help. Talk to the guardians, then open a new claim: wardkeep claim open',
+  REHEARSAL_UNSUPPORTED: RENEWAL_ADVICE,
+  REHEARSALS_USED_UP: RENEWAL_ADVICE,
+  REHEARSALS_TOO_MANY: RENEWAL_ADVICE,
+  REHEARSAL_CONFLICT: 'Another device with your key was rehearsing at the same time. Try again.',
   TOO_FEW_GUARDIANS:
     'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one: wardkeep join INVITE --address URL',
   PARTS_NOT_HELD: REPAIR_ADVICE,

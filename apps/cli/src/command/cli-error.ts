@@ -30,6 +30,10 @@ export const CLI_ERROR_CODES = Object.freeze({
   AMBIGUOUS: EXIT.usage,
   /** Too few guardians responded to tell whether a backup has been claimed. */
   CLAIMS_UNKNOWN: EXIT.tooFewGuardians,
+  /** `rehearse` tested nothing, because the version's wrong guesses are used up. */
+  REHEARSALS_USED_UP: EXIT.locked,
+  /** `rehearse` tested nothing, because some guardians must upgrade first. */
+  REHEARSAL_UNSUPPORTED: EXIT.refused,
   /** The guardians reject this machine's signatures because its clock is wrong. */
   CLOCK_WRONG: EXIT.failed,
   /** The user interrupted the command. */ INTERRUPTED: EXIT.failed,

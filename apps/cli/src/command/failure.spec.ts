@@ -111,6 +111,8 @@ describe('when the command line itself fails', () => {
     ['DISK_FULL', 1],
     ['INTERRUPTED', 1],
     ['CLAIMS_UNKNOWN', 6],
+    ['REHEARSALS_USED_UP', 5],
+    ['REHEARSAL_UNSUPPORTED', 7],
     ['CLOCK_WRONG', 1],
     ['UNEXPECTED', 1],
     ['FINGERPRINT_DIFFERS', 7],

@@ -24,6 +24,8 @@ const EXIT_OF_CODE: Readonly<Record<string, ExitCode>> = Object.freeze({
   OWNER_NOT_SILENT: EXIT.notApproved,
   HELD: EXIT.notApproved,
   PATH_LOCKED: EXIT.locked,
+  REHEARSALS_USED_UP: EXIT.locked,
+  REHEARSALS_TOO_MANY: EXIT.locked,
   GUESS_LIMIT_REACHED: EXIT.locked,
   TOO_FEW_GUARDIANS: EXIT.tooFewGuardians,
   CLAIM_CLOSED: EXIT.refused,

@@ -2,7 +2,7 @@
 import { encodeBase64url, type PointBytes } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
-  firstAttempt,
+  nextRehearsal,
   parseGuardianIndex,
   signStatement,
   verifyEpochPart,
@@ -13,7 +13,6 @@ import {
 import {
   collect,
   groupByAgreement,
-  median,
   quorumError,
   type ClientContext,
   type JoinedFederation,
@@ -49,10 +48,11 @@ const lacksFeature = (outcome: Outcome<unknown>): boolean =>
 
 /**
  * Requires q guardians, so that no number is spent while too few are available.
- *
- * @returns null if guardians lack the feature
  */
-export async function queryRehearsal(context: ClientContext, target: RehearsalTarget): Promise<NextRehearsal | null> {
+export async function queryRehearsal(
+  context: ClientContext,
+  target: RehearsalTarget,
+): Promise<NextRehearsal | 'unsupported' | 'used-up'> {
   const { guardians, membership, config } = target.federation;
   const body = { ...ownerStatementFields(target, context.clock.now()), ...versionOf(target) };
   const request = signStatement<'rehearsal-query'>({ type: 'rehearsal-query', ...body }, target.key).text;
@@ -70,20 +70,13 @@ export async function queryRehearsal(context: ClientContext, target: RehearsalTa
     },
     { step: 'check-up', need, graceMs: GRACE_MS },
   );
-  if (!enough && outcomes.some(lacksFeature)) return null;
+  if (!enough && outcomes.some(lacksFeature)) return 'unsupported';
   const [agreed] = groupByAgreement(ok, ({ commitments }) => commitments.map((point) => encodeBase64url(point)).join());
   if (!enough || agreed === undefined || !config.size.hasRecoverQuorum(agreed.indexes.map(parseGuardianIndex)))
     throw quorumError('check-up', need, outcomes);
-  const attempt = firstAttempt(new Map(ok.map(({ index, value }) => [parseGuardianIndex(index), value.last])), config.size);
-  // A guardian that is behind may lack a refund, which does not mean that the guesses are used up.
-  const willing = ok.filter(({ value }) => attempt <= value.limit).length;
-  if (willing > 0 && willing < need && willing + guardians.length - ok.length >= need)
-    throw quorumError('check-up', need, outcomes);
-  return {
-    attempt,
-    limit: median(ok.map(({ value }) => value.limit)),
-    commitments: agreed.value.commitments,
-  };
+  const next = nextRehearsal(new Map(ok.map(({ index, value }) => [parseGuardianIndex(index), value])), config.size);
+  if (next === 'undecided') throw quorumError('check-up', Math.min(ok.length + 1, guardians.length), outcomes);
+  return next === 'used-up' ? next : { ...next, commitments: agreed.value.commitments };
 }
 
 /** Has α counted by q guardians, and evaluated by t. */

@@ -3,7 +3,7 @@ import { blind, cryptoReady, decodeBase64url, encodeBase64url, type SigningKey }
 import {
   commonFields,
   derivePathKeys,
-  finishEvaluation,
+  finishOprf,
   guessesLeft,
   normalizeMemorable,
   signStatement,
@@ -16,9 +16,10 @@ import {
   type StretchedMemorable,
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
-import type { ClientContext } from '../internal/index.js';
+import { RefusedError, type ClientContext } from '../internal/index.js';
 import { submitStatements } from '../internal/submit.js';
 import { refreshFederation } from '../refresh-federation.js';
+import { checkIn } from './check-in.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { evaluateRehearsal, queryRehearsal, type RehearsalTarget } from './rehearsal-requests.js';
@@ -45,7 +46,8 @@ export interface RehearsalResult {
 
 /**
  * Tests whether the owner still knows a backup's memorable information, without a claim. Each version allows three wrong
- * guesses, which do not count against a recovery. An interrupted rehearsal can cost one. Guardians mail the owner.
+ * guesses, which do not count against a recovery. An interrupted rehearsal can cost one. Guardians mail the owner,
+ * and count it as a check-in.
  *
  * @example
  * ```ts
@@ -53,7 +55,7 @@ export interface RehearsalResult {
  * if (outcome === 'wrong') console.log('Renew the backup while you still have the secret.');
  * ```
  * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeMemorable`
- * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError
+ * @throws RefusedError such as OWNER_KEY_REPLACED, REHEARSALS_TOO_MANY or REHEARSAL_CONFLICT; TooFewGuardiansError
  */
 export function rehearse(context: ClientContext, request: RehearsalRequest): Promise<RehearsalResult> {
   return rehearseWith(context, request);
@@ -96,14 +98,14 @@ async function guess(
 ): Promise<RehearsalResult> {
   const { config } = target.federation;
   const next = await queryRehearsal(context, target);
-  if (next === null) return { outcome: 'unsupported', guessesLeft: 0 };
-  if (next.attempt > next.limit) return { outcome: 'used-up', guessesLeft: 0 };
+  if (typeof next === 'string') return { outcome: next, guessesLeft: 0 };
+  await giveSignOfLife(context, target);
   // The blind is never stored: with α, it would let a thief of the device test guesses offline.
   const blinded = blind(stretched.input.reveal(), context.rng);
   const secrets = [blinded.blind];
   try {
     const { fields, evaluations } = await evaluateRehearsal(context, target, next, blinded.alpha);
-    const output = finishEvaluation(evaluations, stretched.input.reveal(), blinded.blind, config.size);
+    const output = finishOprf(evaluations, stretched.input.reveal(), blinded.blind, config.size);
     const { claimKey, manifestKey } = derivePathKeys(
       stretched,
       output.reveal(),
@@ -120,5 +122,15 @@ async function guess(
     return { outcome: 'right', guessesLeft: left + 1 };
   } finally {
     for (const secret of secrets) secret.wipe();
+  }
+}
+
+/** Guardians do not store a rehearsal's request, so it takes a check-in to keep promise 5. */
+async function giveSignOfLife(context: ClientContext, { manifest, federation }: RehearsalTarget): Promise<void> {
+  try {
+    await checkIn(context, manifest.body.header.backupId, federation.federationId);
+  } catch (error) {
+    // Guardians already have a recent one, as from her other device.
+    if (!(error instanceof RefusedError && error.code === 'STATEMENTS_TOO_FAST')) throw error;
   }
 }

@@ -1,4 +1,5 @@
 import { expect, it } from '@jest/globals';
+import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
 import { FIRST, guardianStatement } from '../membership/members.fixture.js';
 import { attempt } from '../release/attempts.fixture.js';
 import { verifyTicket } from '../release/ticket.js';
@@ -6,8 +7,10 @@ import { backupIdField } from '../statements/fields.js';
 import { ALLOWED } from '../verdict.js';
 import {
   countedRehearsals,
+  nextRehearsal,
   rehearsalCounter,
   rehearsalFieldsOf,
+  rehearsalQuotaDecision,
   rehearsalTicketDecision,
   verifyRehearsalTicket,
   verifyRehearsalTickets,
@@ -16,7 +19,9 @@ import {
 const { config, membership } = FIRST;
 const backupId = backupIdField.parse('BwcHBwcHBwcHBwcHBwcHBw');
 const guess = (number: number, alpha?: string) => rehearsalFieldsOf({ ...attempt(number, alpha), backupId });
-const ticket = (index: number, fields = guess(1)) => guardianStatement(config, index, 'rehearsal-ticket', fields);
+const ownerKey = config.guardians[0]!.card.body.signer.key;
+const ticket = (index: number, fields = guess(1)) =>
+  guardianStatement(config, index, 'rehearsal-ticket', { ...fields, ownerKey });
 const others = () => config.guardians.slice(1, config.size.approvalThreshold).map(({ index }) => ticket(index));
 
 it('refunds a number once, and not if another guess was counted under it', () => {
@@ -24,13 +29,42 @@ it('refunds a number once, and not if another guess was counted under it', () =>
   expect(rehearsalCounter([guess(1, 'thief')], [guess(1)])).toEqual({ last: 1, limit: 3 });
 });
 
-it('refuses a spent number, a fourth wrong guess and a flood', () => {
+it('refuses a spent number and a fourth wrong guess', () => {
   const counter = rehearsalCounter([guess(1), guess(2)], []);
-  const flood = Array.from({ length: 20 }, () => 0);
-  expect(rehearsalTicketDecision(counter, 2, [], 0)).toMatchObject({ code: 'ATTEMPT_TAKEN' });
-  expect(rehearsalTicketDecision(counter, 4, [], 0)).toMatchObject({ code: 'PATH_LOCKED' });
-  expect(rehearsalTicketDecision(counter, 3, flood, 0)).toMatchObject({ code: 'ATTEMPTS_TOO_MANY' });
-  expect(rehearsalTicketDecision(counter, 3, flood, 31 * 86_400_000)).toEqual(ALLOWED);
+  expect(rehearsalTicketDecision(counter, 2)).toMatchObject({ code: 'REHEARSAL_CONFLICT' });
+  expect(rehearsalTicketDecision(counter, 3)).toEqual(ALLOWED);
+  expect(rehearsalTicketDecision(counter, 4)).toMatchObject({ code: 'REHEARSALS_USED_UP' });
+});
+
+it.each([
+  [19, 0, 'same', true],
+  [20, 29, 'same', false],
+  [20, -400, 'same', true],
+  [249, 30, 'same', true],
+  [250, 9000, 'same', false],
+  [250, 0, 'next', true],
+])('after %i rehearsals %i days ago, the %s key has quota left: %s', (length, days, key, isAllowed) => {
+  const own = Array.from({ length }, () => ({ body: { ownerKey: 'same', issuedAt: 0 } }));
+  expect(rehearsalQuotaDecision(own, key, days * 86_400_000)).toMatchObject(
+    isAllowed ? ALLOWED : { code: 'REHEARSALS_TOO_MANY' },
+  );
+});
+
+it.each([
+  ['one inflates its count', '0/3 0/3 2/3', { attempt: 1, limit: 3 }],
+  ['one inflates its limit', '1/3 1/900', { attempt: 2, limit: 3 }],
+  ['one is behind', '0/3 2/4 2/4', { attempt: 3, limit: 4 }],
+  ['one is down and one has a stray ticket', '0/3 1/3', { attempt: 2, limit: 3 }],
+  ['one is down and one inflates its count', '0/3 2/3', 'undecided'],
+  ['one is down and one lacks a refund', '3/3 3/4', 'undecided'],
+  ['two are down', '0/3', 'undecided'],
+  ['two have counted three wrong guesses', '3/3 3/3 0/3', 'used-up'],
+])('chooses the next number in 2-of-3 when %s', (_, reported, expected) => {
+  const counters = reported.split(' ').map((text, at) => {
+    const [last = 0, limit = 0] = text.split('/').map(Number);
+    return [parseGuardianIndex(at + 1), { last, limit }] as const;
+  });
+  expect(nextRehearsal(new Map(counters), FederationSize.of(3, 2, 2))).toEqual(expected);
 });
 
 it('requires q distinct guardians for exactly one guess', () => {

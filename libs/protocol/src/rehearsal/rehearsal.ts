@@ -1,8 +1,10 @@
 /** Counts the owner's tests of her memorable information, apart from the guesses of claims (docs/protocol/rehearsal.md). */
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
+import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../membership/guardian-statement.js';
 import type { Membership } from '../membership/membership.js';
+import { firstAttempt } from '../release/attempt.js';
 import { proveEvaluation, type ExpectedEvaluation, type ProvenEvaluation } from '../release/evaluation.js';
 import { MAX_ATTEMPTS } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';
@@ -69,28 +71,59 @@ export function rehearsalCounter(
 }
 
 /** Decides whether a number may be evaluated, given q tickets. */
-export function rehearsalLimitDecision({ limit }: RehearsalCounter, attempt: number): Verdict<'PATH_LOCKED'> {
-  return attempt <= limit ? ALLOWED : rejection('PATH_LOCKED', 'the rehearsals of this version are used up', { limit });
+export function rehearsalLimitDecision({ limit }: RehearsalCounter, attempt: number): Verdict<'REHEARSALS_USED_UP'> {
+  return attempt <= limit ? ALLOWED : rejection('REHEARSALS_USED_UP', 'the rehearsals of this version are used up');
 }
 
-/**
- * Decides whether a guardian signs a new ticket.
- *
- * @param issued - the times of its tickets for all versions of the backup, in milliseconds since 1970
- */
+/** Decides whether a guardian counts a new guess under a number. */
 export function rehearsalTicketDecision(
   counter: RehearsalCounter,
   attempt: number,
-  issued: readonly number[],
-  now: number,
-): Verdict<'PATH_LOCKED' | 'ATTEMPT_TAKEN' | 'ATTEMPTS_TOO_MANY'> {
-  if (attempt <= counter.last) return rejection('ATTEMPT_TAKEN', 'another rehearsal has used this number');
-  const most = LIMITS.rehearsalsPerMonth;
-  if (issued.length >= MAX_ATTEMPTS || issued.filter((at) => at > now - MONTH_MS).length >= most)
-    return rejection('ATTEMPTS_TOO_MANY', `a backup gets ${most} rehearsals in 30 days, and ${MAX_ATTEMPTS} in all`, {
-      most,
-    });
+): Verdict<'REHEARSALS_USED_UP' | 'REHEARSAL_CONFLICT'> {
+  if (attempt <= counter.last) return rejection('REHEARSAL_CONFLICT', 'another rehearsal has used this number');
   return rehearsalLimitDecision(counter, attempt);
+}
+
+/**
+ * Bounds the mail and storage that one owner key causes, since right guesses are free.
+ *
+ * @param own - this guardian's tickets for all versions of the backup
+ */
+export function rehearsalQuotaDecision(
+  own: readonly { readonly body: { readonly ownerKey: string; readonly issuedAt: number } }[],
+  ownerKey: string,
+  now: number,
+): Verdict<'REHEARSALS_TOO_MANY'> {
+  const { rehearsalsPerMonth, rehearsalsPerKey } = LIMITS;
+  const all = own.filter(({ body }) => body.ownerKey === ownerKey);
+  // Tickets from a clock that was far ahead must not block the years in between.
+  const recent = all.filter(({ body }) => Math.abs(now - body.issuedAt) < MONTH_MS);
+  if (all.length < rehearsalsPerKey && recent.length < rehearsalsPerMonth) return ALLOWED;
+  return rejection(
+    'REHEARSALS_TOO_MANY',
+    `an owner key can rehearse a backup ${rehearsalsPerMonth} times in 30 days, and ${rehearsalsPerKey} times in all`,
+  );
+}
+
+/**
+ * Chooses a number that q guardians say they will ticket, since fewer tickets would spend it for nothing. Counters are
+ * unproven, so fewer than t guardians can make a client skip only the one number that an interrupted rehearsal leaves.
+ *
+ * @returns `undecided` if that needs more guardians, or those that are behind to catch up
+ */
+export function nextRehearsal(
+  counters: ReadonlyMap<GuardianIndex, RehearsalCounter>,
+  size: FederationSize,
+): { readonly attempt: number; readonly limit: number } | 'used-up' | 'undecided' {
+  const lasts = new Map([...counters].map(([index, { last }]) => [index, last]));
+  const first = firstAttempt(lasts, size);
+  for (const attempt of [first, first + 1]) {
+    const willing = [...counters.values()].filter(({ last, limit }) => last < attempt && attempt <= limit);
+    const limit = willing.map((each) => each.limit).sort((a, b) => b - a)[size.approvalThreshold - 1];
+    if (limit !== undefined) return { attempt, limit };
+  }
+  const exhausted = [...counters.values()].filter(({ last, limit }) => Math.max(first, last + 1) > limit);
+  return exhausted.length >= size.rejectionsToClose ? 'used-up' : 'undecided';
 }
 
 /** @throws ProtocolError as `verifyGuardianStatement`, TICKET_INVALID */

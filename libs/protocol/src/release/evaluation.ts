@@ -72,6 +72,16 @@ export function proveEvaluation(
  * @throws ProtocolError EVALUATION_INVALID if fewer than t distinct guardians evaluated
  */
 export function finishEvaluation(
+  evaluations: readonly ProvenEvaluation[],
+  input: Uint8Array,
+  blind: SecretBytes,
+  size: FederationSize,
+): SecretBytes {
+  return finishOprf(evaluations, input, blind, size);
+}
+
+/** As {@link finishEvaluation}, for a β from {@link proveEvaluation} in any type of statement. */
+export function finishOprf(
   evaluations: readonly Pick<ProvenEvaluation, 'guardian' | 'beta'>[],
   input: Uint8Array,
   blind: SecretBytes,

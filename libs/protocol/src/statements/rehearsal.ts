@@ -1,6 +1,14 @@
 /** Statement types of rehearsals (docs/protocol/rehearsal.md). All concern the recovery path, and none names a claim. */
 import { defineStatement } from './define.js';
-import { attemptField, backupIdField, base64urlOf, digestField, pointField, statementIdField } from './fields.js';
+import {
+  attemptField,
+  backupIdField,
+  base64urlOf,
+  digestField,
+  pointField,
+  signingKeyField,
+  statementIdField,
+} from './fields.js';
 
 const versionShape = { configId: statementIdField, backupId: backupIdField, manifestId: statementIdField };
 const attemptShape = {
@@ -17,7 +25,11 @@ export const rehearsalQuery = defineStatement('rehearsal-query', 'owner', versio
 export const rehearsalRequest = defineStatement('rehearsal-request', 'owner', attemptShape);
 
 /** A guardian confirms that it has counted a rehearsal's number against this blinded element α and no other. */
-export const rehearsalTicket = defineStatement('rehearsal-ticket', 'guardian', attemptShape);
+export const rehearsalTicket = defineStatement('rehearsal-ticket', 'guardian', {
+  ...attemptShape,
+  /** The key that asked. Quotas are per key, so that a thief's rehearsals do not count against its successor. */
+  ownerKey: signingKeyField,
+});
 
 /** A guardian's partial evaluation of the threshold OPRF for a rehearsal, with a DLEQ proof. */
 export const rehearsalEvaluation = defineStatement('rehearsal-evaluation', 'guardian', {

@@ -2,10 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { verifyParsed, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads } from '../../platform/database/index.js';
-import { defineProblems, fromInput } from '../../platform/problem/index.js';
+import { fromInput } from '../../platform/problem/index.js';
 import { OwnerRightsService } from '../backups/policies/owner-rights.service.js';
 import { backupProblem } from '../backups/storage/backup-problems.js';
 import { BackupRepository, type BackupRow } from '../backups/storage/backup.repository.js';
+import { listCommits } from '../backups/storage/commit-facts.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -13,11 +14,8 @@ import { FreezeService } from '../membership/freeze.service.js';
 import { FeatureService } from '../peers/feature.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { attemptProblem } from '../release/attempt-problems.js';
-
-const reject = defineProblems({
-  /** Some guardians run a release without rehearsals. */
-  REHEARSAL_UNSUPPORTED: 409,
-});
+import { StatementRepository } from '../statements/statement.repository.js';
+import { rehearsalProblem } from './rehearsal-problems.js';
 
 type OwnerRequest = ParsedStatement<'rehearsal-query' | 'rehearsal-request'>;
 
@@ -34,6 +32,7 @@ export class RehearsalGateService {
     private readonly rights: OwnerRightsService,
     private readonly backups: BackupRepository,
     private readonly pending: PendingRecordService,
+    private readonly statements: StatementRepository,
   ) {}
 
   /** @throws ProblemError SIGNATURE_INVALID, REHEARSAL_UNSUPPORTED, and as {@link require} */
@@ -43,7 +42,7 @@ export class RehearsalGateService {
     const { federationId } = await this.federation.current();
     await fromInput(() => verifyParsed(request, { federationId, signerKey: row.owner_key }));
     if ((await this.features.listLacking('rehearsal')).length > 0)
-      throw reject('REHEARSAL_UNSUPPORTED', 'not every guardian supports rehearsals');
+      throw rehearsalProblem('REHEARSAL_UNSUPPORTED', 'not every guardian supports rehearsals');
     return row;
   }
 
@@ -59,6 +58,10 @@ export class RehearsalGateService {
     const row = await this.backups.findNewestCommitted(reader, backupId);
     if (row?.manifest_id !== manifestId || findHeader(row)?.paths.recovery === undefined)
       throw backupProblem('BACKUP_NOT_FOUND', "only the newest version's recovery path can be rehearsed");
+    // A successor that is damaged or missing here must not reopen this version's guesses.
+    const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
+    if (commits.some(({ backupVersion }) => backupVersion > row.backup_version))
+      throw backupProblem('BACKUP_SUPERSEDED', 'a newer version of this backup is committed');
     return row;
   }
 }

@@ -1,16 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { decodeBase64url, encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { rehearsalMailResponse, type RehearsalFields } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
+import { Keystore } from '../../platform/keystore/keystore.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import { type Delivery, OutboxService } from '../../platform/outbox/outbox.service.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { MailQueueService } from '../notifications/mail/mail-queue.service.js';
 import { renderRehearsal } from '../notifications/mail/templates.js';
-import { RecipientsService } from '../notifications/queue/recipients.service.js';
+import { type PlanPosition, RecipientsService } from '../notifications/queue/recipients.service.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { isPeerFailure } from '../peers/transport.js';
 
@@ -27,6 +28,7 @@ export class RehearsalMailService {
   constructor(
     private readonly db: Database,
     private readonly clock: Clock,
+    private readonly keystore: Keystore,
     private readonly outbox: OutboxService,
     private readonly nonces: NonceRepository,
     private readonly federation: FederationService,
@@ -63,35 +65,44 @@ export class RehearsalMailService {
   }
 
   isSent(digest: string): Promise<boolean> {
-    return this.nonces.isUsed(SENT, decodeBase64url(digest));
-  }
-
-  async #send({ payload, signal }: Delivery): Promise<void> {
-    if (!(await this.queues.hasServer())) return;
-    const { digest, backupId, at } = Message.parse(JSON.parse(fromUtf8(payload)));
-    const { current } = await this.federation.current();
-    const others = current.guardians.filter(({ index }) => index !== this.federation.findSelf(current)?.index);
-    const reports = await Promise.all(others.map(({ index }) => this.#hasSent(index, digest, signal)));
-    if (reports.includes(true) || (await this.#mailOwner(backupId, at)))
-      await this.nonces.use(SENT, decodeBase64url(digest), at + LIFETIME_MS);
+    return this.nonces.isUsed(SENT, this.#markOf(digest));
   }
 
   /** Uses the addresses that a claim would warn, so that a thief gains nothing by changing the address first. */
-  async #mailOwner(backupId: string, at: number): Promise<boolean> {
+  async #send({ payload, signal }: Delivery): Promise<void> {
+    if (!(await this.queues.hasServer())) return;
+    const { digest, backupId, at } = Message.parse(JSON.parse(fromUtf8(payload)));
     const rows = (await this.backups.listLive(this.db, backupId)).filter(({ status }) => status === 'committed');
-    const { name } = await this.federation.current();
-    const accepted: boolean[] = [];
-    for (const { place } of await this.people.list({ kind: 'recovery', opened_at: at }, rows)) {
-      const address = place.role === 'owner' ? await this.people.findAddress(place) : null;
-      if (address === null) continue;
-      const mail = {
-        to: address.mail,
-        ...renderRehearsal(address.language, name),
-        hidden: { [address.mail]: '[recipient]' },
-      };
-      accepted.push((await this.queues.send('notices', mail)) === null);
-    }
-    return accepted.length > 0 && !accepted.includes(false);
+    const people = await this.people.list({ kind: 'recovery', opened_at: at }, rows);
+    // An address that fails neither holds up the others nor repeats their mail.
+    const results = await Promise.allSettled(
+      people
+        .filter(({ place }) => place.role === 'owner')
+        .map(({ place }) => this.#sendOnce(place, digest, at, signal)),
+    );
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+
+  async #sendOnce(place: PlanPosition, rehearsal: string, at: number, signal: AbortSignal): Promise<void> {
+    const address = await this.people.findAddress(place);
+    if (address === null) return;
+    const { current, name } = await this.federation.current();
+    const digest = encodeBase64url(sha256(utf8(`${rehearsal}/${address.mail.toLowerCase()}`)));
+    if (await this.isSent(digest)) return;
+    const others = current.guardians.filter(({ index }) => index !== this.federation.findSelf(current)?.index);
+    const reports = await Promise.all(others.map(({ index }) => this.#hasSent(index, digest, signal)));
+    const mail = {
+      to: address.mail,
+      ...renderRehearsal(address.language, name),
+      hidden: { [address.mail]: '[recipient]' },
+    };
+    if (reports.includes(true) || (await this.queues.send('notices', mail)) === null)
+      await this.nonces.use(SENT, this.#markOf(digest), at + LIFETIME_MS);
+  }
+
+  /** Keyed, so that the database alone cannot confirm a guessed address. */
+  #markOf(digest: string): Uint8Array {
+    return this.keystore.lookupHmac(utf8(`${SENT}/${digest}`));
   }
 
   /** A peer that is down counts as not having sent it. */

@@ -6,6 +6,7 @@ import {
   parseEnvelopeOf,
   rehearsalFieldsOf,
   rehearsalLimitDecision,
+  rehearsalQuotaDecision,
   rehearsalTicketDecision,
   verifyRehearsalTickets,
   type EvaluateBody,
@@ -19,6 +20,7 @@ import { OprfService } from '../release/attempts/oprf.service.js';
 import { PathCommitmentsService } from '../release/path-commitments.service.js';
 import { StatementService } from '../statements/statement.service.js';
 import { RehearsalGateService } from './rehearsal-gate.service.js';
+import { rehearsalProblem } from './rehearsal-problems.js';
 import { RehearsalRecordService } from './rehearsal-record.service.js';
 
 /** The three steps of a rehearsal (docs/protocol/rehearsal.md). Each throws as {@link RehearsalGateService}. */
@@ -40,7 +42,10 @@ export class RehearsalService {
     const row = await this.gate.admit(query);
     const held = await this.commitments.find(this.db, row, 'recovery', await this.federation.current());
     if (held === null) throw attemptProblem('PARTS_NOT_HELD', "this guardian's commitments are missing or damaged");
-    return { ...(await this.records.read(this.db, query.body)).counter, epochPart: held.epochPart };
+    const { counter, own } = await this.records.read(this.db, query.body);
+    // Refusing only the ticket would spend the number on the guardians that still have quota.
+    requireAllowed(rehearsalQuotaDecision(own, row.owner_key, this.clock.now()), rehearsalProblem);
+    return { ...counter, epochPart: held.epochPart };
   }
 
   /** Storing the ticket is what counts the guess, so the decision is in the same transaction. */
@@ -53,9 +58,10 @@ export class RehearsalService {
       const { counter, own } = await this.records.read(tx, fields);
       const earlier = own.find(({ body }) => isSameRehearsal(body, fields));
       if (earlier !== undefined) return earlier.text;
-      const issued = own.map(({ body }) => body.issuedAt);
-      requireAllowed(rehearsalTicketDecision(counter, fields.attempt, issued, this.clock.now()), attemptProblem);
-      const statement = await this.federation.sign('rehearsal-ticket', fields);
+      const ownerKey = request.body.signer.key;
+      requireAllowed(rehearsalQuotaDecision(own, ownerKey, this.clock.now()), rehearsalProblem);
+      requireAllowed(rehearsalTicketDecision(counter, fields.attempt), rehearsalProblem);
+      const statement = await this.federation.sign('rehearsal-ticket', { ...fields, ownerKey });
       await this.intake.take(tx, { statement, origin: 'self' });
       return statement.text;
     });
@@ -74,7 +80,7 @@ export class RehearsalService {
     await this.db.write(async (tx) => {
       await this.gate.require(tx, request.body);
       const stored = await this.records.read(tx, fields);
-      requireAllowed(rehearsalLimitDecision(stored.counter, fields.attempt), attemptProblem);
+      requireAllowed(rehearsalLimitDecision(stored.counter, fields.attempt), rehearsalProblem);
       const signers = stored.tickets.filter((each) => isSameRehearsal(each.body, fields)).map(({ by }) => by.index);
       for (const statement of tickets)
         if (!signers.includes(statement.by.index)) await this.intake.take(tx, { statement, origin: 'client' });

@@ -70,7 +70,7 @@ export default function RehearsalPage(): React.JSX.Element {
       )}
       <Stack gap="sm">
         <Hint>{t('memoryTest.forgotHint')}</Hint>
-        <Button size="lg" variant="light" component={Link} to={`/backups/${backupId}/change`}>
+        <Button size="lg" variant="light" component={Link} to={`/backups/${backupId}/change?forgot`}>
           {t('memoryTest.forgot')}
         </Button>
         {back}
