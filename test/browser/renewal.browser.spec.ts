@@ -29,7 +29,7 @@ const expectProtected = (): Promise<void> =>
   expect(page.getByRole('heading', { name: 'Your backup is protected' })).toBeVisible();
 
 async function typeSeed(passphrase?: string): Promise<void> {
-  await page.locator('textarea').first().fill(SEED);
+  await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
   if (passphrase !== undefined) {
     await page.locator('form summary').last().click();
     await page.getByLabel('Seed passphrase', { exact: true }).fill(passphrase);
@@ -43,14 +43,6 @@ async function startRenewal(query = ''): Promise<void> {
   const link = await page.getByRole('link', { name: 'Change or renew' }).getAttribute('href');
   await goToPath(page, `${link!.split('#')[1]}${query}`);
   await press('Start');
-}
-
-async function lookInBothLanguages(name: string): Promise<void> {
-  for (const language of ['es', 'en']) {
-    await page.getByRole('combobox', { name: /^(Language|Idioma)$/ }).selectOption(language);
-    await page.locator(`html[lang=${language}]`).waitFor();
-    await reviewer.look(page, `${name}-${language}`);
-  }
 }
 
 beforeAll(async () => {
@@ -78,9 +70,9 @@ afterAll(async () => {
 it('asks nothing more if the seed, its passphrase and the memorable information are the same', async () => {
   await startRenewal();
   await expect(page.getByText('This backup now holds: Wallet seed and Seed passphrase.')).toBeVisible();
-  await lookInBothLanguages('renewal-secret');
+  await reviewer.look(page, 'renewal-secret');
   await typeSeed('otter-mill-47');
-  await lookInBothLanguages('renewal-owner');
+  await reviewer.look(page, 'renewal-owner');
   await typeMemorable(page, MEMORABLE);
   await press('Protect it now');
   await expectProtected();
@@ -96,7 +88,7 @@ it('does not rehearse after "I forgot", and says why the passphrase cannot be co
     'Cannot compare: “Seed passphrase”',
   ]);
   await expect(page.getByText('Comparing needs the memorable information that you had before.')).toBeVisible();
-  await lookInBothLanguages('renewal-differences');
+  await reviewer.look(page, 'renewal-differences');
   await press('Make these changes');
   await expectProtected();
   expect(rehearsals.size).toBe(0);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { fingerprintOf } from '@wardkeep/protocol/internal';
 import { buildFederation, nextEpoch, type TestFederation } from '@wardkeep/testing';
-import { membershipView } from './browser/views.js';
+import { membershipView } from './browser/federation-view.js';
 import { findFingerprint } from './fingerprints.js';
 
 const first = buildFederation({ guardians: 3 });

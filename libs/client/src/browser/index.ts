@@ -9,13 +9,6 @@ export { connectClient, startClient, type BrowserClient, type CallOptions, type 
 export { BrowserError, type BrowserErrorCode } from './errors.js';
 export { type OperationName, type Operations } from './operations.js';
 export { browserSupport, isModernBrowser, requestPersistence } from './support.js';
-export type {
-  BackupOverview,
-  ClaimOverview,
-  DeviceOverview,
-  EnrolmentOverview,
-  FederationView,
-  FoundFederationView,
-  JoinOverview,
-} from './views.js';
+export type { BackupOverview, ClaimOverview, DeviceOverview, EnrolmentOverview, JoinOverview } from './views.js';
+export type { FederationView, FoundFederationView } from './federation-view.js';
 export * from './deprecated.js';

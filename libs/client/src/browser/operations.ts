@@ -37,7 +37,8 @@ import type { Recovered, RecoverInput } from '../claimant/recover.js';
 import type { RotateRequest } from '../owner/rotate.js';
 import type { VetoInput } from '../owner/veto.js';
 import type { ClaimWithdrawn } from '../claimant/withdraw-claim.js';
-import type { DeviceOverview, FederationView, FoundFederationView } from './views.js';
+import type { FederationView, FoundFederationView } from './federation-view.js';
+import type { DeviceOverview } from './views.js';
 
 /** Input to `joinAndEnrol` in the browser. */
 interface JoinAndEnrolRequest extends Omit<EnrolRequest, 'federationId' | 'identity'> {

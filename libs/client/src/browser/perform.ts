@@ -45,7 +45,8 @@ import { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 import { refreshFederation } from '../refresh-federation.js';
 import type { OperationName, Operations } from './operations.js';
 import type { BrowserStore } from './store/browser-store.js';
-import { deviceOverview, federationView, membershipView } from './views.js';
+import { federationView, membershipView } from './federation-view.js';
+import { deviceOverview } from './views.js';
 
 export interface CallContext extends Pick<ClientContext, 'onProgress' | 'signal'> {
   readonly store: BrowserStore;

@@ -1,16 +1,11 @@
 /** Views of the device state for pages: plain data without secrets. */
 import {
-  collectWindingDown,
-  fingerprintOf,
-  isWindingDown,
-  maxSecretBytes,
   parseEnvelope,
   parseEnvelopeOf,
   verificationWords,
   type BackupId,
   type ClaimStatus,
   type FederationId,
-  type FederationPolicies,
   type Membership,
   type PathHeader,
   type StatementId,
@@ -22,59 +17,13 @@ import {
   type StoredBackup,
   type ClientContext,
   type DeviceState,
-  type JoinedFederation,
 } from '../internal/index.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
-import { earlierFingerprints, type EpochFingerprint } from '../fingerprints.js';
+import { membershipView, type FederationView } from './federation-view.js';
 import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnrenewedWill } from '../owner/life-events/left-items.js';
-
-/** A federation as plain data. */
-export interface FederationView {
-  readonly federationId: FederationId;
-  readonly configId: StatementId;
-  readonly epoch: number;
-  readonly name: string;
-  readonly size: {
-    readonly guardians: number;
-    readonly recoverThreshold: number;
-    readonly approvalThreshold: number;
-    readonly rejectionsToClose: number;
-    readonly minReceipts: number;
-  };
-  readonly policies: FederationPolicies;
-  /** Maximum size of a single secret, in bytes. */
-  readonly mostSecretBytes: number;
-  readonly guardians: readonly GuardianContactView[];
-  /** Twelve words that the user can compare with any guardian. */
-  readonly fingerprint: readonly string[];
-  /** The words on papers from before a reshare, newest first. They identify the same federation. */
-  readonly earlierFingerprints?: readonly EpochFingerprint[];
-  /** Milliseconds since 1970; null for a federation that this device has not joined. */
-  readonly joinedAt: number | null;
-  /** The last time that q guardians confirmed the config as current. */
-  readonly checkedAt: number | null;
-  /** True if this device has an enrolment token. */
-  readonly canEnrol: boolean;
-  /** True once q guardians have declared a wind-down. New enrolments are rejected; everything else still works. */
-  readonly isWindingDown: boolean;
-}
-
-interface GuardianContactView {
-  readonly index: number;
-  readonly name: string;
-  readonly contact: string;
-  readonly signingKey: string;
-  readonly urls: readonly string[];
-}
-
-/** The federation that a node claims to belong to. */
-export interface FoundFederationView {
-  readonly federation: FederationView;
-  readonly invite: string;
-}
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -165,47 +114,6 @@ export interface JoinOverview {
   /** Verification words of the join, not of the claim. */
   readonly words: readonly string[];
   readonly joinedAt: number;
-}
-
-/** @param stored - the device's entry for the federation, if it has joined */
-export function membershipView(
-  membership: Membership,
-  { urls, contacts }: Pick<JoinedFederation, 'urls' | 'contacts'>,
-  stored?: DeviceState['federations'][number],
-): FederationView {
-  const { current: config, size, name, policies } = membership;
-  const declared = collectWindingDown(stored?.windingDown ?? [], membership);
-  return {
-    federationId: config.federationId,
-    configId: config.id,
-    epoch: config.epoch,
-    name,
-    size: { ...size.toJSON(), rejectionsToClose: size.rejectionsToClose, minReceipts: size.minReceipts },
-    policies,
-    mostSecretBytes: maxSecretBytes(policies.payloadBytes),
-    guardians: config.guardians.map(({ index, name, contact, signingKey }) => {
-      return { index, name, contact: contacts.get(index) ?? contact, signingKey, urls: urls.get(index) ?? [] };
-    }),
-    fingerprint: fingerprintOf(config.id),
-    earlierFingerprints: earlierFingerprints(membership),
-    joinedAt: stored?.joinedAt ?? null,
-    checkedAt: stored?.checkedAt ?? null,
-    canEnrol: stored !== undefined && stored.token !== null,
-    isWindingDown: isWindingDown(declared.keys(), membership),
-  };
-}
-
-/** Builds the view of a federation that this device has joined. */
-export async function federationView(
-  context: Pick<ClientContext, 'store'>,
-  federation: JoinedFederation,
-): Promise<FederationView> {
-  const { federations } = await readState(context);
-  return membershipView(
-    federation.membership,
-    federation,
-    federations.find(({ federationId }) => federationId === federation.federationId),
-  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Stack, Textarea } from '@mantine/core';
+import { Alert, Button, Group, Stack } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
 import { distinctLabel } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
@@ -22,6 +22,7 @@ import { RenewalDifferences } from './differences.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
 import { findEnrolledIdentity, findNewName } from './enrolled-identity.js';
 import { Folded } from './folded.js';
+import { MessageField } from './message-field.js';
 import { type OwnerDraft, OwnerStep, type RecoveryDraft, recoveryFault } from './owner-step.js';
 import { Review } from './review.js';
 import { isSamePerson, warningAddressOf } from './same-owner.js';
@@ -33,10 +34,6 @@ import { useEnrolment } from './use-enrolment.js';
 
 /** Steps at which the encrypted backup is already stored on the device, so the enrolment can be resumed. */
 const STORED: ReadonlySet<string | null> = new Set(['stage', 'commit']);
-/** Maximum, in characters. */
-const MESSAGE_LENGTH = 2000;
-/** Upper bounds in bytes for a message's overhead and for each character. */
-const [AROUND_MESSAGE, CHARACTER] = [200, 3];
 
 interface ProtectStepsProps {
   readonly federation: FederationView;
@@ -171,7 +168,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
       />
     );
   const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
-  const longest = Math.min(MESSAGE_LENGTH, Math.floor((room - AROUND_MESSAGE) / CHARACTER));
   const plan = heirs?.plan ?? null;
   const person = heirs?.person ?? null;
   const shown = enrolment.isSending ? 'run' : step;
@@ -271,17 +267,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             {heirs === null ? null : (
               <Folded title={t('protect.more')}>
                 <PhraseSources heirs={heirs} draft={phrase} onChange={changePhrase} />
-                {longest < 1 ? null : (
-                  <Textarea
-                    label={t('family.way.message')}
-                    description={t('family.way.messageText')}
-                    autosize
-                    minRows={3}
-                    maxLength={longest}
-                    value={message}
-                    onChange={(event) => setMessage(event.currentTarget.value)}
-                  />
-                )}
+                <MessageField room={room} value={message} onChange={setMessage} />
               </Folded>
             )}
             {heirs !== null && heirs.previous !== null ? <Hint>{t('review.message')}</Hint> : null}
