@@ -58,7 +58,7 @@ export const LISTED = Object.freeze({
       claims/retention/wrong-clock claims/status/kept-versions claims/status/owner-focus
       federation/ceremony/ceremony federation/federation-http federation/instances/duplicate-restore
       federation/invites/invites federation/terms federation/winding-down/winding-down inheritance/claim-progress
-      inheritance/continued-claims inheritance/death-notices/death-notices inheritance/heirs
+      inheritance/added-names inheritance/continued-claims inheritance/death-notices/death-notices inheritance/heirs
       inheritance/heirs-after-release inheritance/heirs-and-owners inheritance/heirs-catch-up
       inheritance/heirs-denial-of-service inheritance/heirs-policies inheritance/heirs-through-recovery
       inheritance/heirs-votes inheritance/joins inheritance/match log/log-admin log/log.service
@@ -113,7 +113,7 @@ export const LISTED = Object.freeze({
     // Further rules and faults
     ...e2e(`
       access address-change attempts bad-requests byzantine-claim-responses certificate-expiry changes claims-and-reshares
-      cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-notices cli-practice cli-reshare
+      cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-names cli-notices cli-practice cli-reshare
       cli-system-errors clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
       interrupted-init interrupted-shares invites key-source killed-claimant killed-restore locked-path log
@@ -129,7 +129,7 @@ export const LISTED = Object.freeze({
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       several-backups
       enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
-      inheritance-policy installed-portal letters links operator-states owner-states paper-kit paste portal-input renewal
+      inheritance-policy installed-portal letters links names operator-states owner-states paper-kit paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],

@@ -16,6 +16,8 @@ export const IMPOSTOR = 'Impostor';
 
 export const identityOf = (name: string) => ({ surname: 'Keller', givenNames: name, dateOfBirth: '1980-02-29' });
 
+export const marriedIdentityOf = (name: string) => ({ ...identityOf(name), surname: 'Okafor' });
+
 export interface RealVersion extends Version {
   /** Such as "Ada's item 1 version 2". */
   readonly name: string;
@@ -77,6 +79,8 @@ export interface Owner extends OwnerHistory {
   /** The device that she used last. */
   device: Device;
   diedAt: number | null;
+  /** Whether her papers show another name than her items. */
+  isMarried?: boolean;
   /** The latest report of her death, true or not. */
   deathNotice: { readonly id: string; readonly at: number } | null;
   /** Everybody who was ever named, so that a person keeps one digest. */

@@ -5,6 +5,7 @@ import { replaceBeneficiary } from './commands/replace-beneficiary.js';
 import { checkRehearsalMail } from './commands/rehearse.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
+import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import {
@@ -72,6 +73,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     wait(1),
     checkRehearsalMail,
   ),
+  ...NAME_LIVES,
   'renewal-dropped': script(
     '2-of-3',
     enrolWill('Ada'),

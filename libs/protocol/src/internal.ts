@@ -7,7 +7,17 @@
 export * from './current.js';
 export { MAX_EVIDENCE_BYTES } from './claims/evidence.js';
 export { findLostLetters, LOST_LETTERS_CAUSE, parseNewSecretFile } from './input/lost-letters.js';
-export { NAME_PROOFS } from './api/admin/case-actions.js';
+export { nameConfirmationRequest, type NameConfirmationRequest } from './api/admin/case-actions.js';
+export {
+  claimedNames,
+  confirmedNames,
+  type KnownConfirmation,
+  type NameFacts,
+  type NameState,
+  nameStateOf,
+  requireClaimedName,
+} from './inheritance/names.js';
+export { NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,

@@ -228,6 +228,11 @@ export function sampleStatements(
       claimantDigest: bytes(32),
       parcelDigests: perGuardian(() => ({ digest: bytes(32) })),
     }),
+    'name-confirmation': signAsGuardian(federation, one, 'name-confirmation', {
+      claimId: claim.id,
+      nameDigest: claim.body.identityDigest,
+      proof: 'marriage-certificate',
+    }),
     match: signAsGuardian(federation, one, 'match', {
       claimId: claim.id,
       configId: config.id,

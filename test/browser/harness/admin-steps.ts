@@ -75,3 +75,12 @@ export async function approveCase(page: Page, identity: IdentityInput): Promise<
   await stepUp(page);
   await signed;
 }
+
+/** Adds the claimant's name before her marriage to a form that has her present one. */
+export async function fillFormerName(page: Page, { surname, givenNames }: IdentityInput): Promise<void> {
+  await page.getByRole('button', { name: 'Their name has changed' }).click();
+  const former = page.getByRole('group', { name: 'Former name', exact: true });
+  await former.getByLabel('Surname').fill(surname);
+  await former.getByLabel('Given names').fill(givenNames);
+  await former.getByLabel('Marriage or partnership certificate').check();
+}

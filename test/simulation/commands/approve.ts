@@ -5,8 +5,9 @@ import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { namedIn } from '../oracle/conditions.js';
 import { readingsOf } from '../oracle/keys.js';
+import { namedAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
-import { claimedItems, identityOf, type RealClaim, type RealItem } from '../people.js';
+import { claimedItems, identityOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
@@ -40,7 +41,8 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   const isFirst = claim.approvals.length === 0 && claim.voidedAt === null;
   const wanted = { one: 1, quorum: Math.max(1, size.q - approvers(claim, guardians).length), all: size.n }[by];
   const date = new Date(owner.diedAt ?? claim.openedAt).toISOString().slice(0, 10);
-  const death = { names: [identityOf(owner.name)], date, check: 'register', independent: true };
+  const name = (claim.nameProofs === undefined ? identityOf : marriedIdentityOf)(owner.name);
+  const death = { names: [name], date, check: 'register', independent: true };
   const vote = { decision: 'approve', ...papersOf(claim), ...(kind === 'inheritance' && { death }) };
   for (const guardian of undecided(life, claim, first).slice(0, wanted)) {
     const approval = await decide(life, { guardian, claim }, 'vote', vote);
@@ -98,6 +100,7 @@ function fillInMatch({ claimId, backups, heirs }: CaseView) {
 async function collectMatches(life: Life, claim: RealClaim): Promise<void> {
   const { owner, claimId, isAppointed } = claim;
   await checkAttachments(life, claim);
+  if (namedAt(life.situationOf(owner), claim, 'latest') === Infinity) return;
   const seen = ['death', 'identity', ...(isAppointed ? ['appointment'] : [])].map((kind) => ({ kind, digest: null }));
   for (const guardian of approvers(claim, life.federation.up)) {
     const form = fillInMatch(await guardian.operate('GET', `/cases/${claimId}`));

@@ -3,7 +3,17 @@ import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { EVIDENCE } from '../invariants/cases.js';
 import type { Life } from '../life.js';
-import { EXECUTORS, hasWill, identityOf, IMPOSTOR, type Owner, type RealClaim, STRANGER, THIEF } from '../people.js';
+import {
+  EXECUTORS,
+  hasWill,
+  identityOf,
+  IMPOSTOR,
+  marriedIdentityOf,
+  type Owner,
+  type RealClaim,
+  STRANGER,
+  THIEF,
+} from '../people.js';
 import { collectApprovals, VOTERS, type Voters } from './approve.js';
 import { command } from './command.js';
 import { decide, onlineGuardiansFrom } from './decision.js';
@@ -34,7 +44,7 @@ export const claimAsImpostor = command({
 });
 
 type Claimants = Pick<RealClaim, 'kind' | 'claimant'> &
-  Partial<Pick<RealClaim, 'joined' | 'isAppointed'>> & { readonly continues?: RealClaim };
+  Partial<Pick<RealClaim, 'joined' | 'isAppointed' | 'nameProofs'>> & { readonly continues?: RealClaim };
 
 interface Heirs {
   readonly claimant: string;
@@ -91,10 +101,14 @@ export async function open(
   const device = life.newDevice();
   const isHeir = who.kind === 'inheritance';
   const evidence = [{ mediaType: 'application/pdf', kind: 'death', bytes: EVIDENCE }] as const;
+  const otherNames = owner.isMarried === true ? [marriedIdentityOf(owner.name)] : [];
   const input = {
     identity: identityOf(owner.name),
     contact,
-    ...(isHeir && { heir: { identity: identityOf(who.claimant), continues: who.continues?.claimId }, evidence }),
+    ...(isHeir && {
+      heir: { identity: identityOf(who.claimant), otherNames, continues: who.continues?.claimId },
+      evidence,
+    }),
   };
   const openedAt = Date.now();
   const { claimId } = await life.onDevice(device, (context) => openClaim(context, input));

@@ -31,9 +31,12 @@ export function checkNotices(life: Life, claim: RealClaim): void {
 }
 
 /** Call it once a claim's wait is over. Whichever guardians sent them, the claimant got each step once. */
-export function checkClaimantMail(life: Life, address: string): void {
+export function checkClaimantMail(life: Life, address: string, most = Infinity): void {
   const subjects = life.federation.site.network.mail.filter(({ to }) => to === address).map(({ subject }) => subject);
-  if (new Set(subjects).size < subjects.length || !subjects.some((subject) => subject.includes('ready to open')))
+  if (
+    Math.min(most, new Set(subjects).size) < subjects.length ||
+    !subjects.some((subject) => subject.includes('ready to open'))
+  )
     life.fail('notice', `${address} got: ${subjects.join('; ')}`);
 }
 

@@ -119,6 +119,8 @@ export interface Claim {
   voidedAt: number | null;
   approvals: Decision[];
   readonly rejections: Decision[];
+  /** The guardians who have since confirmed her enrolled name. Absent if every approval lists it. */
+  readonly nameProofs?: Decision[];
   readonly matches: Match[];
   readonly holds: Decision[];
   bounces: ItemDecision[];

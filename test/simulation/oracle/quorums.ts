@@ -36,6 +36,12 @@ export function standingQuorumAt(situation: Situation, claim: Claim, all: readon
   return bound === 'earliest' && standing < Infinity ? quorumAt(situation, all, bound) : standing;
 }
 
+/** When q guardians had confirmed a name that their approvals omit. Until then, the claim is approved for none of her items (promise 2). */
+export function namedAt(situation: Situation, claim: Claim, bound: Bound): number {
+  const proofs = claim.nameProofs?.filter(({ at }) => at >= (claim.voidedAt ?? 0));
+  return proofs === undefined ? 0 : standingQuorumAt(situation, claim, proofs, bound);
+}
+
 /** Whether too few guardians are left to approve. Room: rejections of different epochs may add up or not. */
 export function isRejected({ federation }: Situation, { rejections, openedAt }: Claim, bound: Bound): boolean {
   return configsSince(federation, openedAt).some(

@@ -1,13 +1,20 @@
 import { type CaseView, NAME_PROOFS } from '@wardkeep/protocol/internal';
+import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
-import { oneOf } from '../command/define-command.js';
-import { readIdentity } from '../input/identity.js';
+import { defineCommand, oneOf, type Session } from '../command/define-command.js';
+import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { CLAIM_ARGUMENT, decide, findCase } from './find-case.js';
+
+const PROOF_OPTION = {
+  '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
+} as const;
 
 export const FORMER_NAME_OPTIONS = {
   '--former-name-file <file>': 'the identity in the claim, if the claimant has changed their name since',
-  '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
+  ...PROOF_OPTION,
 } as const;
 export const formerNameFields = { formerNameFile: z.string().optional(), nameProof: oneOf(NAME_PROOFS).optional() };
 
@@ -24,8 +31,33 @@ export async function readFormerName(options: z.output<z.ZodObject<typeof former
 export async function confirmOmittedNames({ heirs }: CaseView, given: number, terminal: Terminal): Promise<void> {
   if (heirs === null || given >= heirs.names.length) return;
   terminal.err(
-    `The claim gives ${String(heirs.names.length)} names for the deceased, and you gave ${String(given)}. Only confirmed names are searched, and you cannot add one later.\n`,
+    `The claim gives ${String(heirs.names.length)} names for the deceased, and you gave ${String(given)}. Only confirmed names are searched. To add one after your vote: wardkeep case confirm-name\n`,
   );
   if (terminal.isInteractive && !/^y(es)?$/i.test((await terminal.ask('Approve without the others? [y/N] ')).trim()))
-    throw new CliError('USAGE', 'nothing was signed: give --deceased-file for each name that the documents prove');
+    throw new CliError(
+      'NOT_CONFIRMED',
+      'nothing was signed: give --deceased-file for each name that the documents prove',
+    );
+}
+
+/** `case confirm-name`. */
+export function defineConfirmName(group: Command, session: Session): void {
+  defineCommand(group, session, {
+    usage: 'confirm-name <claim>',
+    args: [CLAIM_ARGUMENT],
+    summary: 'confirm a claimed name of the deceased that your approval omitted',
+    help: `Backups under a name are found once an approval quorum has confirmed it. They then need a match, and wait a whole period.\n${IDENTITY_HELP}`,
+    options: {
+      ...DIR_OPTION,
+      '--deceased-file <file>': 'the name as written in the document (- for stdin; prompts if omitted)',
+      ...PROOF_OPTION,
+    },
+    schema: z.strictObject({ dir: dirField, deceasedFile: z.string().optional(), nameProof: oneOf(NAME_PROOFS) }),
+    async run({ options: { dir, deceasedFile, nameProof: proof }, args: [claim = ''], terminal }) {
+      const node = consoleOf(dir);
+      const claimId = await findCase(node, claim);
+      const { input: identity } = await readIdentity(deceasedFile, terminal, 'the deceased');
+      return decide(node, claimId, 'name-confirmation', { identity, proof });
+    },
+  });
 }

@@ -22,6 +22,7 @@ const TASKS: Readonly<Record<CaseTaskKind, string>> = {
   admit: 'admit the claim, if the claimant contacts you',
   vote: 'vote',
   'check-death': 'verify the death from more than a copy, and vote',
+  'confirm-name': 'ask for proof of a name of the deceased that is not searched yet',
   override: 'decide on an override that another guardian has signed',
   match: 'match the backups',
   rematch: 'match again, because there is a new heir or backup',
@@ -66,7 +67,7 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
       : [
           'Meet the heirs, and check their documents and the proof of death. Then approve, with all names as in the documents:',
           `wardkeep case approve ${named} ${MET} \\`,
-          '  --deceased-file F --date-of-death YYYY-MM-DD --death-check register --independent',
+          `  --deceased-file ${view.heirs.names.map(() => 'F').join(' ')} --date-of-death YYYY-MM-DD --death-check register --independent`,
         ];
   switch (kind) {
     case 'admit':
@@ -79,6 +80,13 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
     case 'vote':
     case 'check-death':
       return [approve];
+    case 'confirm-name':
+      return [
+        [
+          'Ask the heirs for a document that shows both names. Then confirm the name as it is written there:',
+          `wardkeep case confirm-name ${named} --deceased-file F --name-proof marriage-certificate`,
+        ],
+      ];
     case 'override':
       if (view.ownDecision === null) return [approve];
       return backupIds.map((id) => [

@@ -22,7 +22,13 @@ import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
-import { confirmOmittedNames, FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
+import {
+  confirmOmittedNames,
+  defineConfirmName,
+  FORMER_NAME_OPTIONS,
+  formerNameFields,
+  readFormerName,
+} from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { chooseBackup, findCase, getCase, listCases, CLAIM_ARGUMENT, decide } from './find-case.js';
 
@@ -127,6 +133,7 @@ export function addCaseCommands(program: Command, session: Session): void {
     },
   });
 
+  defineConfirmName(group, session);
   defineHeirsCommands(group, session);
   defineBounceCommand(group, session);
   defineDeathCommands(group, session);
@@ -168,6 +175,7 @@ export function addCaseCommands(program: Command, session: Session): void {
       ...DIR_OPTION,
       ...BACKUP_OPTION,
       ...IDENTITY_OPTION,
+      ...FORMER_NAME_OPTIONS,
       ...METHOD_OPTION,
       '--since <date>':
         'inheritance: date since which the key has been compromised, YYYY-MM-DD (default: the date of death)',
@@ -179,8 +187,13 @@ export function addCaseCommands(program: Command, session: Session): void {
       method: methodField,
       document: documentsField,
       since: dateField.optional(),
+      ...formerNameFields,
     }),
-    async run({ options: { dir, backup, identityFile, method, document, since }, args: [claim = ''], terminal }) {
+    async run({
+      options: { dir, backup, identityFile, method, document, since, ...names },
+      args: [claim = ''],
+      terminal,
+    }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
       const view = await getCase(node, claimId);
@@ -191,8 +204,16 @@ export function addCaseCommands(program: Command, session: Session): void {
         );
       const { backupId } = chooseBackup(view, backup);
       const { input: identity } = await readIdentity(identityFile, terminal);
+      const formerName = await readFormerName(names, terminal);
       const dated = since === undefined ? {} : { since: Date.parse(since) };
-      return decide(node, claimId, 'override', { backupId, identity, method, documents: document, ...dated });
+      return decide(node, claimId, 'override', {
+        backupId,
+        identity,
+        formerName,
+        method,
+        documents: document,
+        ...dated,
+      });
     },
   });
 

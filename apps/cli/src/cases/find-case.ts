@@ -80,7 +80,7 @@ export async function listCases(node: NodeConsole, status: (typeof CASE_FILTERS)
 export async function decide(
   node: NodeConsole,
   claimId: string,
-  route: 'admission' | 'vote' | 'override' | 'match' | 'hold' | 'bounce',
+  route: 'admission' | 'vote' | 'name-confirmation' | 'override' | 'match' | 'hold' | 'bounce',
   body: object,
 ): Promise<CommandOutcome> {
   const path = `/admin/v1/cases/${claimId}/${route}`;

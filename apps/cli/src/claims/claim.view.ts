@@ -45,6 +45,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...(report.unavailable ?? []).map(
       ({ backupId, reason }) => `Backup ${backupId} cannot be opened (${reason}). ${UNAVAILABLE_ADVICE[reason]}`,
     ),
+    ...unconfirmedLines(report),
     ...versionLines(backups),
     ...evidenceLines(report.evidence),
     ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
@@ -59,6 +60,16 @@ function sentLines({ claimId, sent, status, decisions, heirs }: ClaimStatusRepor
   const line = `Guardians will compare this with ${what}: ${sent.display}; ${contact}.`;
   if (status !== 'open' || decisions.length > 0) return [line];
   return [line, `If that is wrong: open a new claim, then wardkeep claim withdraw --claim ${claimId}`];
+}
+
+function unconfirmedLines({ unconfirmedNames = [], sent, status, approvalsNeeded }: ClaimStatusReport): string[] {
+  if (status !== 'approved' && status !== 'released') return [];
+  const names = [sent?.identity, ...(sent?.heir?.otherNames ?? [])];
+  return unconfirmedNames.map((at) => {
+    const name = names[at];
+    const shown = name === undefined ? `name ${String(at + 1)}` : `${name.givenNames} ${name.surname}`.trim();
+    return `Not searched yet: ${shown}. Show ${String(approvalsNeeded)} guardians a document with both names, such as a marriage certificate.`;
+  });
 }
 
 function rejectionLine(guardian: number, { decisions }: ClaimStatusReport): string {
@@ -104,6 +115,10 @@ function nextStep(report: ClaimStatusReport): string {
   if (report.heirs?.some(({ missing }) => missing === 'JOINS_TOO_FEW') === true)
     return `Next: each other executor joins from their own device: wardkeep claim join TARGET ${report.claimId}`;
   if (report.status === 'open') return 'Next: meet the remaining guardians, and read them the six words.';
+  if (report.status === 'approved' && report.heirs?.length === 0)
+    return report.unconfirmedNames === undefined
+      ? 'Next: check again in a minute. If nothing is found, open a new claim with any other name of the deceased (--other-name-file).'
+      : 'Next: prove the other name to the guardians. You need no new claim.';
   if (report.status === 'approved') return 'Next: wait. wardkeep claim status --wait returns when you can recover.';
   return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
 }

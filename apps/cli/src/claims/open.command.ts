@@ -53,7 +53,7 @@ export function defineOpen(group: Command, session: Session): void {
     help: `An expired, revoked or used-up invite still opens claims. With a URL, compare the fingerprint with a guardian first.\n${HEIR_HELP}\n${IDENTITY_HELP}`,
     options: {
       ...STATE_OPTION,
-      '--identity-file <file>': 'your identity (- for stdin; prompts if omitted)',
+      '--identity-file <file>': 'your identity, as it was when you made the backup (- for stdin; prompts if omitted)',
       '--inheritance': 'claim as an heir',
       ...HEIR_OPTIONS,
       ...OPTIONS,
@@ -140,6 +140,9 @@ function openedLines({ claimId, words }: ClaimOpened, joined: JoinedFederation, 
     `Your six words: ${words.join(' ')}`,
     `Meet ${needed} of these guardians with ${papers}, and read the words to each:`,
     ...config.guardians.map(({ index, name }) => `  ${name}: ${contacts.get(index) ?? ''}`),
+    isHeir
+      ? 'For each other name of the deceased, bring a document that shows both names. Only proven names are searched.'
+      : 'If your name has changed since the backup, also bring a document that shows both names.',
     ...(isHeir
       ? [
           `Contact one of them within two weeks, or the claim expires. Other heirs join with: wardkeep claim join TARGET ${claimId}`,

@@ -153,7 +153,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_DAMAGED:
     'The existing guardian was not changed. If you have no better share file, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
   IDENTITY_MISMATCH:
-    'The documents do not match the identity in the claim. If a document proves a change of name, give the former name (case approve --former-name-file). Otherwise do not approve it.',
+    'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
+  NAMES_UNSUPPORTED: 'Ask that guardian to upgrade. Or the heirs open a new claim, and every guardian types each name.',
 });
 
 /** Errors that can end without the user doing anything. For all others, waiting does not help. */

@@ -15,6 +15,11 @@ export function heirsCaseLines(view: CaseView): string[] {
   const named = executorsOf(view);
   return [
     ...otherNames.map(({ identity }) => `  Also named: ${displayOf(identity)}`),
+    ...heirs.names
+      .filter(({ isSearched }) => heirs.mayMatch && isSearched === false)
+      .map(({ identity, confirmedBy = [] }) => {
+        return `  Not searched: ${displayOf(identity)}, confirmed by ${String(confirmedBy.length)} of ${String(view.approvalsNeeded)} guardians`;
+      }),
     '  Claimants:',
     ...participantsOf(view).map(({ letter, words, identity }) => {
       const heard = words === null ? 'claims' : `joined; verification words: ${words.join(' ')}`;

@@ -42,7 +42,7 @@ const COVERED = {
   ],
   shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
-  decisions: ['vote', 'unlock', 'override', 'hold', 'match', 'bounce'],
+  decisions: ['vote', 'unlock', 'override', 'confirmName', 'hold', 'match', 'bounce'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance'],
   reshare: [
@@ -302,13 +302,16 @@ describeOnPostgres('when requests alternate between two processes of one guardia
         overrides: [{ backupId }],
       });
 
-      const heirs = await openClaim({ heir: { identity: HEIR } });
+      const maiden = { ...HEIR, givenNames: 'Ada' };
+      const heirs = await openClaim({ heir: { identity: HEIR, otherNames: [maiden] } });
       await approve(heirs, { ...APPROVE, death: { ...DEATH, date: new Date().toISOString().slice(0, 10) } });
       const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
       const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
       await ada.act('match', { seen, backups }, { params: [heirs] });
+      await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
       await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
       expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
+        names: [{ isSearched: true }, { isSearched: false, confirmedBy: [expect.any(Number)] }],
         matches: [{}],
         holds: [{ reason: 'a second will' }],
       });

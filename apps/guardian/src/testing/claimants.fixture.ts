@@ -73,7 +73,7 @@ export interface VersionChoices {
   readonly number?: number;
   readonly backupVersion?: number;
   /** Under which the backup is found instead of {@link IDENTITY}. */
-  readonly lookup?: string;
+  readonly lookup?: string | typeof IDENTITY;
   /** Of the backup's first owner; the owner's own when left out. */
   readonly origin?: BackupOrigin;
   /** What is asked of heirs, who then have a path of their own. */
@@ -94,7 +94,7 @@ export async function sealFor(
   {
     number = 1,
     backupVersion = 1,
-    lookup = '',
+    lookup = IDENTITY,
     origin = originOf(keyOf(owner)),
     heirs,
     unlock = 'phrase',
@@ -102,9 +102,10 @@ export async function sealFor(
   }: VersionChoices,
 ): Promise<SealedBackup> {
   const name = JSON.stringify([config.id, owner, policy, number, backupVersion, lookup, origin, heirs, unlock, plan]);
-  const { canonical } = normalizeIdentity(IDENTITY, START);
   const found =
-    lookup === '' ? await lookupId(canonical, decodeBase64url(config.federationId)) : parseLookupId(digestOf(lookup));
+    typeof lookup === 'string'
+      ? parseLookupId(digestOf(lookup))
+      : await lookupId(normalizeIdentity(lookup, START).canonical, decodeBase64url(config.federationId));
   const sealing =
     sealedOnce.get(name) ??
     sealBackup(

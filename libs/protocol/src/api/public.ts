@@ -253,6 +253,8 @@ export const claimQueryResponse = z.object({
       joins: z.array(envelopeTextField).max(MAX_JOINS_PER_RESPONSE),
       /** Empty until q guardians have approved. */
       backups: z.array(heirsBackup).max(LIMITS.backupsPerClaim),
+      /** Positions, from 0, of the claimed names that are not searched although q guardians approve. Absent if none. */
+      unconfirmedNames: z.array(z.int().min(0).max(2)).max(3).optional(),
     })
     .optional(),
 });

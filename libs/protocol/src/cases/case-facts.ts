@@ -5,6 +5,7 @@ import type { ClaimState } from '../claims/claim-state.js';
 import type { Ballot } from '../claims/vote.js';
 import type { Match } from '../inheritance/heirs-certificate.js';
 import type { HeirsTerms } from '../inheritance/heirs-terms.js';
+import type { NameState } from '../inheritance/names.js';
 
 /** A claimable version of a backup. */
 export interface CaseBackupFacts {
@@ -36,6 +37,8 @@ export interface CaseFacts extends Pick<ClaimState, 'status' | 'approvedAt' | 'd
   readonly ownDecision: 'approve' | 'reject' | null;
   /** From `ballotsOf`. */
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
+  /** The claimed names of the deceased. */
+  readonly names?: readonly NameState[];
   readonly matches: readonly Match[];
   readonly joins: readonly { readonly id: string; readonly knownAt: number }[];
   readonly backups: readonly CaseBackupFacts[];

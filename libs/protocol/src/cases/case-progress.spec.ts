@@ -168,3 +168,25 @@ describe("a guardian's view of a case", () => {
     expect(scenarios.map(groupsOf)).toEqual([['todo'], ['others'], ['waiting'], ['ready'], ['vetoed']]);
   });
 });
+
+describe('when the claim gives a further name of the deceased', () => {
+  const name = (confirmedBy: number[], searchedSince: number | null = null): Scenario => ({
+    names: [{ digest: SPOUSE, confirmedBy, searchedSince }],
+  });
+
+  it.each<[string, Scenario, string]>([
+    ['nothing was found', { ...name([]), backups: [] }, 'approved confirm-name'],
+    ['this guardian has confirmed it', { ...name([1]), backups: [] }, 'approved'],
+    ['something was found, and nobody saw a proof', name([]), 'matching match'],
+    ['another guardian saw a proof', name([2]), 'matching confirm-name match'],
+    ['enough others approve', { ...name([]), backups: [], self: N }, 'approved'],
+    ['too few approvers are left', { ...name([]), backups: [], self: N, votes: [approvalBy(1)] }, 'approved vote'],
+    [
+      'it was confirmed after the match',
+      { ...name(QUORUM, SIGNED_AT + 1), ...own({ backups: [] }) },
+      'matching rematch',
+    ],
+  ])('gives the tasks if %s', (_, scenario, expected) => {
+    expect(seen(scenario)).toBe(expected);
+  });
+});

@@ -3,7 +3,7 @@ import { claimRules } from '../claims/claim-rules.js';
 import { tallyBallot } from '../claims/vote.js';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import { CASE_TASKS, type CaseProgress, type CaseStage, type CaseTask } from './case-task.js';
-import { findHeirsTask } from './heirs-tasks.js';
+import { findHeirsTask, nameTasks } from './heirs-tasks.js';
 
 type Task = Omit<CaseTask, 'backupIds'>;
 
@@ -69,7 +69,7 @@ function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
     ),
   );
   const isEarly = facts.approvedAt === null && stage !== 'released';
-  const all = [...(isEarly ? beforeQuorum(facts).tasks : []), ...ofBackups];
+  const all = [...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
   return CASE_TASKS.flatMap((kind) => {
     const same = all.filter((task) => task.kind === kind);
     const backupIds = [...new Set(same.flatMap((task) => task.backupIds))];

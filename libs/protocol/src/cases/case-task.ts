@@ -5,6 +5,7 @@ export const CASE_TASKS = [
   'admit',
   'vote',
   'check-death',
+  'confirm-name',
   'override',
   'match',
   'rematch',

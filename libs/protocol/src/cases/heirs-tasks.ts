@@ -1,4 +1,4 @@
-/** What one guardian can do for a backup that lacks the heirs' certificate. */
+/** What one guardian can do for a backup that lacks the heirs' certificate, or a name that is not searched. */
 import { tallyBallot } from '../claims/vote.js';
 import {
   agreedNames,
@@ -16,6 +16,21 @@ import type { CaseTask } from './case-task.js';
 type Task = Omit<CaseTask, 'backupIds'>;
 
 const personsIn = ({ body }: Match, backupId: string) => body.backups.find((one) => one.backupId === backupId)?.persons;
+
+/** A name may be unprovable, so it is a task only if nothing was found without it, or another guardian has seen a proof. */
+export function nameTasks({ names = [], backups, ballots, claimId, self, ownDecision }: CaseFacts): CaseTask[] {
+  const wanted = names.filter(
+    ({ searchedSince, confirmedBy }) => searchedSince === null && (backups.length === 0 || confirmedBy.length > 0),
+  );
+  if (ownDecision === 'approve')
+    return wanted
+      .filter(({ confirmedBy }) => confirmedBy.every((index) => index !== self))
+      .map(({ digest }) => ({ kind: 'confirm-name', backupIds: [], occasion: digest }));
+  // Only approvers can confirm a name, and a reshare may have left too few.
+  const ballot = ballots.at(-1) ?? ballots[0];
+  const hasEnough = ballot.config.size.hasApprovalQuorum(tallyBallot(ballot, claimId).approvals.keys());
+  return wanted.length === 0 || hasEnough ? [] : [{ kind: 'vote', backupIds: [], occasion: 'more' }];
+}
 
 export function findHeirsTask(facts: CaseFacts, backup: CaseBackupFacts, terms: HeirsTerms): Task | null {
   const { self, ballots, claimId } = facts;
@@ -64,8 +79,9 @@ function findRepeat(
   return !hasSeen(own, terms) || lacksAppointment ? { kind: 'documents', occasion: '' } : null;
 }
 
-/** Whether later votes have confirmed another name of the deceased, under which further backups may have been found. */
-function hasNewName({ ballots, claimId }: CaseFacts, since: number): boolean {
+/** Whether guardians have since confirmed another name of the deceased, under which further backups may have been found. */
+function hasNewName({ ballots, claimId, names = [] }: CaseFacts, since: number): boolean {
+  if (names.some(({ searchedSince }) => (searchedSince ?? 0) > since)) return true;
   const before = ballots.map(({ config, votes }) => ({
     config,
     votes: votes.filter(({ knownAt }) => knownAt <= since),

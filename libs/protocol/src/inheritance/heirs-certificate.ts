@@ -9,6 +9,7 @@ import type { GuardianIndex } from '../membership/federation-size.js';
 import type { GuardianStatement } from '../membership/guardian-statement.js';
 import { rejection, type Verdict } from '../verdict.js';
 import type { HeirsTerms } from './heirs-terms.js';
+import { confirmedNames } from './names.js';
 
 /** A guardian's verified statement of which backups belong to the deceased, and who the heirs are. */
 export type Match = GuardianStatement<'match'>;
@@ -42,16 +43,9 @@ export function effectiveMatches(matches: readonly Match[]): ReadonlyMap<Guardia
   return found;
 }
 
-/** Digests of the deceased's names that q guardians have read in documents. Only these find backups. */
+/** Digests of the deceased's names that q approvals list, leaving aside later confirmations. */
 export function agreedNames(ballots: readonly Ballot<{ readonly vote: Vote }>[], claimId: string): ReadonlySet<string> {
-  const agreed = ballots.flatMap((ballot) => {
-    const { approvals } = tallyBallot(ballot, claimId);
-    const readBy = new Map<string, GuardianIndex[]>();
-    for (const { guardian, statement } of approvals.values())
-      for (const name of statement.body.death?.names ?? []) readBy.set(name, [...(readBy.get(name) ?? []), guardian]);
-    return [...readBy].filter(([, guardians]) => ballot.config.size.hasApprovalQuorum(guardians)).map(([name]) => name);
-  });
-  return new Set(agreed);
+  return new Set(confirmedNames({ claimId, ballots, confirmations: [] }).keys());
 }
 
 /**

@@ -11,6 +11,8 @@ import { waitingOf, type WaitingFacts, firstWarningAt } from './waiting.js';
 export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
   /** The deadline for the claim's certificates. */
   readonly decidedBy: number;
+  /** When q guardians had confirmed the name that this version is under. */
+  readonly namedAt?: number | undefined;
   /** Whether a veto holds. */
   readonly vetoed: boolean;
   /** Time at which an override of the owner key takes effect; null without one. */
@@ -41,7 +43,9 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
     return { status: statusOf(facts, false), approvalsNeeded, certificate: null, releasableAt: null, heirs };
   }
   const { certificate, hasStandIn, heir } = verdict;
-  const certifiedAt = findCertifiedAt(facts, ballot.config.epoch);
+  const matchedAt = findCertifiedAt(facts, ballot.config.epoch);
+  // A renamed backup can be matched through a replaced version, before its present name is confirmed.
+  const certifiedAt = matchedAt === null ? null : Math.max(matchedAt, facts.namedAt ?? 0);
   const known = facts.earlier ?? null;
   // A claim that cannot succeed must not end the claim that it continues.
   const isInTime = certifiedAt !== null && certifiedAt <= facts.decidedBy && !facts.vetoed;

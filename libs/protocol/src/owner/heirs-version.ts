@@ -75,6 +75,7 @@ export function heirsVersionState(
     now,
     matches: heirs.matches,
     matchedAt: heirs.matchedAt,
+    namedAt: heirs.namedAt?.get(version.manifestId),
     certified: heirs.certified.filter(({ body }) => body.backupId === backupId),
     joinedAt: joinedAt(membership, self),
     bouncedAt: bounceInForce(heirs.bouncedAt.get(backupId) ?? null, version.policies, openedAt),

@@ -109,6 +109,8 @@ export interface HeirsRecord {
   readonly matches: readonly Match[];
   /** When this node accepted each match, by statement id. */
   readonly matchedAt: ReadonlyMap<string, number>;
+  /** By manifest id: when q guardians had confirmed the name that the version is under. */
+  readonly namedAt?: ReadonlyMap<string, number>;
   readonly certified: readonly Certified[];
   readonly holds: readonly KnownHold[];
   /** By backup id: when one of the owner's channels accepted this node's warning of the certificate. */

@@ -21,6 +21,27 @@ export const join = defineStatement('join', 'claimant', {
   parcelDigests: perGuardian({ digest: digestField }),
 });
 
+/** The documents that can link two names of one person. A fixed list, because statements are permanent and must name nobody. */
+export const NAME_PROOFS = [
+  'marriage-certificate',
+  'court-order',
+  'name-change-certificate',
+  'identity-document',
+  'civil-record',
+] as const;
+
+/**
+ * A guardian confirms a claimed name of the deceased that its approval omitted. It counts for as long as that guardian
+ * approves the claim.
+ */
+export const nameConfirmation = defineStatement('name-confirmation', 'guardian', {
+  claimId: statementIdField,
+  /** The claim's digest of the name. */
+  nameDigest: digestField,
+  /** The document that shows it to be a name of the deceased. */
+  proof: z.enum(NAME_PROOFS),
+});
+
 /** A document that a guardian has examined, on paper or as uploaded evidence. */
 const seenPaper = z.strictObject({
   /** The fact that the document proves. */

@@ -56,6 +56,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   'claim-query': claims.claimQuery,
   vote: claims.vote,
   join: inheritance.join,
+  'name-confirmation': inheritance.nameConfirmation,
   match: inheritance.match,
   certified: inheritance.certified,
   hold: inheritance.hold,

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { CheckFields, documentsOf, EMPTY_CHECK } from './check-fields.js';
-import { type FormerNameDraft, FormerNameFields } from './former-name-fields.js';
+import { type FormerNameDraft, FormerNameFields, formerNameOf, isFormerNameTyped } from './former-name-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
 import { DeathFields, deathOf, emptyDeath } from './inheritance/death-fields.js';
 import { isComplete, MissingParts } from './missing-parts.js';
@@ -38,7 +38,7 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
   const proof = isForHeirs ? deathOf(death) : null;
   const parts = {
     identity: isIdentityTyped(identity),
-    formerName: former === null || (isIdentityTyped(former.identity) && former.proof !== ''),
+    formerName: isFormerNameTyped(former),
     method: check.method !== '',
     documents: documentsOf(check).length > 0,
     death: !isForHeirs || proof !== null,
@@ -50,7 +50,7 @@ export function ApproveForm({ one }: { readonly one: CaseView }): React.JSX.Elem
     const body = {
       decision: 'approve',
       identity: identityOf(identity),
-      ...(former !== null && { formerName: { identity: identityOf(former.identity), proof: former.proof } }),
+      ...formerNameOf(former),
       method: check.method,
       documents: documentsOf(check),
       ...(proof !== null && { death: proof }),

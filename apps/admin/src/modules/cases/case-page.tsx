@@ -22,6 +22,7 @@ import { Checklist } from './inheritance/checklist.js';
 import { HeirsSteps } from './inheritance/heirs-steps.js';
 import { HoldPanel } from './inheritance/hold-panel.js';
 import { MatchPanel } from './inheritance/match-panel.js';
+import { NamesPanel } from './inheritance/names-panel.js';
 import { RivalClaims } from './inheritance/rival-claims.js';
 import { useFreshAt } from './use-fresh-at.js';
 import { VotePanel } from './vote-panel.js';
@@ -52,6 +53,7 @@ function CasePanels({ one, mayAct }: { readonly one: CaseView; readonly mayAct: 
     unlock: mayContinue && <CosignForms one={one} kind="unlock" />,
     steps: <HeirsSteps one={one} />,
     rivals: <RivalClaims one={one} />,
+    'confirm-name': <NamesPanel one={one} mayConfirm={mayContinue && isApprover} />,
     match: <MatchPanel one={one} mayDecide={mayContinue} />,
     hold: <HoldPanel one={one} mayDecide={mayContinue} />,
     bounce: <BouncePanel one={one} mayDecide={mayContinue} />,

@@ -10,9 +10,13 @@ import {
 /** Includes vetoed claims, because only an approver can override a stolen key. */
 export const isDecidable = ({ status }: Pick<CaseView, 'status'>): boolean => !isFinalClaimStatus(status);
 
-/** Whether a backup can still be released. After a claim's first release, its other backups may follow. */
-export function isUnderWay(one: Pick<CaseView, 'status' | 'expiresAt' | 'backups'>, now: number): boolean {
+/** Whether a backup can still be released. After a claim's first release, others may follow, also under another name. */
+export function isUnderWay(
+  one: Pick<CaseView, 'status' | 'expiresAt' | 'backups'> & Partial<Pick<CaseView, 'heirs'>>,
+  now: number,
+): boolean {
   if (one.status !== 'released') return isDecidable(one);
+  if (one.heirs?.names.some(({ isSearched }) => isSearched === false) === true) return now <= one.expiresAt;
   return now <= one.expiresAt && one.backups.some(({ isSuperseded, status }) => !isSuperseded && status !== 'released');
 }
 

@@ -2,11 +2,34 @@ import { Button, Fieldset, Radio, Stack } from '@mantine/core';
 import { NAME_PROOFS } from '@wardkeep/protocol/internal';
 import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { type IdentityDraft, IdentityFields } from './identity-fields.js';
+import { type IdentityDraft, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
 
 export interface FormerNameDraft {
   readonly identity: IdentityDraft;
   readonly proof: string;
+}
+
+export const isFormerNameTyped = (draft: FormerNameDraft | null): boolean =>
+  draft === null || (isIdentityTyped(draft.identity) && draft.proof !== '');
+
+/** The part of a request that states the former name, if there is one. */
+export const formerNameOf = (draft: FormerNameDraft | null) =>
+  draft === null ? {} : { formerName: { identity: identityOf(draft.identity), proof: draft.proof } };
+
+export function NameProofField(props: {
+  readonly value: string;
+  readonly onChange: (proof: string) => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <Radio.Group label={t('formerName.proof')} value={props.value} onChange={props.onChange}>
+      <Stack gap="xs" mt="xs">
+        {NAME_PROOFS.map((proof) => (
+          <Radio key={proof} value={proof} label={t(`formerName.proofs.${proof}`)} />
+        ))}
+      </Stack>
+    </Radio.Group>
+  );
 }
 
 interface Props {
@@ -32,17 +55,7 @@ export function FormerNameFields({ present, value, onChange }: Props): React.JSX
           <Stack>
             <Hint>{t('formerName.text')}</Hint>
             <IdentityFields value={value.identity} onChange={(identity) => onChange({ ...value, identity })} />
-            <Radio.Group
-              label={t('formerName.proof')}
-              value={value.proof}
-              onChange={(proof) => onChange({ ...value, proof })}
-            >
-              <Stack gap="xs" mt="xs">
-                {NAME_PROOFS.map((proof) => (
-                  <Radio key={proof} value={proof} label={t(`formerName.proofs.${proof}`)} />
-                ))}
-              </Stack>
-            </Radio.Group>
+            <NameProofField value={value.proof} onChange={(proof) => onChange({ ...value, proof })} />
           </Stack>
         </Fieldset>
       )}

@@ -7,6 +7,7 @@ import { useFederation } from '../../api/queries.js';
 import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { CheckFields, documentsOf, EMPTY_CHECK } from './check-fields.js';
+import { type FormerNameDraft, FormerNameFields, formerNameOf, isFormerNameTyped } from './former-name-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
 import { isComplete, MissingParts } from './missing-parts.js';
 import { OwnerChanges } from './owner-changes.js';
@@ -69,6 +70,7 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
   const format = useFormat();
   const diedOn = deathDateBy(useFederation().data?.self, one);
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
+  const [former, setFormer] = useState<FormerNameDraft | null>(null);
   const [check, setCheck] = useState(EMPTY_CHECK);
   const [typedSince, setSince] = useState<string | null>(null);
   const override = useAction('override', nothing, {
@@ -81,6 +83,7 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
   const since = typedSince ?? diedOn ?? '';
   const parts = {
     identity: isIdentityTyped(identity),
+    formerName: isFormerNameTyped(former),
     method: check.method !== '',
     documents: documents.length > 0,
     since: !isOfHeirs || since !== '',
@@ -88,6 +91,7 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
   const body = {
     backupId: backup.backupId,
     identity: identityOf(identity),
+    ...formerNameOf(former),
     method: check.method,
     documents,
     ...(isOfHeirs && { since: Date.parse(since) }),
@@ -99,6 +103,7 @@ export function OverrideForm({ one, backup, onClose }: Props): React.JSX.Element
       <OwnerChanges backup={backup} />
       <OtherBackups one={one} backup={backup} />
       <IdentityFields value={identity} onChange={setIdentity} />
+      <FormerNameFields present={identity} value={former} onChange={setFormer} />
       <CheckFields value={check} onChange={setCheck} />
       {isOfHeirs ? <SinceField value={since} diedOn={diedOn} onChange={setSince} /> : null}
       <MissingParts parts={parts} />

@@ -58,6 +58,11 @@ describeOnBothEngines('when operators add notes to a case', (databases) => {
     ]);
   });
 
+  it('accepts both names if the claim gives the present one', async () => {
+    const { ownDecision } = await approve({ identity: IDENTITY, formerName: { ...formerName, identity: married } });
+    expect(ownDecision).toBe('approve');
+  });
+
   it('records nothing if the former name or the date of birth differs, or the proof does not fit', async () => {
     const wrong = [
       { formerName: { ...formerName, identity: married } },

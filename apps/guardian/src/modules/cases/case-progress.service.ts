@@ -13,6 +13,7 @@ import { Database } from '../../platform/database/index.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
+import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { CaseRecordsService } from './case-records.service.js';
@@ -29,6 +30,7 @@ export class CaseProgressService {
     private readonly claimStatus: ClaimStatusService,
     private readonly counters: GuessCounterService,
     private readonly records: CaseRecordsService,
+    private readonly people: InheritanceIdentityService,
   ) {}
 
   /** @param self - This guardian's index, unless it has left the federation. */
@@ -46,6 +48,7 @@ export class CaseProgressService {
       self: self ?? null,
       ownDecision: decisionOf(snapshot, self),
       ballots,
+      names: state.approvedAt === null ? [] : await this.people.listNames(snapshot),
       matches,
       joins: joins.map(({ id, received_at: knownAt }) => ({ id, knownAt })),
       backups: await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot))),

@@ -66,13 +66,16 @@ export class InheritanceCaseService {
     const { claim, facts, membership, state } = snapshot;
     if (!claimRules(claim.kind).isForHeirs) return null;
     const details = await this.identities.findDetails(claim);
-    const { identityDigest, otherDigests = [] } = await this.identities.bodyOf(claim);
     const names = details === null ? [] : [details.identity, ...(details.otherNames ?? [])];
     const { joins, matches, holds } = inheritanceFactsOf(facts);
     const matchesInForce = new Set([...effectiveMatches(matches).values()].map(({ id }) => id));
     const rivals = await this.claims.listRivals(this.db, claim.claim_id);
     return {
-      names: [identityDigest, ...otherDigests].map((digest, at) => ({ digest, identity: this.viewOf(names[at]) })),
+      names: (await this.people.listNames(snapshot)).map(({ searchedSince, ...name }, at) => ({
+        ...name,
+        identity: this.viewOf(names[at]),
+        isSearched: searchedSince !== null,
+      })),
       claimant: this.personView(people, claim.claim_id),
       joins: joins.map(({ text, received_at: joinedAt }) => {
         const { id } = parseEnvelopeOf(text, 'join');

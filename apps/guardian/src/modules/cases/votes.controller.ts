@@ -1,6 +1,8 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
 import {
   type CaseView,
+  type NameConfirmationRequest,
+  nameConfirmationRequest,
   type StatementId,
   statementIdField,
   type VoteRequest,
@@ -8,6 +10,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, StepUp, ZodBody, ZodParam } from '../../platform/http/index.js';
 import { VoteService } from '../claims/voting/vote.service.js';
+import { NameConfirmationService } from '../inheritance/name-confirmation.service.js';
 import { CaseNotesService } from './case-notes.service.js';
 import { CasesService } from './cases.service.js';
 
@@ -17,6 +20,7 @@ export class VotesController {
     private readonly cases: CasesService,
     private readonly votes: VoteService,
     private readonly notes: CaseNotesService,
+    private readonly names: NameConfirmationService,
   ) {}
 
   @Access({ listener: 'admin', role: 'case-officer' })
@@ -29,6 +33,19 @@ export class VotesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.votes.vote(claimId, body, operator, await this.notes.prepareNameChange(claimId, body, operator));
+    return this.cases.get(claimId);
+  }
+
+  @Access({ listener: 'admin', role: 'case-officer' })
+  @HttpCode(200)
+  @StepUp()
+  @Post('cases/:claimId/name-confirmation')
+  async confirmName(
+    @ZodParam('claimId', statementIdField) claimId: StatementId,
+    @ZodBody(nameConfirmationRequest) body: NameConfirmationRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.names.confirm(claimId, body, operator);
     return this.cases.get(claimId);
   }
 }

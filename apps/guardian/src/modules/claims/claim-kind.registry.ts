@@ -10,6 +10,7 @@ import type {
   HeirsRecord,
 } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';
+import type { BackupRow } from '../backups/storage/backup-rows.js';
 import type { StatementRow } from '../statements/statement.repository.js';
 import type { ClaimRow } from './claim.repository.js';
 import type { ClaimContext, ClaimSnapshot } from './status/claim-snapshot.js';
@@ -31,7 +32,7 @@ export interface ClaimKindDefinition {
 
   /** The lookup tags of the names that a claim covers, if not just the claim's own. */
   listTags?(reader: Reads, context: ClaimContext): Promise<Uint8Array[]>;
-  readHeirs?(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<HeirsRecord>;
+  readHeirs?(reader: Reads, context: ClaimContext, rows: readonly BackupRow[]): Promise<HeirsRecord>;
   /** Validates and returns further fields for this guardian's approval. */
   approvalFields?(claim: ClaimRow, request: ApprovalRequest): Promise<Partial<VoteFields>>;
   /** Validates and returns further fields for this guardian's override. */

@@ -18,7 +18,7 @@ export const claimProblem = defineProblems({
   CLAIM_IS_PRACTICE: 403,
   /** The node has no claim with this id. */
   CLAIM_NOT_FOUND: 404,
-  /** Only an inheritance claim can be joined, matched or held, or have a bounce. */
+  /** Only an inheritance claim can be joined, matched or held, or have a bounce or further names. */
   CLAIM_NOT_JOINED: 409,
   /** The guardians rejected the claim. */
   CLAIM_REJECTED: 403,
@@ -64,11 +64,13 @@ export const claimProblem = defineProblems({
   JOINS_FULL: 409,
   /** Fewer executors have joined than the owner requires. */
   JOINS_TOO_FEW: 403,
+  /** A name can be confirmed after a vote only once every guardian runs 0.6 or later. */
+  NAMES_UNSUPPORTED: 409,
   /** The node is not ready, or its record of this backup or claim is incomplete. */
   NOT_ACTING: 503,
   /** The claim does not have enough approvals. */
   NOT_APPROVED: 403,
-  /** Only a guardian that approved the claim can match heirs or override an owner key. */
+  /** Only a guardian that approved the claim can confirm a name, match heirs or override an owner key. */
   NOT_APPROVED_HERE: 409,
   /** Too few guardians have confirmed that the backup belonged to the deceased. */
   NOT_MATCHED: 403,

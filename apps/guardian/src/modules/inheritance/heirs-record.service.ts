@@ -1,13 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import { agreedNames, ballotsOf, claimRules, type HeirsRecord } from '@wardkeep/protocol/internal';
+import { equalBytes } from '@wardkeep/crypto/internal';
+import { ballotsOf, claimRules, confirmedNames, type HeirsRecord } from '@wardkeep/protocol/internal';
 import { together, type Reads } from '../../platform/database/index.js';
+import type { BackupRow } from '../backups/storage/backup-rows.js';
 import { ClaimNameRepository } from '../claims/claim-name.repository.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import { ClaimFactsService } from '../claims/status/claim-facts.service.js';
 import type { ClaimContext } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import { inheritanceFactsOf } from './inheritance-facts.js';
+import { inheritanceFactsOf, nameFactsOf } from './inheritance-facts.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
 
 /** Loads the inputs of the protocol's `deriveClaim` that only an inheritance claim has. */
@@ -23,22 +25,35 @@ export class HeirsRecordService {
   ) {}
 
   /** The lookup tags of those names of the deceased that q guardians have confirmed from documents. */
-  async listTags(reader: Reads, { claim, ballots }: ClaimContext): Promise<Uint8Array[]> {
-    const agreed = agreedNames(ballots, claim.claim_id);
-    if (agreed.size === 0) return [];
-    const names = await this.names.list(reader, claim.claim_id);
-    return names.filter(({ digest }) => agreed.has(digest)).map((name) => name.lookup_tag);
+  async listTags(reader: Reads, context: ClaimContext): Promise<Uint8Array[]> {
+    return (await this.#listConfirmed(reader, context)).map(({ tag }) => tag);
   }
 
-  async read(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<HeirsRecord> {
+  async #listConfirmed(reader: Reads, context: ClaimContext): Promise<{ tag: Uint8Array; since: number }[]> {
+    const confirmed = confirmedNames(nameFactsOf(context));
+    if (confirmed.size === 0) return [];
+    return (await this.names.list(reader, context.claim.claim_id)).flatMap(({ digest, lookup_tag: tag }) => {
+      const since = confirmed.get(digest);
+      return since === undefined ? [] : [{ tag, since }];
+    });
+  }
+
+  async read(reader: Reads, context: ClaimContext, rows: readonly BackupRow[]): Promise<HeirsRecord> {
     const { claim, facts } = context;
-    const [warnedAt, bouncedAt, continues] = await together([
+    const backupIds = [...new Set(rows.map((row) => row.backup_id))];
+    const [names, warnedAt, bouncedAt, continues] = await together([
+      this.#listConfirmed(reader, context),
       this.notices.listTold(reader, claim.claim_id),
       this.notices.listBounces(reader, backupIds),
       this.#readEarlier(reader, context),
     ]);
     const matchedAt = new Map(facts.kindStatements.map((row) => [row.id, row.received_at]));
-    return { ...inheritanceFactsOf(facts), matchedAt, warnedAt, bouncedAt, continues };
+    const namedAt = new Map(
+      names.flatMap(({ tag, since }) =>
+        rows.filter((row) => equalBytes(row.lookup_tag, tag)).map((row) => [row.manifest_id, since] as const),
+      ),
+    );
+    return { ...inheritanceFactsOf(facts), matchedAt, namedAt, warnedAt, bouncedAt, continues };
   }
 
   async #readEarlier(reader: Reads, { claim, membership, focus }: ClaimContext): Promise<HeirsRecord['continues']> {

@@ -13,6 +13,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Reads, Tx } from '../../platform/database/index.js';
+import type { BackupRow } from '../backups/storage/backup-rows.js';
 import {
   type ClaimKindDefinition,
   type DetailCarrier,
@@ -64,8 +65,8 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     return this.records.listTags(reader, context);
   }
 
-  readHeirs(reader: Reads, context: ClaimContext, backupIds: readonly string[]): Promise<HeirsRecord> {
-    return this.records.read(reader, context, backupIds);
+  readHeirs(reader: Reads, context: ClaimContext, rows: readonly BackupRow[]): Promise<HeirsRecord> {
+    return this.records.read(reader, context, rows);
   }
 
   async approvalFields(claim: ClaimRow, { death }: ApprovalRequest): Promise<Partial<VoteFields>> {

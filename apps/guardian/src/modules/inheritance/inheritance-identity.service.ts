@@ -5,13 +5,18 @@ import {
   parseEnvelopeOf,
   getGuardian,
   type DeathProof,
+  claimedNames,
+  type NameState,
+  nameStateOf,
 } from '@wardkeep/protocol/internal';
 import type { DetailsPurpose, ApprovalRequest } from '../claims/claim-kind.registry.js';
 import type { ClaimRow } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import { DocumentCheckService } from '../claims/identity/document-check.service.js';
+import type { ClaimContext } from '../claims/status/claim-snapshot.js';
 import { FederationService } from '../membership/federation.service.js';
 import type { StatementRow } from '../statements/statement.repository.js';
+import { nameFactsOf } from './inheritance-facts.js';
 
 /** Opens and checks the identities of joining heirs and of the deceased. */
 @Injectable()
@@ -50,12 +55,22 @@ export class InheritanceIdentityService {
     claim: ClaimRow,
     { names, ...fields }: NonNullable<ApprovalRequest['death']>,
   ): Promise<DeathProof> {
-    const { nonce, identity, otherNames = [] } = await this.documents.getDetails(claim);
-    const { identityDigest, otherDigests = [] } = await this.identities.bodyOf(claim);
     const digests = new Set<string>();
-    const known = { nonce, names: [identity, ...otherNames] };
-    for (const name of names)
-      digests.add(await this.documents.requireSame(claim, name, [identityDigest, ...otherDigests], known));
+    for (const name of names) digests.add(await this.digestOf(claim, name));
     return { ...fields, names: [...digests] };
+  }
+
+  /** Returns the claim's digest of a name of the deceased, as typed from a document. */
+  async digestOf(claim: ClaimRow, name: ClaimantDetails['identity']): Promise<string> {
+    const { nonce, identity, otherNames = [] } = await this.documents.getDetails(claim);
+    const digests = claimedNames(await this.identities.bodyOf(claim));
+    return this.documents.requireSame(claim, name, digests, { nonce, names: [identity, ...otherNames] });
+  }
+
+  /** The state of each name that a claim gives for the deceased, in its order; none for a recovery. */
+  async listNames(context: ClaimContext): Promise<NameState[]> {
+    if (context.claim.kind !== 'inheritance') return [];
+    const facts = nameFactsOf(context);
+    return claimedNames(await this.identities.bodyOf(context.claim)).map((digest) => nameStateOf(digest, facts));
   }
 }

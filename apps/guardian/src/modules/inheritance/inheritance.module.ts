@@ -16,6 +16,8 @@ import { InheritanceIdentityService } from './inheritance-identity.service.js';
 import { JoinHandler } from './join.handler.js';
 import { MatchHandler } from './match.handler.js';
 import { MatchService } from './match.service.js';
+import { NameConfirmationHandler } from './name-confirmation.handler.js';
+import { NameConfirmationService } from './name-confirmation.service.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
 
 const EXPORTED = [
@@ -25,6 +27,7 @@ const EXPORTED = [
   DeathQuestionService,
   InheritanceIdentityService,
   MatchService,
+  NameConfirmationService,
   OwnerNotificationRepository,
 ];
 
@@ -42,6 +45,7 @@ const EXPORTED = [
     HeirsRecordService,
     JoinHandler,
     MatchHandler,
+    NameConfirmationHandler,
   ],
   exports: EXPORTED,
 })

@@ -10,7 +10,7 @@ import { ClaimIdentityService } from '../claims/identity/claim-identity.service.
 import { PushSubscriptionRepository } from './push/push-subscription.repository.js';
 import { type NotificationEvent, NotificationRepository, type Notification } from './queue/notification.repository.js';
 import { parseNotification, PUSH_PREFIX } from './queue/payloads.js';
-import { RecipientsService, type PlanPosition } from './queue/recipients.service.js';
+import { RecipientsService, type PlanPosition, type Recipient } from './queue/recipients.service.js';
 import { TopicService, type Topic } from './queue/topic.service.js';
 import { WebhookSettingsRepository } from './webhooks/webhook-settings.repository.js';
 
@@ -49,33 +49,41 @@ export class FanOutService {
     const notified = await this.notifications.listRecipients(this.database, subjectId);
     const isClaim = kind === 'recovery' || kind === 'inheritance';
     const asked = { kind: isClaim ? kind : 'inheritance', opened_at: since } as const;
-    const claimant = event === 'soon' || reminder !== null ? await this.findClaimant(topic) : null;
-    const concerned = (await this.people.list(asked, backups, topic.derived)).filter(
-      ({ place, recipient }) =>
-        mayReceive(kind, event, place.role, notified.has(recipient)) &&
-        !(recipient === claimant && notified.has(recipient)),
+    const listed = (await this.people.list(asked, backups, topic.derived)).filter(({ place, recipient }) =>
+      mayReceive(kind, event, place.role, notified.has(recipient)),
     );
+    const concerned = await this.withoutClaimant(listed, topic);
     const browsers = mayReceive(kind, event, 'owner', false) ? await this.listBrowsers(backups) : [];
     // Only claim events go to the webhook: operators must not learn whether a person reported dead has a backup.
     const hasWebhook = isClaim && reminder === null && (await this.webhook.find()) !== null;
     const reached = event === 'opened' ? await this.withinDailyLimit(concerned) : concerned;
     if (reached.length === 0 && browsers.length === 0 && !hasWebhook) return;
     await this.database.write(async (tx) => {
-      for (const { backupIds, ...person } of reached)
-        await this.enqueue(tx, 'notice', { ...notification, backupIds, ...person });
+      for (const { executors: _, ...person } of reached)
+        await this.enqueue(tx, 'notice', { ...notification, ...person });
       for (const browser of browsers) await this.enqueue(tx, 'push', { ...notification, ...browser });
       if (hasWebhook) await this.enqueue(tx, 'webhook', { ...notification, recipient: WEBHOOK, at: this.clock.now() });
     });
   }
 
   /**
-   * An executor who claims is mailed each step, and needs no reminders. The other notifications still go out, because
-   * a false claimant can give an executor's address.
+   * An executor who claims is mailed each step once, and needs no warning of his own claim. Anyone can give an
+   * executor's address, so guardians must also have identified the claimant as that executor.
    */
-  private async findClaimant({ claim }: Topic): Promise<string | null> {
-    if (claim?.kind !== 'inheritance') return null;
+  private async withoutClaimant(people: readonly Recipient[], { claim, derived = [] }: Topic) {
+    if (claim?.kind !== 'inheritance' || people.every(({ executors }) => executors.length === 0)) return people;
     const { mail } = parseClaimContact((await this.identities.findDetails(claim))?.contact ?? '');
-    return mail === null ? null : this.people.recipientOf('executors', mail);
+    if (mail === null) return people;
+    const own = [this.people.recipientOf('executors', mail), this.people.recipientOf('informed', mail)];
+    const identified = people
+      .flatMap(({ recipient, executors }) => (own.includes(recipient) ? executors : []))
+      .filter(({ backupId, digest }) =>
+        derived.some((each) => each.backupId === backupId && each.state.heirs?.heir === digest),
+      )
+      .map(({ backupId }) => backupId);
+    return people.filter(
+      ({ recipient, backupIds }) => !own.includes(recipient) || backupIds.some((id) => !identified.includes(id)),
+    );
   }
 
   private async withinDailyLimit<Person extends { readonly recipient: string }>(people: readonly Person[]) {

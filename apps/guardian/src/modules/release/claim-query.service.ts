@@ -96,8 +96,13 @@ export class ClaimQueryService {
       delayEndsAt: state.delayEndsAt,
       backups: described.flat(),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
-      ...(claimRules(claim.kind).isForHeirs ? { heirs: heirsProgressOf(snapshot) } : {}),
+      ...(claimRules(claim.kind).isForHeirs ? { heirs: await this.describeHeirs(snapshot) } : {}),
     };
+  }
+
+  private async describeHeirs(snapshot: ClaimSnapshot): Promise<ClaimQueryResponse['heirs']> {
+    const unconfirmedNames = await this.unavailable.listUnconfirmedNames(snapshot);
+    return { ...heirsProgressOf(snapshot), ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
   }
 
   /** Backups can extend a claim's lifetime. Before the delay ends, the real expiry would reveal that one exists. */

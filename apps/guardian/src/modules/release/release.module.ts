@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
+import { InheritanceModule } from '../inheritance/inheritance.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { AttemptCheckService } from './attempts/attempt-check.service.js';
 import { AttemptsController } from './attempts/attempts.controller.js';
@@ -27,7 +28,7 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Everything after approval: guesses at the memorable information, and the release of parts. */
 @Module({
-  imports: [BackupsModule, ClaimsModule, ReplicationModule],
+  imports: [BackupsModule, ClaimsModule, InheritanceModule, ReplicationModule],
   controllers: [AttemptsController, ClaimQueryController, ReleasesController],
   providers: [
     GuessCounterService,

@@ -10,6 +10,7 @@ import { BackupRepository, type BackupRow } from '../backups/storage/backup.repo
 import { ClaimKindRegistry } from '../claims/claim-kind.registry.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
+import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 
 /** Finds the backups that a claim cannot open, including erased and quarantined ones, which its snapshot omits. */
 @Injectable()
@@ -18,7 +19,14 @@ export class UnavailableBackupsService {
     private readonly db: Database,
     private readonly backups: BackupRepository,
     private readonly kinds: ClaimKindRegistry,
+    private readonly people: InheritanceIdentityService,
   ) {}
+
+  /** The positions of an approved claim's names that are not searched. They reveal no backup. */
+  async listUnconfirmedNames(snapshot: ClaimSnapshot): Promise<number[]> {
+    const names = snapshot.state.approvedAt === null ? [] : await this.people.listNames(snapshot);
+    return names.flatMap(({ searchedSince }, at) => (searchedSince === null ? at : []));
+  }
 
   async list(snapshot: ClaimSnapshot, now: number): Promise<UnavailableBackup[]> {
     const { claim, state, backups, damaged } = snapshot;

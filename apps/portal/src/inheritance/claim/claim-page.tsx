@@ -55,6 +55,7 @@ function ClaimOfHeirs(props: {
       report={report}
       federation={federation}
       words={claim.words}
+      names={claim.sent?.heir ? [claim.sent.identity, ...claim.sent.heir.otherNames] : []}
       top={
         <>
           <ReplacedNotice claims={overview.data?.claims ?? []} />

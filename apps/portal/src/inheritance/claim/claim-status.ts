@@ -12,7 +12,7 @@ export type HeirsReport = Pick<
   ClaimSummary,
   'status' | 'approvals' | 'approvalsNeeded' | 'rejections' | 'decisions' | 'expiresAt' | 'heirs' | 'guardians'
 > &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable'>>;
+  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable' | 'unconfirmedNames'>>;
 
 /** The stage that each condition of an item implies, most pressing first. The claim is in the first that occurs. */
 const STAGE_BY_CONDITION = {
@@ -39,6 +39,7 @@ export type Stage =
   | 'unknown'
   | 'talk'
   | 'votes'
+  | 'name-unconfirmed'
   | 'nothing-found'
   | 'unavailable'
   | (typeof STAGE_BY_CONDITION)[Condition]
@@ -97,6 +98,7 @@ function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
   if (approvals.length < approvalsNeeded) return evidence?.admittedBy.length === 0 ? 'talk' : 'votes';
   const found = Object.entries(STAGE_BY_CONDITION).find(([code]) => items.some(({ condition }) => condition === code));
   if (found !== undefined) return found[1];
+  if (report.unconfirmedNames !== undefined) return 'name-unconfirmed';
   if (report.unavailable !== undefined) return 'unavailable';
   // An empty list proves nothing while too few guardians respond.
   return guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded ? 'unknown' : 'nothing-found';
@@ -125,7 +127,12 @@ export function guardianMark(
 ): 'approved' | 'rejected' | 'offline' | null {
   if (report === undefined) return null;
   const isAmong = (indexes: readonly number[]): boolean => indexes.includes(index);
-  const showsVotes = isMeeting(stage) || stage === 'confirming' || stage === 'missing' || stage === 'rejected';
+  const showsVotes =
+    isMeeting(stage) ||
+    stage === 'confirming' ||
+    stage === 'missing' ||
+    stage === 'name-unconfirmed' ||
+    stage === 'rejected';
   if (showsVotes && isAmong(report.approvals)) return 'approved';
   if (showsVotes && isAmong(report.rejections)) return 'rejected';
   return report.guardians.some((each) => each.index === index && each.outcome === 'unreachable') ? 'offline' : null;

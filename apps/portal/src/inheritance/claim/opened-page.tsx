@@ -12,6 +12,7 @@ import type { Item } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
 import { ItemList } from './item-list.js';
 import { hasWallet, SeedGuide } from './seed-guide.js';
+import { UnconfirmedNames } from './unconfirmed-names.js';
 import type { OpenedItem } from './use-opening.js';
 
 /** Kinds of secret that can hold a will. */
@@ -160,6 +161,7 @@ export function OpenedPage(
         {opened.filter((item) => hasWallet(item.secrets)).map(show)}
         <SeedGuide secrets={secrets} />
         <ItemList title={t('heirs.otherItems')} items={others.filter(({ condition }) => condition !== 'READY')} />
+        <UnconfirmedNames report={report} names={[]} />
         <GuardianList federation={federation} />
       </Stack>
       <Receipt opened={opened} federation={federation} report={report} />

@@ -1,6 +1,6 @@
 import { Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { LIMITS } from '@wardkeep/protocol/internal';
+import { type IdentityInput, LIMITS } from '@wardkeep/protocol/internal';
 import { Page, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,6 +10,7 @@ import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-st
 import { GuardianList } from './guardian-list.js';
 import { ItemList } from './item-list.js';
 import { PhraseWarning } from './phrase-warning.js';
+import { UnconfirmedNames } from './unconfirmed-names.js';
 
 const DAYS_TO_OPEN = LIMITS.readySeconds / 86_400;
 
@@ -23,6 +24,8 @@ export function StatusPage(props: {
   readonly federation: FederationView;
   /** This device's verification words. */
   readonly words: readonly string[];
+  /** The names of the deceased, if this device sent them. */
+  readonly names?: readonly IdentityInput[];
   readonly hasJoined?: boolean;
   /** Notices and the next action. */
   readonly top: ReactNode;
@@ -31,7 +34,7 @@ export function StatusPage(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { status, report, federation, words, hasJoined = false, top, children } = props;
+  const { status, report, federation, words, names = [], hasJoined = false, top, children } = props;
   const { stage, items, isLive } = status;
   const facts = {
     needed: report?.approvalsNeeded,
@@ -47,12 +50,14 @@ export function StatusPage(props: {
     <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
       <UnavailableNotice backups={report?.unavailable} />
       {top}
+      {isLive ? <UnconfirmedNames report={report} names={names} /> : null}
       <ItemList title={t(canOpen ? 'heirs.otherItems' : 'heirs.items')} items={listed} />
       <GuardianList federation={federation} stage={stage} report={report} />
       {showsWords ? (
         <SectionCard title={t('heirs.meeting')}>
           <Text>{t(hasJoined ? 'joining.bring' : 'heirs.bring')}</Text>
           <PublicWords kind="verification" words={words} label={t('heirs.words')} />
+          {names.length > 1 && isMeeting(stage) ? <Text>{t('heirs.bringNames')}</Text> : null}
           <PhraseWarning />
         </SectionCard>
       ) : null}

@@ -19,7 +19,7 @@ import {
   type GuardianOutcome,
 } from '../../internal/index.js';
 import type { ClaimParticipant } from './claim-session.js';
-import type { HeirsBackupStatus, JoinedHeir } from './heirs-status.js';
+import { type HeirsBackupStatus, type JoinedHeir, unconfirmedNamesIn } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
 import { unavailableIn } from './unavailable.js';
 
@@ -55,6 +55,11 @@ export interface ClaimSummary {
     readonly backupId: string;
     readonly reason: 'damaged' | 'after-release' | 'expired' | 'left-behind' | 'deleted';
   }[];
+  /**
+   * The names of the deceased that are not searched although the claim is approved, because too few guardians have seen
+   * them in a document: 0 is the claim's `identity`, 1 and 2 are its `otherNames`. Absent if there are none.
+   */
+  readonly unconfirmedNames?: readonly number[];
   /** Joined heirs that at least t guardians report, oldest first. */
   readonly joins: readonly JoinedHeir[];
   readonly guardians: readonly GuardianOutcome[];
@@ -70,6 +75,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
   const tally = tallyVotes(participant, queried);
   const expiries = reports.map(({ value }) => value.expiresAt);
   const unavailable = unavailableIn(queried, participant.federation.config.size);
+  const unconfirmedNames = unconfirmedNamesIn(responses, participant.federation.config);
   return {
     claimId: participant.claimId,
     status: largest?.value.status ?? 'open',
@@ -80,6 +86,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     expiresAt: thresholdTime(expiries, 1) ?? 0,
     heirs: queried.heirs?.filter(({ backupId }) => unavailable.every((each) => each.backupId !== backupId)) ?? null,
     ...(unavailable.length === 0 ? {} : { unavailable }),
+    ...(unconfirmedNames.length === 0 ? {} : { unconfirmedNames }),
     joins: queried.joins,
     guardians: summarizeOutcomes(outcomes),
     culprits: culpritsOf(outcomes),

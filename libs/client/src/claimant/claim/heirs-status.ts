@@ -39,6 +39,20 @@ export function joinsIn(
     .sort((a, b) => a.joinedAt - b.joinedAt);
 }
 
+/** Lists the positions of the claimed names that at least t guardians report as not searched. */
+export function unconfirmedNamesIn(
+  responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>,
+  { size }: Pick<SealedConfig, 'size'>,
+): readonly number[] {
+  const reports = [...responses].flatMap(([index, { heirs }]) =>
+    (heirs?.unconfirmedNames ?? []).map((value) => ({ index, value })),
+  );
+  return groupByAgreement(reports, String)
+    .filter(({ indexes }) => size.hasRecoverQuorum(indexes as readonly GuardianIndex[]))
+    .map(({ value }) => value)
+    .sort((a, b) => a - b);
+}
+
 /**
  * Takes each backup's unmet condition from the largest group of guardians, and its date from the q-th earliest.
  *

@@ -62,6 +62,14 @@ describe('when guardians cannot offer a backup', () => {
     await expect(runRecover()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
   });
 
+  it('reports a name as not searched only if t guardians do', async () => {
+    const told = (...unconfirmedNames: number[]) => ({ heirs: { joins: [], backups: [], unconfirmedNames } });
+    respond('queryClaim', t - 1, told(1, 1, 1), told());
+    expect(await claimStatus(device())).not.toHaveProperty('unconfirmedNames');
+    respond('queryClaim', t, told(2, 0), told());
+    expect((await claimStatus(device())).unconfirmedNames).toEqual([0, 2]);
+  });
+
   it('gives the time for a new claim only if t guardians do, rounded up to the minute', async () => {
     const item = { backupId, committedAt: 1, missing: 'EXECUTOR_NOT_NAMED', at: null, joined: null, together: null };
     const told = (more: object) => ({ backups: [], heirs: { joins: [], backups: [{ ...item, ...more }] } });

@@ -11,20 +11,15 @@ import {
   statementIdField,
   timestampField,
 } from '../../statements/fields.js';
-import { hold, match } from '../../statements/inheritance.js';
+import { hold, match, NAME_PROOFS } from '../../statements/inheritance.js';
 import { idText, type ReadonlyView } from './view.js';
 
 const MAX_DOCUMENTS = 8;
 const documents = z.array(lineField(80)).max(MAX_DOCUMENTS);
 const method = z.enum(VOTE_METHODS);
 
-/** The documents that can prove a change of name. A fixed list, because votes are permanent and must name nobody. */
-export const NAME_PROOFS = [
-  'marriage-certificate',
-  'court-order',
-  'name-change-certificate',
-  'identity-document',
-] as const;
+/** A name that the claimant had before, and the document that links it to the present one. */
+const formerName = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
 
 /** POST /admin/v1/cases/:claimId/vote. An approval includes the identity as the operator read it from the documents. */
 export const voteRequest = z.discriminatedUnion('decision', [
@@ -33,8 +28,7 @@ export const voteRequest = z.discriminatedUnion('decision', [
       decision: z.literal('approve'),
       /** The claimant's identity. */
       identity: typedIdentity,
-      /** The name in the claim, if the claimant has changed it since, and the document that links it to `identity`. */
-      formerName: z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) }).optional(),
+      formerName: formerName.optional(),
       method,
       documents: documents.min(1),
       /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
@@ -61,6 +55,10 @@ export const voteRequest = z.discriminatedUnion('decision', [
 ]);
 export type VoteRequest = z.infer<typeof voteRequest>;
 
+/** POST /admin/v1/cases/:claimId/name-confirmation: a further name of the deceased, as read from a document. */
+export const nameConfirmationRequest = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
+export type NameConfirmationRequest = z.infer<typeof nameConfirmationRequest>;
+
 /** POST /admin/v1/cases/:claimId/match: states which backups belong to the deceased, and who the heirs are. */
 export const matchRequest = z.strictObject({
   seen: match.shape.seen,
@@ -80,6 +78,7 @@ export type BounceRequest = z.infer<typeof bounceRequest>;
 export const overrideRequest = z.strictObject({
   backupId: backupIdField,
   identity: typedIdentity,
+  formerName: formerName.optional(),
   method,
   documents: documents.min(1),
   /** Inheritance claims only: the time from which the owner key is compromised. Defaults to the date of death. */

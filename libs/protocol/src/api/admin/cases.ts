@@ -5,6 +5,7 @@ import { DOUBLING_REASONS } from '../../inheritance/heirs-progress.js';
 import { DEATH_CHECKS, evidenceItem, VOTE_METHODS, voteReason } from '../../statements/claims.js';
 import { indexField, pathField, statementIdField, timestampField } from '../../statements/fields.js';
 import { CLAIM_STATUSES } from '../public.js';
+import { identityView, nameView } from './case-names.js';
 import { idText, type ReadonlyView } from './view.js';
 
 const status = z.enum(CLAIM_STATUSES);
@@ -91,15 +92,6 @@ export const casesResponse = z.object({
   groups: z.record(z.enum(CASE_GROUPS), z.int()).optional(),
 });
 export type CasesResponse = ReadonlyView<z.infer<typeof casesResponse>>;
-
-const identityView = z.object({
-  surname: z.string(),
-  givenNames: z.string(),
-  dateOfBirth: z.string(),
-  /** The normalised form in A–Z; null if the name cannot be normalised. */
-  display: z.string().nullable(),
-  contact: z.string(),
-});
 
 const decision = z.object({
   /** Id of the statement; its text is in the timeline. */
@@ -269,7 +261,7 @@ export const caseView = caseSummary.extend({
   heirs: z
     .object({
       /** The names of the deceased, with the digests that votes use. The first is that of `identity`. */
-      names: z.array(z.object({ digest: z.string(), identity: identityView.nullable() })),
+      names: z.array(nameView),
       claimant: identityView.nullable(),
       joins: z.array(
         z.object({

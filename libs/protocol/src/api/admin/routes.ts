@@ -82,6 +82,7 @@ export const ADMIN_ROUTES = Object.freeze({
   vote: route('POST', '/cases/:claimId/vote'),
   match: route('POST', '/cases/:claimId/match'),
   bounce: route('POST', '/cases/:claimId/bounce'),
+  confirmName: route('POST', '/cases/:claimId/name-confirmation'),
   hold: route('POST', '/cases/:claimId/hold'),
   assign: route('PUT', '/cases/:claimId/assignee'),
   addNote: route('POST', '/cases/:claimId/notes'),

@@ -22,9 +22,6 @@ export const emptyDeath = (claimedNames: number): DeathDraft => ({
   isIndependent: false,
 });
 
-/** Maximum number of names for one person in a claim. */
-const MAX_NAMES = 3;
-
 /** Returns null while the draft is incomplete. */
 export function deathOf({ names, date, check, isIndependent }: DeathDraft): Death | null {
   if (check === '' || date === '' || !isIndependent || !names.every(isIdentityTyped)) return null;
@@ -73,7 +70,7 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
           )}
         </Fieldset>
       ))}
-      {names.length < MAX_NAMES ? (
+      {names.length < claimedNames ? (
         <div>
           <Button
             variant="default"

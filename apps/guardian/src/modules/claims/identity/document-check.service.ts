@@ -10,13 +10,21 @@ import { ClaimIdentityService } from './claim-identity.service.js';
 export class DocumentCheckService {
   constructor(private readonly identities: ClaimIdentityService) {}
 
-  /** Requires that the typed identity matches the claimant's signed digest. The sealed names do not decide. */
-  async requireIdentity(claim: ClaimRow, { identity }: Pick<OverrideRequest, 'identity'>): Promise<void> {
+  /** Requires that the typed present or former name matches the claimant's signed digest. The sealed names do not decide. */
+  async requireIdentity(
+    claim: ClaimRow,
+    { identity, formerName }: Pick<OverrideRequest, 'identity' | 'formerName'>,
+  ): Promise<void> {
     const details = await this.getDetails(claim);
     const { claimantDigest, identityDigest } = await this.identities.bodyOf(claim);
-    await this.requireSame(claim, identity, [claimantDigest ?? identityDigest], {
+    const claimed = details.claimant ?? details.identity;
+    if (formerName !== undefined && formerName.identity.dateOfBirth !== identity.dateOfBirth)
+      throw claimProblem('IDENTITY_MISMATCH', 'the present and the former name must have the same date of birth');
+    const typed =
+      formerName === undefined || this.identities.isSame(identity, claimed) ? identity : formerName.identity;
+    await this.requireSame(claim, typed, [claimantDigest ?? identityDigest], {
       nonce: details.nonce,
-      names: [details.claimant ?? details.identity],
+      names: [claimed],
     });
   }
 

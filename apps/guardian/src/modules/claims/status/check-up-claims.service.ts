@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { agreedNames, claimRules, isClosedStatus, itemsAtStake, itemStatusOf } from '@wardkeep/protocol/internal';
+import { claimRules, isClosedStatus, itemsAtStake, itemStatusOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
@@ -117,20 +117,37 @@ export class CheckUpClaimsService implements OnModuleInit {
   }
 
   private async listItems(snapshot: ClaimSnapshot): Promise<Item[]> {
-    const { claim, facts, ballots, state, backups } = snapshot;
+    const { claim, facts, backups } = snapshot;
     const { isForHeirs } = claimRules(claim.kind);
     // Before an approval, even a revoked one, this would tell anyone who planted a backup that the person has asked for help.
     if (!isForHeirs && facts.votes.every(({ vote }) => vote.decision !== 'approve')) return [];
-    if (isForHeirs && agreedNames(ballots, claim.claim_id).size === 0)
-      return (await this.claimStatus.listNamed(snapshot)).map(({ row, isVetoed }) => ({
-        backupId: row.backup_id,
-        status: isClosedStatus(state.status) ? state.status : isVetoed ? 'vetoed' : 'waiting',
-        releasableAt: null,
-      }));
-    return itemsAtStake(backups).map((item) => ({
+    const covered = itemsAtStake(backups).map((item) => ({
       backupId: item.backupId,
       status: itemStatusOf(snapshot, item, this.clock.now()),
       releasableAt: item.state.releasableAt,
     }));
+    return isForHeirs ? [...covered, ...(await this.listUnconfirmed(snapshot, covered))] : covered;
+  }
+
+  /** Items under names that guardians may yet confirm. Their owners were warned at the admission, and can veto. */
+  private async listUnconfirmed(snapshot: ClaimSnapshot, covered: readonly Item[]): Promise<Item[]> {
+    const { state, backups } = snapshot;
+    const isOver = state.status === 'expired' || this.clock.now() > state.expiresAt;
+    // `vetoed` and `released` describe the items under the other names.
+    const ending = state.isWithdrawn
+      ? 'withdrawn'
+      : state.status === 'rejected'
+        ? 'rejected'
+        : isOver
+          ? 'expired'
+          : null;
+    return (await this.claimStatus.listNamed(snapshot))
+      .filter(({ row }) => backups.every(({ manifestId }) => manifestId !== row.manifest_id))
+      .filter(({ row }) => covered.every(({ backupId }) => backupId !== row.backup_id))
+      .map(({ row, isVetoed }) => ({
+        backupId: row.backup_id,
+        status: ending ?? (isVetoed ? 'vetoed' : 'waiting'),
+        releasableAt: null,
+      }));
   }
 }

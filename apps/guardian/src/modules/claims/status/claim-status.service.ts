@@ -177,7 +177,7 @@ export class ClaimStatusService {
       vetoes: await this.owners.placeVetoes(reader, facts.vetoes, rows),
       releases: facts.releases.map((row) => releaseRecordOf(row, self)),
       covers: new Set(rows.map((row) => row.manifest_id)),
-      heirs: rows.length === 0 ? undefined : await kind.readHeirs?.(reader, context, backupIdsOf(rows)),
+      heirs: rows.length === 0 ? undefined : await kind.readHeirs?.(reader, context, rows),
     };
     return { record, tags, rows, self, filter };
   }

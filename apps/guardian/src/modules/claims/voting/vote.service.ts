@@ -73,10 +73,8 @@ export class VoteService {
     const common = { decision, documents, ...(method === undefined ? {} : { method }) };
     if (request.decision === 'reject')
       return request.reason === undefined ? common : { ...common, reason: request.reason };
-    const { identity, formerName } = request;
-    if (formerName !== undefined && formerName.identity.dateOfBirth !== identity.dateOfBirth)
-      throw claimProblem('IDENTITY_MISMATCH', 'the present and the former name must have the same date of birth');
-    await this.documents.requireIdentity(claim, formerName ?? request);
+    await this.documents.requireIdentity(claim, request);
+    const { formerName } = request;
     const proofs = formerName === undefined ? [] : [`former name: ${formerName.proof}`];
     return {
       ...common,

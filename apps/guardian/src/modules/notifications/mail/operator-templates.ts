@@ -34,6 +34,7 @@ const TASKS: Readonly<Record<CaseTaskKind, Message>> = Object.freeze({
   admit: { subject: 'A new inheritance claim needs admission', text: 'Admit an inheritance claim' },
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
   'check-death': { subject: 'A death needs verifying', text: 'Verify a death from more than a copy' },
+  'confirm-name': { subject: 'A name needs confirming', text: 'Confirm a further name of a deceased' },
   override: { subject: 'An override needs your decision', text: 'Decide on an override of an owner key' },
   match: { subject: 'An inheritance needs your match', text: 'Sign the match, so that the waiting period can start' },
   rematch: { subject: 'A match needs updating', text: 'Update your match for a new beneficiary or backup' },

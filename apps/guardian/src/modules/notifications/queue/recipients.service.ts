@@ -19,11 +19,13 @@ export interface PlanPosition {
 }
 
 /** One email address in one role, with all backups whose plans list it. */
-interface Recipient {
+export interface Recipient {
   readonly place: PlanPosition;
   /** A keyed hash of role and address, meaningful only on this node. */
   readonly recipient: string;
   readonly backupIds: readonly string[];
+  /** The executors who have this address. */
+  readonly executors: readonly { readonly backupId: string; readonly digest: string }[];
 }
 
 interface Address {
@@ -58,10 +60,13 @@ export class RecipientsService {
       const { backup_id: backupId } = row;
       const { policies = [] } = versions.find((each) => each.manifestId === row.manifest_id) ?? {};
       for (const { id } of policiesForHeirs(policies, asked.opened_at).toReversed()) {
-        for (const { place, mail } of peopleIn(id, await this.plans.find(id))) {
+        const plan = await this.plans.find(id);
+        for (const { place, mail } of peopleIn(id, plan)) {
           const recipient = this.recipientOf(place.role, mail);
-          const before = found.get(recipient) ?? { place, recipient, backupIds: [] };
-          found.set(recipient, { ...before, backupIds: [...new Set([...before.backupIds, backupId])] });
+          const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [] };
+          const digest = place.role === 'executors' ? plan?.executors[place.at]?.digest : undefined;
+          const executors = before.executors.concat(digest === undefined ? [] : { backupId, digest });
+          found.set(recipient, { ...before, executors, backupIds: [...new Set([...before.backupIds, backupId])] });
         }
       }
     }

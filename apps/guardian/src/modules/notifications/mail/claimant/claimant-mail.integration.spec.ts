@@ -45,11 +45,11 @@ describeOnBothEngines('mail to a claimant', (databases) => {
   afterEach(() => notified.stop());
 
   /** Lets time pass, and returns the subjects that Bruno got. Messages that are not due stay queued. */
-  async function after(ms = 0): Promise<string[]> {
+  async function after(ms = 0, to = 'bruno@example.org'): Promise<string[]> {
     node.clock.time += ms;
     await node.sweeper.sweep();
     await notified.deliverDue();
-    texts = server.mails.splice(0).filter((mail) => headerOf(mail, 'To') === 'bruno@example.org');
+    texts = server.mails.splice(0).filter((mail) => headerOf(mail, 'To') === to);
     return texts.map((mail) => headerOf(mail, 'Subject').replace('Wardkeep: ', ''));
   }
 
@@ -93,6 +93,31 @@ describeOnBothEngines('mail to a claimant', (databases) => {
     expect(await after(DAY)).toEqual([]);
     expect(await after(97 * DAY)).toEqual(['Less than a week is left to finish your claim']);
     expect(await after(7 * DAY)).toEqual(['Your claim has expired']);
+  });
+
+  it('sends a named executor four mails from the admission to the release', async () => {
+    const built = await admitted('notary@example.org');
+    const subjects: string[] = [];
+    const pass = async (ms = 0) => subjects.push(...(await after(ms, 'notary@example.org')));
+    await pass();
+    for (const index of node.quorum) await heirs.approveAs(index, built).then(() => pass());
+    for (const index of node.quorum) await heirs.matchAs(index, built, [notified.sealed]).then(() => pass());
+    for (const days of [1, 7, 7, 3, 4, 7, 7, 7]) await pass(days * DAY);
+    await node.markReleased(built, notified.sealed);
+    await pass(DAY);
+    expect(subjects).toEqual([ADMITTED, 'The guardians have approved your claim', WAITING, READY]);
+  });
+
+  it('still warns an executor whose address somebody else has claimed with', async () => {
+    const built = await admitted('notary@example.org');
+    const { backupId } = notified.sealed.manifest.body.header;
+    const asStandIn = {
+      seen: ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null })),
+      backups: [{ backupId, persons: [{ personId: built.claim.id, executorDigest: null }] }],
+    };
+    for (const index of node.quorum) await heirs.approveAs(index, built);
+    for (const index of node.quorum) await heirs.matchAs(index, built, [], asStandIn);
+    expect(await after(0, 'notary@example.org')).toContain('An inheritance plan that names you has been claimed');
   });
 
   it('reminds everyone in the plan of the last week, except the executor who claims', async () => {

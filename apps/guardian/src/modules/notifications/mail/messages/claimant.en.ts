@@ -28,7 +28,7 @@ export const claimantEn = {
   approval:
     'Your claim has {count} of the {total} approvals that it needs. Contact the other guardians, so that they can check your identity and approve it by {date}.',
   approved:
-    'Enough guardians have approved your claim. Next, they check whether the person left anything with them, and whether it is meant for you. Contact a guardian if you hear nothing within a few days.',
+    'Enough guardians have approved your claim. Next, they check whether the person left anything with them, and whether it is meant for you. If you hear nothing within a few days, look at your claim page: the guardians may need proof of another name of that person.',
   'missing-documents':
     'Too few guardians have seen all the documents that this claim requires. Ask a guardian which ones are missing.',
   'missing-death-check':
@@ -68,7 +68,7 @@ export const claimantEn = {
 
   page: 'To see your claim, open Wardkeep at the same web address, on the same device and in the same browser that you used to start it.',
   guardians: 'The guardians:',
-  foot: 'Never tell anyone your secret phrase, not even a guardian. If you did not open this claim, you can ignore this email.',
+  foot: 'Never tell anyone your secret phrase, not even a guardian. If you did not open this claim, tell a guardian.',
   'recovery.foot':
     'Never tell anyone your memorable information, not even a guardian. If you did not start this recovery, tell a guardian.',
 } as const;

@@ -30,7 +30,7 @@ export const claimantEs: ClaimantMessages = {
   approval:
     'Su solicitud tiene {count} de las {total} aprobaciones necesarias. Contacte con los demás guardianes para que comprueben su identidad y la aprueben antes del {date}.',
   approved:
-    'Su solicitud ya tiene las aprobaciones necesarias. Ahora los guardianes comprobarán si esa persona les confió algo y si está destinado a usted. Si no tiene noticias en unos días, contacte con un guardián.',
+    'Su solicitud ya tiene las aprobaciones necesarias. Ahora los guardianes comprobarán si esa persona les confió algo y si está destinado a usted. Si no tiene noticias en unos días, consulte la página de su solicitud: quizá los guardianes necesiten una prueba de otro nombre de esa persona.',
   'missing-documents':
     'Aún no hay suficientes guardianes que hayan visto todos los documentos necesarios. Pregunte a un guardián cuáles faltan.',
   'missing-death-check':
@@ -72,7 +72,7 @@ export const claimantEs: ClaimantMessages = {
 
   page: 'Para ver su solicitud, abra Wardkeep en la misma dirección web, el mismo dispositivo y el mismo navegador con los que la inició.',
   guardians: 'Los guardianes:',
-  foot: 'No diga nunca su frase secreta a nadie, ni siquiera a un guardián. Si no presentó esta solicitud, puede ignorar este correo.',
+  foot: 'No diga nunca su frase secreta a nadie, ni siquiera a un guardián. Si no presentó esta solicitud, avise a un guardián.',
   'recovery.foot':
     'No diga nunca su información memorable a nadie, ni siquiera a un guardián. Si no inició esta recuperación, avise a un guardián.',
 };

@@ -1,0 +1,60 @@
+import { Injectable } from '@nestjs/common';
+import { type NameConfirmationRequest, nameStateOf, type StatementId } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database } from '../../platform/database/index.js';
+import type { OperatorCaller } from '../../platform/http/index.js';
+import { claimProblem } from '../claims/claim-problems.js';
+import { findApproval, requireDecidable } from '../claims/status/claim-snapshot.js';
+import { ClaimStatusService } from '../claims/status/claim-status.service.js';
+import { DecisionService } from '../claims/voting/decision.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
+import { nameFactsOf } from './inheritance-facts.js';
+import { InheritanceIdentityService } from './inheritance-identity.service.js';
+
+/** Adds a name of the deceased to this guardian's approval, which cannot be signed twice. */
+@Injectable()
+export class NameConfirmationService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly features: FeatureService,
+    private readonly claimStatus: ClaimStatusService,
+    private readonly people: InheritanceIdentityService,
+    private readonly decisions: DecisionService,
+  ) {}
+
+  /**
+   * Signs nothing for a name that this guardian has already confirmed.
+   *
+   * @throws ProblemError CLAIM_CLOSED, CLAIM_NOT_JOINED, NAMES_UNSUPPORTED, IDENTITY_MISMATCH, IDENTITY_TRUNCATED,
+   *   IDENTITY_UNREADABLE, NOT_APPROVED_HERE, NOT_ACTING
+   */
+  async confirm(
+    claimId: StatementId,
+    { identity, proof }: NameConfirmationRequest,
+    operator: OperatorCaller,
+  ): Promise<void> {
+    await this.readiness.ensure();
+    const claim = requireDecidable(await this.claimStatus.getClaim(claimId), this.clock.now());
+    if (claim.kind !== 'inheritance')
+      throw claimProblem('CLAIM_NOT_JOINED', 'only an inheritance claim has further names');
+    const lacking = await this.features.listLacking('addedNames');
+    if (lacking.length > 0)
+      throw claimProblem('NAMES_UNSUPPORTED', `guardian ${lacking.join(', ')} must upgrade before a name can be added`);
+    const nameDigest = await this.people.digestOf(claim, identity);
+    await this.db.write(async (tx) => {
+      const snapshot = await this.claimStatus.get(tx, claimId);
+      requireDecidable(snapshot.claim, this.clock.now());
+      const { index } = this.federation.self(snapshot.membership);
+      if (findApproval(snapshot, index) === undefined)
+        throw claimProblem('NOT_APPROVED_HERE', 'approve the claim first, with every name that the documents prove');
+      if (nameStateOf(nameDigest, nameFactsOf(snapshot)).confirmedBy.includes(index)) return;
+      const statement = await this.federation.sign('name-confirmation', { claimId, nameDigest, proof });
+      await this.decisions.record(tx, statement, operator, 'case.confirm-name');
+    });
+  }
+}

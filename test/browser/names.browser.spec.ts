@@ -1,0 +1,101 @@
+/** A married owner's recovery, and an inheritance under her former name. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { caseOn, claimAs, untilKnown } from '../e2e/claims/index.js';
+import { RunningFederation } from '../e2e/harness/index.js';
+import { DEAD as MAIDEN, enrolEstate, HEIR } from './harness/estate.js';
+import {
+  addOperator,
+  approveHeirs,
+  fillApproval,
+  fillFormerName,
+  goToPath,
+  hold,
+  importDeviceState,
+  launchChromium,
+  openClaim,
+  Person,
+  Reviewer,
+  signIn,
+  stepUp,
+  stepUpIfAsked,
+} from './harness/index.js';
+
+const MARRIED = { ...MAIDEN, surname: 'Okafor' };
+
+let browser: Browser;
+let federation: RunningFederation;
+let admin: Page;
+const reviewer = new Reviewer();
+const text = (page: Page, wanted: string): Locator => page.getByText(wanted).first();
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+  ]);
+  await addOperator(federation.at(1));
+  await enrolEstate(federation);
+  admin = await signIn(await Person.with(browser), federation.at(1), '/cases');
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+it('leads a guardian from a married claimant’s passport to her former name', async () => {
+  const { url } = federation.at(1);
+  const portal = await (await Person.with(browser)).open(url);
+  const claimId = await openClaim(portal, url, MAIDEN);
+  await expect(text(portal, 'any proof of a new name')).toBeVisible();
+  await reviewer.look(portal, 'names-owner');
+  await portal.close();
+  await goToPath(admin, `/cases/${claimId}`);
+  await fillApproval(admin, MARRIED);
+  await hold(admin, 'Hold to approve');
+  await stepUp(admin);
+  await expect(text(admin, 'choose “Their name has changed”')).toBeVisible();
+  await fillFormerName(admin, MAIDEN);
+  await reviewer.look(admin, 'names-former');
+  await hold(admin, 'Hold to approve');
+  await stepUpIfAsked(admin, text(admin, 'Ada Maria Sample → Ada Maria Okafor'));
+  expect((await caseOn(federation, 1, claimId)).ownDecision).toBe('approve');
+  expect(reviewer.faults).toEqual([]);
+});
+
+it('tells the heir which name needs proof, and finds the will once guardians confirm it', async () => {
+  const { claimId, device } = await claimAs(federation, MARRIED, { heir: { identity: HEIR, otherNames: [MAIDEN] } });
+  await untilKnown(federation, claimId, [1, 2, 3]);
+  await approveHeirs(federation, 2, claimId, { dead: MARRIED, heir: HEIR });
+  await goToPath(admin, `/cases/${claimId}`);
+  await admin
+    .locator('label')
+    .filter({ hasText: /^Approve$/ })
+    .click();
+  await expect(admin.getByRole('group', { name: 'Name 2', exact: true })).toBeVisible();
+  await reviewer.look(admin, 'names-vote');
+  await approveHeirs(federation, 1, claimId, { dead: MARRIED, heir: HEIR });
+
+  const portal = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  await goToPath(portal, `/heirs/${claimId}`);
+  await expect(portal.getByRole('heading', { name: 'A name needs proof' })).toBeVisible();
+  await expect(text(portal, 'Not searched yet: Ada Maria Sample')).toBeVisible();
+  await reviewer.look(portal, 'names-heir');
+
+  await expect(text(admin, 'Ask the claimant for proof')).toBeVisible();
+  const panel = admin.locator('[data-panel=confirm-name]');
+  await panel.getByLabel('Surname').fill(MAIDEN.surname);
+  await panel.getByLabel('Given names').fill(MAIDEN.givenNames);
+  await panel.getByLabel('Date of birth').fill(MAIDEN.dateOfBirth);
+  await panel.getByLabel('Marriage or partnership certificate').check();
+  await reviewer.look(admin, 'names-confirm');
+  await hold(admin, 'Hold to confirm name');
+  await stepUpIfAsked(admin, text(admin, 'Not searched: confirmed by 1 of 2'));
+  await federation
+    .at(2)
+    .post(`/admin/v1/cases/${claimId}/name-confirmation`, { identity: MAIDEN, proof: 'civil-record' });
+  await expect(admin.getByLabel('This backup belonged to the deceased')).toBeVisible();
+  await portal.reload();
+  await expect(portal.getByRole('heading', { name: 'Your claim is approved' })).toBeVisible();
+  expect(reviewer.faults).toEqual([]);
+});

@@ -1,0 +1,47 @@
+// Scripted lives of owners whose items are under a former name, and of an heir whom the plan names.
+import { claimWithoutProof, marry, proveName } from './commands/former-name.js';
+import * as the from './commands/index.js';
+import { checkClaimantMail } from './invariants/cases.js';
+import { concludeClaims } from './random-life.js';
+import type { Script } from './run-life.js';
+import { enrol, enrolWill, inheritWithMail, on, QUORUM, replace, script, veto, wait } from './script-steps.js';
+
+export const NAME_LIVES: Readonly<Record<string, Script>> = {
+  'former-name': script(
+    '2-of-3',
+    enrol('Ada'),
+    on('Ada', marry),
+    on('Ada', the.stealDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    veto('Ada'),
+    on('Ada', the.override),
+    concludeClaims,
+  ),
+  'added-name': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', marry),
+    on('G2', the.saveShareFile),
+    on('Ada', claimWithoutProof, QUORUM),
+    on('Ada', the.checkUp),
+    on('Ada', the.die),
+    wait(35),
+    on('Ada', proveName),
+    on('G2', the.restore),
+    on('Ada', proveName),
+    on('Ada', the.match),
+    replace(2),
+    on('Ada', the.awaitDeadline, { side: 'before' }),
+    concludeClaims,
+  ),
+  'heirs-mail-count': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', the.die),
+    inheritWithMail('Ada', 'heir.ada.1.first@example.org'),
+    ...[1, 7, 7, 9, 7, 1, 1, 1].map(wait),
+    concludeClaims,
+    wait(1),
+    async (life) => checkClaimantMail(life, 'heir.ada.1.first@example.org', 4),
+  ),
+};
