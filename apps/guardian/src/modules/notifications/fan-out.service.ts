@@ -18,6 +18,9 @@ const LIFETIME_MS = 60 * 86_400_000;
 /** Daily limit per recipient on `opened`, which one guardian can trigger. Events that need several have no limit. */
 const MAX_OPENED_PER_DAY = 8;
 
+/** A claim opens items one after another. Within this time, people are told of the first only. */
+const SAME_RELEASE_MS = 3_600_000;
+
 const WEBHOOK = 'webhook';
 
 type Addressed = Notification & { readonly recipient: string; readonly at?: number };
@@ -59,9 +62,12 @@ export class FanOutService {
     const reached = event === 'opened' ? await this.withinDailyLimit(concerned) : concerned;
     if (reached.length === 0 && browsers.length === 0 && !hasWebhook) return;
     await this.database.write(async (tx) => {
-      for (const { executors: _, ...person } of reached)
+      const recently = this.clock.now() - SAME_RELEASE_MS;
+      const told = event === 'released' ? await this.notifications.listRecent(tx, notification, recently) : [];
+      const isUntold = ({ recipient }: { readonly recipient: string }) => !told.includes(recipient);
+      for (const { executors: _, ...person } of reached.filter(isUntold))
         await this.enqueue(tx, 'notice', { ...notification, ...person });
-      for (const browser of browsers) await this.enqueue(tx, 'push', { ...notification, ...browser });
+      for (const browser of browsers.filter(isUntold)) await this.enqueue(tx, 'push', { ...notification, ...browser });
       if (hasWebhook) await this.enqueue(tx, 'webhook', { ...notification, recipient: WEBHOOK, at: this.clock.now() });
     });
   }
@@ -100,7 +106,12 @@ export class FanOutService {
       const known = await this.subscriptions.list(this.database, ownerKey);
       return known.map(({ digest }) => ({ recipient: `${PUSH_PREFIX}${digest}`, ownerKey, backupIds }));
     });
-    return (await Promise.all(found)).flat();
+    const all = (await Promise.all(found)).flat();
+    // One browser can hold several keys.
+    return [...new Map(all.map((each) => [each.recipient, each])).values()].map((browser) => ({
+      ...browser,
+      backupIds: all.filter(({ recipient }) => recipient === browser.recipient).flatMap(({ backupIds }) => backupIds),
+    }));
   }
 
   /** Skips a recipient who was already notified, because fan-out can repeat after a crash. */

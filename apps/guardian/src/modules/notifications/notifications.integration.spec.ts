@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { SealedBackup } from '@wardkeep/protocol/internal';
+import { originOf } from '@wardkeep/testing';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { eventually } from '../../testing/test-federation.js';
-import { keyOf, textOf } from '../../testing/claimants.fixture.js';
-import { DAY, heirsOn } from '../../testing/heirs.fixture.js';
+import { IDENTITY, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';
+import { DAY, heirsOn, INHERITANCE_POLICY } from '../../testing/heirs.fixture.js';
 import type { RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { type MailingNode, startMailingNode } from './mailing-node.fixture.js';
 
@@ -98,6 +99,53 @@ describeOnBothEngines('when people are notified of claims', (databases) => {
     const text = node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id });
     await node.statements.accept({ text }, 'client');
     expect(await read()).toEqual(['ada@example.org: Wardkeep: The inheritance claim on your backup has ended']);
+  });
+
+  describe('and the owner has three items', () => {
+    let items: SealedBackup[];
+    const toOwner = async () => (await read()).filter((line) => line.startsWith('ada@'));
+    beforeEach(async () => {
+      const plan = { owner: { contact: '', mail: 'ada@example.org', language: 'en' } };
+      items = [sealed];
+      for (const name of ['second', 'third'])
+        items.push(
+          await node.enrol('ada', undefined, { origin: originOf(keyOf('ada'), name), heirs: INHERITANCE_POLICY, plan }),
+        );
+      await start();
+    });
+
+    it('mails each step of a recovery once, and a much later release again', async () => {
+      const built = await node.openClaim();
+      const [first, ...others] = node.quorum;
+      await node.voteAs(first!, built.claim.id);
+      expect(await toOwner()).toEqual([expect.stringContaining('trying to recover')]);
+      for (const index of others) await node.voteAs(index, built.claim.id);
+      await node.sweeper.sweep();
+      expect(await toOwner()).toEqual([expect.stringContaining('approved a recovery')]);
+      const counts = [];
+      for (const [at, item] of items.entries()) {
+        node.clock.time += at === 2 ? DAY : 60_000;
+        await node.markReleased(built, item);
+        counts.push((await toOwner()).filter((line) => line.includes('was released')).length);
+      }
+      expect(counts).toEqual([1, 0, 1]);
+    });
+
+    it('mails a death notice and each step of an inheritance claim once', async () => {
+      await node.deaths.publish({ identity: IDENTITY, contact: '' }, OPERATOR);
+      expect(await toOwner()).toEqual([expect.stringContaining('Your death was reported')]);
+      const built = await heirs.claim();
+      await heirs.admitAs(node.others[0]!, built);
+      await node.identityChecked(built.claim.id);
+      expect(await toOwner()).toEqual([expect.stringContaining('claimed your inheritance')]);
+      for (const index of node.quorum) await heirs.approveAs(index, built);
+      for (const index of node.quorum) await heirs.matchAs(index, built, items);
+      await node.sweeper.sweep();
+      expect(await toOwner()).toEqual([expect.stringContaining('believe that you have died')]);
+      expect(await node.count('owner_notices')).toBe(3);
+      await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId: sealed.manifest.body.header.backupId });
+      expect(await toOwner()).toEqual([expect.stringContaining('has ended')]);
+    });
   });
 
   describe('and the mail server is down for a week', () => {

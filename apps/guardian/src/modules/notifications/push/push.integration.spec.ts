@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, pushEndpointField, type SealedBackup } from '@wardkeep/protocol/internal';
-import { signAsOwner } from '@wardkeep/testing';
+import { originOf, signAsOwner } from '@wardkeep/testing';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
@@ -102,6 +102,14 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
     await node.voteAs(node.others[0]!, (await node.openClaim()).claim.id);
     await after(0);
   };
+
+  it('wakes a browser once for a claim on three items under two keys', async () => {
+    await node.enrol('ada', undefined, { origin: originOf(keyOf('ada'), 'second') });
+    await node.enrol('other key');
+    for (const owner of ['ada', 'other key']) await subscribe(endpoint, owner);
+    await approveOne();
+    expect(taken).toHaveLength(1);
+  });
 
   it.each([
     [404, 0],

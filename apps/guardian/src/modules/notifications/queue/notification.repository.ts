@@ -66,6 +66,13 @@ export class NotificationRepository {
     return new Set(rows.map(({ recipient }) => recipient).filter((recipient) => recipient !== ''));
   }
 
+  /** Everybody for whom a notification of this event was queued after `since`. */
+  async listRecent(reader: Reads, { subjectId, event }: Notification, since: number): Promise<string[]> {
+    const query = kysely.selectFrom('notices').select('recipient').where('subject_id', '=', subjectId);
+    const rows = await reader.all(query.where('event', '=', event).where('created_at', '>', since));
+    return rows.map(({ recipient }) => recipient);
+  }
+
   /** @returns Whether the notification is new for any backup, or its repeat is due. */
   async insert(tx: Tx, notification: Notification, recipient: string, now: number): Promise<boolean> {
     const { subjectId, event, backupIds, reminder, restartedAt } = notification;

@@ -107,7 +107,7 @@ export const es: Messages = {
     'Si fue usted quien detuvo la solicitud, llame hoy a sus guardianes y reúnase con ellos. Solo ellos pueden corregirlo. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.ended': 'No tiene que hacer nada. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.changed.owner':
-    'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
+    'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si la página que usa no aparece arriba, hágalo hoy: le ayudará a trasladar sus claves antes de cerrar. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
   'act.changed.others':
     'No tiene que hacer nada, pero guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida: escriba primero su código y, si se le pide, una de estas direcciones.',
   'act.others.open':
