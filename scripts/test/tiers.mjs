@@ -114,7 +114,7 @@ export const LISTED = Object.freeze({
     ...e2e(`
       access address-change attempts bad-requests byzantine-claim-responses certificate-expiry changes claims-and-reshares
       cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-names cli-notices cli-practice cli-reshare
-      cli-system-errors clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
+      cli-system-errors cli-warnings clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
       interrupted-init interrupted-shares invites key-source killed-claimant killed-restore locked-path log
       many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload

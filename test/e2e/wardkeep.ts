@@ -58,6 +58,18 @@ export async function wardkeepText(
   return { code, ...output, json: null };
 }
 
+/** Runs `wardkeep` for a person who leaves every question unanswered. Returns standard error, with the questions. */
+export async function wardkeepPrompts(args: readonly string[]): Promise<string> {
+  const { runCli } = await import(PROGRAM);
+  const { terminal, output } = recordingTerminal();
+  const ask = (question: string) => {
+    terminal.err(question);
+    return terminal.ask();
+  };
+  await runCli(args, { ...terminal, isInteractive: true, ask, askHidden: ask }, new AbortController().signal);
+  return output.stderr;
+}
+
 /** A non-interactive terminal for `runCli`, with `input` on standard input. */
 export function recordingTerminal(input = '') {
   const output = { stdout: '', stderr: '' };

@@ -62,6 +62,8 @@ export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from 
 // Owners
 export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
 export { changePolicy, type PolicyChange } from './owner/change-policy.js';
+export { listUnreachableGuardians } from './list-unreachable-guardians.js';
+export { checkInForOwner, type OwnerCheckInResult } from './owner/check-in-for-owner.js';
 export { checkIn, type CheckInResult } from './owner/check-in.js';
 export { checkUp } from './owner/check-up.js';
 export type {
@@ -111,6 +113,7 @@ export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
+export { finishEnrolments, type EnrolmentAttempt } from './owner/finish-enrolments.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';
 export { previewRotation, rotateChecked, type CheckedRotateRequest } from './owner/changes/checked-rotation.js';

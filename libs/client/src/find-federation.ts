@@ -28,6 +28,8 @@ interface FoundFederation {
   readonly urls: ReadonlyMap<number, readonly string[]>;
   /** Contact text by guardian index. */
   readonly contacts: ReadonlyMap<number, string>;
+  /** Guardians that left in the last epoch transition. */
+  readonly former?: readonly { readonly index: number; readonly urls: readonly string[] }[];
   /** Twelve words that the user can compare with any guardian of the genuine federation. */
   readonly fingerprint: readonly string[];
   /** An invite without an enrolment token. Use it only after comparing the fingerprint. */
@@ -66,8 +68,9 @@ export async function findFederation(context: ClientContext, url: string): Promi
       configHash: decodeBase64url(config.id),
       guardianUrls: [...urls],
     });
-    const { urls: urlsByIndex, contacts } = federationOf(context, membership, known);
-    return { membership, config, urls: urlsByIndex, contacts, fingerprint: fingerprintOf(config.id), invite };
+    const { urls: urlsByIndex, contacts, former: left } = federationOf(context, membership, known);
+    const former = left.map((each) => ({ index: each.index, urls: each.urls }));
+    return { membership, config, urls: urlsByIndex, contacts, former, fingerprint: fingerprintOf(config.id), invite };
   });
 }
 

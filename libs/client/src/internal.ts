@@ -4,7 +4,6 @@
  *
  * @packageDocumentation
  */
-export { listUnreachableGuardians } from './list-unreachable-guardians.js';
 export * from './current.js';
 export { renewedLabel } from './owner/changes/renewed-label.js';
 export { findKeys, isOnlyValidKey, warningsOfKeys } from './secret-check/keys.js';

@@ -1,13 +1,18 @@
 /** Finds the guardians that are down, so that an app can say so before the owner types a secret. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
-import { type ClientContext, openFederation } from './internal/index.js';
+import { acrossEpochs } from './internal/across-epochs.js';
+import { type ClientContext, type JoinedFederation, openFederation } from './internal/index.js';
 
 const TIMEOUT_MS = 8000;
 
 /**
- * Asks each guardian once. The result is advice only: a guardian that responds may still refuse an enrolment.
+ * Asks each current guardian. The result is advice only: a guardian that responds may still refuse an enrolment.
  *
+ * @example
+ * ```ts
+ * if ((await listUnreachableGuardians(context)).length > 0) console.warn('the backup may have to wait');
+ * ```
  * @param federationId - optional if the device has joined only one
  * @returns the indexes of the guardians that gave no valid response in time
  * @throws InputError NOT_JOINED
@@ -17,7 +22,17 @@ export async function listUnreachableGuardians(
   federationId?: FederationId,
 ): Promise<readonly number[]> {
   await cryptoReady();
-  const { guardians } = await openFederation(context, federationId);
+  const known = await openFederation(context, federationId);
+  // A silent guardian may have left since the device last looked.
+  return acrossEpochs(
+    context,
+    known,
+    (current) => listSilent(context, current),
+    (silent) => silent.length > 0,
+  );
+}
+
+async function listSilent(context: ClientContext, { guardians }: JoinedFederation): Promise<readonly number[]> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const responses = await Promise.allSettled(guardians.map((guardian) => guardian.federation({ signal })));
   context.signal?.throwIfAborted();

@@ -101,6 +101,7 @@ const OWNER: readonly Row[] = [
   ['refreshFederation', 'currency', (device) => client.refreshFederation(device), []],
   ['checkUp', 'checkUp', (device) => client.checkUp(device), []],
   ['checkIn', 'carry', (device, backupId) => client.checkIn(device, backupId), []],
+  ['checkInForOwner', 'carry', (device, backupId) => client.checkInForOwner(device, [backupId]), []],
   ['veto', 'carry', (device, backupId) => client.veto(device, { claimId: OTHER_CLAIM, backupId }), []],
   ['deleteBackup', 'carry', (device, backupId) => client.deleteBackup(device, backupId), []],
   ['sendMailCode', 'checkUp', (device, backupId) => client.sendMailCode(device, backupId), [newcomerMails]],
@@ -184,7 +185,9 @@ const CLAIMANT: readonly Row[] = [
 
 /** These need no guardian, or do not start from a stored config. */
 const EXEMPT: readonly OperationName[] = [
-  // Only advice, about the guardians that the device knows.
+  // Reaches guardians only through `resumeEnrolment`.
+  'finishEnrolments',
+  // Has a test of its own below.
   'listUnreachableGuardians',
   'confirmMail',
   'dropClaim',
@@ -286,6 +289,11 @@ describe.each([
     const { epoch } = (await client.openFederation(device)).config;
     return { epoch, hasAskedNewcomer: asked.includes(`${NEWCOMER}${PUBLIC_ROUTES[route].path}`) };
   }
+
+  it('does not list those who left as unreachable', async () => {
+    const device = deviceOf(client.memoryStore(owner), holding.transport, ...network);
+    expect(await client.listUnreachableGuardians(device)).toEqual([]);
+  });
 
   it.each(OWNER)('reaches the new guardians in the owner’s %s', async (...row) => {
     expect(await runStale(owner, holding.transport, row)).toEqual({ epoch: 2, hasAskedNewcomer: true });

@@ -1,4 +1,4 @@
-import type { CheckUpResult } from '@wardkeep/client/internal';
+import type { CheckUpResult, EnrolmentAttempt } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
@@ -34,6 +34,16 @@ export function checkUpLines({
     ),
   ];
 }
+
+const ENROLMENT_TEXTS = {
+  finished: 'finished now; the guardians are back.',
+  waiting: 'NOT FINISHED; too few guardians respond. The next check-up tries again.',
+  'needs-owner': 'NOT FINISHED. To continue: wardkeep rotate --resume --backup ID',
+} as const;
+
+/** What became of each pending enrolment or renewal. */
+export const enrolmentLines = (attempts: readonly EnrolmentAttempt[]): string[] =>
+  attempts.map(({ label, backupId, status }) => `${label} (${backupId}): ${ENROLMENT_TEXTS[status]}`);
 
 /** One alarm for a claim, with each backup that it concerns. */
 function claimLines(items: readonly OwnerClaimView[]): string[] {

@@ -1,4 +1,4 @@
-import { readState, type StoredBackup, type ClientContext } from '@wardkeep/client/internal';
+import { haveSameOwner, readState, type StoredBackup, type ClientContext } from '@wardkeep/client/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { KnownPaths } from './enrol-options.js';
@@ -22,6 +22,19 @@ export async function chooseOwnBackup(context: ClientContext, named: string | un
   if (one === undefined) throw new CliError('USAGE', 'this folder has no such backup: see wardkeep check-up');
   if (others.length > 0) throw new CliError('AMBIGUOUS', 'this folder has several backups: select one with --backup');
   return one;
+}
+
+/**
+ * Selects the named backup, or any one if all are the same person's.
+ *
+ * @throws CliError USAGE, AMBIGUOUS
+ */
+export async function chooseOwner(context: ClientContext, named: string | undefined): Promise<StoredBackup> {
+  const [one, ...others] = (await readState(context)).backups.filter(({ endsAt }) => endsAt === undefined);
+  if (named !== undefined || one === undefined) return chooseOwnBackup(context, named);
+  const now = context.clock.now();
+  if (others.every((each) => each.federationId === one.federationId && haveSameOwner(one, each, now))) return one;
+  throw new CliError('AMBIGUOUS', 'this folder may have several owners: select any one of your backups with --backup');
 }
 
 /** Reads a backup's paths and unlock method from its manifest. */

@@ -57,7 +57,7 @@ export function vaultShareLines({
 
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;
 const RESUME_HELP =
-  'If the command is interrupted or too few guardians are reachable, nothing is lost: run it again with --resume.';
+  'If the command is interrupted or too few guardians are reachable, nothing is lost: run it again with --resume. Once the guardians are back, check-up also finishes it.';
 
 /** `enrol` and `rotate`. */
 export function addEnrolCommands(program: Command, session: Session): void {
@@ -111,13 +111,14 @@ export function addEnrolCommands(program: Command, session: Session): void {
     }),
     async run(call) {
       const { state, backup } = call.options;
-      if (call.options.resume) return resume(call, 'Rotated.');
+      if (call.options.resume) return resume(call, 'Rotated.', backup);
       const files = filesOf(call.options);
       const known = await withDevice(call, state, async (context) => {
         const { federationId, backupId } = await chooseOwnBackup(context, backup);
         const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         return { federationId, backupId, before, paths: pathsOf(manifest) };
       });
+      await warnOfUnreachable(call, known.federationId);
       const beneficiaries = await readBeneficiaries(call.options, known.paths, call.terminal);
       const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.paths);
       try {
@@ -147,11 +148,13 @@ export function addEnrolCommands(program: Command, session: Session): void {
 async function resume(
   call: Call<{ readonly state?: string | undefined; readonly minReceipts?: number | undefined }>,
   done: string,
+  backupId?: string,
 ): Promise<CommandOutcome> {
   const { state, minReceipts } = call.options;
-  const result = await withDevice(call, state, async (context) =>
-    withMail(context, await resumeEnrolment(context, undefined, { minReceipts })),
-  );
+  const result = await withDevice(call, state, async (context) => {
+    const named = (await readState(context)).enrolments.find((each) => each.backupId === backupId);
+    return withMail(context, await resumeEnrolment(context, named?.backupId, { minReceipts }));
+  });
   return outcome(result, done);
 }
 

@@ -1,4 +1,4 @@
-import { checkIn, checkUp, deleteBackup, veto } from '@wardkeep/client/internal';
+import { checkInForOwner, checkUp, deleteBackup, finishEnrolments, readState, veto } from '@wardkeep/client/internal';
 import { LIMITS, verificationWords } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -6,8 +6,8 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
-import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
-import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
+import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
+import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION } from './choose-backup.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
@@ -17,15 +17,23 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'check-up',
     summary: 'verify that every guardian holds its part, and check for claims',
+    help: 'It first finishes any enrolment or renewal of the last four weeks that waited for an unreachable guardian.',
     options: { ...STATE_OPTION },
     schema: z.strictObject({ state: stateField }),
     async run(call) {
-      const found = await withDevice(call, call.options.state, (context) => checkUp(context));
-      const view = checkUpView(found);
+      const { enrolments, found } = await withDevice(call, call.options.state, async (context) => {
+        const attempts = await finishEnrolments(context);
+        // The check-up is about to fail for lack of a backup, and would not say why there is none.
+        if ((await readState(context)).backups.length === 0)
+          for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);
+        return { enrolments: attempts, found: await checkUp(context) };
+      });
+      const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
+      const text = [...enrolmentLines(enrolments), ...checkUpLines(view)];
       const unknownClaims = findUnknownClaimsError(found);
-      if (unknownClaims === null) return { json: view, text: checkUpLines(view) };
+      if (unknownClaims === null) return { json: view, text };
       const { code, message } = unknownClaims;
-      call.report({ json: { ...view, ok: false, code, message }, text: checkUpLines(view) });
+      call.report({ json: { ...view, ok: false, code, message }, text });
       throw unknownClaims;
     },
   });
@@ -33,17 +41,20 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'check-in',
     summary: 'tell the guardians that you are alive; to stop a claim, use veto',
-    options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
+    options: {
+      ...STATE_OPTION,
+      '--backup <id>': 'any one of your backups; required if this folder may hold several people’s',
+    },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
       const { state, backup } = call.options;
-      const { backupId, at, outcomes } = await withDevice(call, state, async (context) => {
-        const chosen = await chooseOwnBackup(context, backup);
-        return { backupId: chosen.backupId, ...(await checkIn(context, chosen.backupId, chosen.federationId)) };
+      const { backupIds, at, outcomes } = await withDevice(call, state, async (context) => {
+        const chosen = await chooseOwner(context, backup);
+        return checkInForOwner(context, [chosen.backupId], chosen.federationId);
       });
       return {
-        json: { backupId, at, guardians: outcomes },
-        text: [`Checked in for backup ${backupId}: ${formatTime(at)}. It counts for this owner's other backups too.`],
+        json: { backupId: backupIds[0], backupIds, at, guardians: outcomes },
+        text: backupIds.map((backupId) => `Checked in for backup ${backupId}: ${formatTime(at)}.`),
       };
     },
   });

@@ -29,6 +29,8 @@ export interface FederationView {
   /** Maximum size of a single secret, in bytes. */
   readonly mostSecretBytes: number;
   readonly guardians: readonly GuardianContactView[];
+  /** Those who left in the last epoch transition. An owner's keys may still be stored under their addresses. */
+  readonly formerGuardians?: readonly Pick<GuardianContactView, 'name' | 'urls'>[];
   /** Twelve words that the user can compare with any guardian. */
   readonly fingerprint: readonly string[];
   /** The words on papers from before a reshare, newest first. They identify the same federation. */
@@ -57,10 +59,14 @@ export interface FoundFederationView {
   readonly invite: string;
 }
 
+interface Addresses extends Pick<JoinedFederation, 'urls' | 'contacts'> {
+  readonly former?: readonly Pick<GuardianContactView, 'index' | 'urls'>[];
+}
+
 /** @param stored - the device's entry for the federation, if it has joined */
 export function membershipView(
   membership: Membership,
-  { urls, contacts }: Pick<JoinedFederation, 'urls' | 'contacts'>,
+  { urls, contacts, former = [] }: Addresses,
   stored?: DeviceState['federations'][number],
 ): FederationView {
   const { current: config, size, name, policies } = membership;
@@ -76,6 +82,9 @@ export function membershipView(
     guardians: config.guardians.map(({ index, name, contact, signingKey }) => {
       return { index, name, contact: contacts.get(index) ?? contact, signingKey, urls: urls.get(index) ?? [] };
     }),
+    formerGuardians: (membership.chain.at(-2)?.config.guardians ?? []).flatMap(({ index, name }) =>
+      former.filter((each) => each.index === index).map((each) => ({ name, urls: each.urls })),
+    ),
     fingerprint: fingerprintOf(config.id),
     earlierFingerprints: earlierFingerprints(membership),
     joinedAt: stored?.joinedAt ?? null,

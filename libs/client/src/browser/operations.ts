@@ -4,6 +4,8 @@ import type { ChangeOwnerContactInput } from '../owner/change-owner-contact.js';
 import type { CheckedRotateRequest } from '../owner/changes/checked-rotation.js';
 import type { Consent } from '../owner/changes/consent.js';
 import type { ChangePreview } from '../owner/changes/difference.js';
+import type { OwnerCheckInResult } from '../owner/check-in-for-owner.js';
+import type { EnrolmentAttempt } from '../owner/finish-enrolments.js';
 import type { CheckInResult } from '../owner/check-in.js';
 import type { MailCodeSent } from '../owner/send-mail-code.js';
 import type { PushInput } from '../owner/subscribe-to-push.js';
@@ -75,6 +77,7 @@ export interface Operations {
   lookAtVaultShares(input: InspectVaultSharesInput): Promise<readonly VaultShareInspection[]>;
   enrol(request: EnrolRequest): Promise<EnrolmentResult>;
   resumeEnrolment(backupId?: BackupId, options?: ReceiptOptions): Promise<EnrolmentResult>;
+  finishEnrolments(): Promise<readonly EnrolmentAttempt[]>;
   dropEnrolment(backupId?: BackupId): Promise<void>;
   previewRotation(request: CheckedRotateRequest): Promise<ChangePreview>;
   rotateChecked(request: CheckedRotateRequest & Consent): Promise<EnrolmentResult>;
@@ -83,6 +86,7 @@ export interface Operations {
   rotate(request: RotateRequest): Promise<EnrolmentResult>;
   checkUp(federationId?: FederationId): Promise<CheckUpResult>;
   checkIn(backupId: BackupId, federationId?: FederationId): Promise<CheckInResult>;
+  checkInForOwner(backupIds: readonly BackupId[], federationId?: FederationId): Promise<OwnerCheckInResult>;
   /** Runs `subscribeToPush`. */
   takePushes(input: PushInput): Promise<number>;
   sendMailCode(backupId: BackupId, federationId?: FederationId): Promise<MailCodeSent>;
@@ -138,6 +142,7 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   lookAtVaultShares: 1,
   enrol: 1,
   resumeEnrolment: 2,
+  finishEnrolments: 0,
   dropEnrolment: 1,
   previewRotation: 1,
   rotateChecked: 1,
@@ -146,6 +151,7 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   rotate: 1,
   checkUp: 1,
   checkIn: 2,
+  checkInForOwner: 2,
   takePushes: 1,
   sendMailCode: 2,
   confirmMail: 1,

@@ -20,12 +20,14 @@ import { changePolicy } from '../owner/change-policy.js';
 import { changePolicyChecked, previewPolicyChange } from '../owner/changes/checked-policy.js';
 import { previewRotation, rotateChecked } from '../owner/changes/checked-rotation.js';
 import { checkIn } from '../owner/check-in.js';
+import { checkInForOwner } from '../owner/check-in-for-owner.js';
 import { checkUp } from '../owner/check-up.js';
 import { confirmMail } from '../owner/confirm-mail.js';
 import { deleteBackup } from '../owner/delete-backup.js';
 import { dropEnrolment } from '../owner/drop-enrolment.js';
 import { enrol } from '../owner/enrol.js';
 import { fetchPolicy } from '../owner/fetch-policy.js';
+import { finishEnrolments } from '../owner/finish-enrolments.js';
 import { inspectVaultShares } from '../owner/inspect-vault-shares.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
@@ -61,6 +63,7 @@ const EXCLUSIVE_OPERATIONS: ReadonlySet<OperationName> = new Set([
   'joinAndEnrol',
   'enrol',
   'resumeEnrolment',
+  'finishEnrolments',
   'dropEnrolment',
   'rotate',
   'rotateChecked',
@@ -97,6 +100,7 @@ function bindOperations(call: CallContext): Operations {
     lookAtVaultShares: (input) => inspectVaultShares(context, input),
     enrol: (request) => enrol(context, request),
     resumeEnrolment: (backupId, options) => resumeEnrolment(context, backupId, options),
+    finishEnrolments: () => finishEnrolments(context),
     dropEnrolment: (backupId) => dropEnrolment(context, backupId),
     previewRotation: (input) => previewRotation(context, input),
     rotateChecked: (input) => rotateChecked(context, input),
@@ -105,6 +109,7 @@ function bindOperations(call: CallContext): Operations {
     rotate: (request) => rotate(context, request),
     checkUp: (federationId) => checkUp(context, federationId),
     checkIn: (backupId, federationId) => checkIn(context, backupId, federationId),
+    checkInForOwner: (backupIds, federationId) => checkInForOwner(context, backupIds, federationId),
     takePushes: (input) => subscribeToPush(context, input),
     sendMailCode: (backupId, federationId) => sendMailCode(context, backupId, federationId),
     confirmMail: (code) => confirmMail(context, code),

@@ -22,6 +22,7 @@ import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { membershipView, type FederationView } from './federation-view.js';
 import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
+import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnrenewedWill } from '../owner/life-events/left-items.js';
 
@@ -88,6 +89,8 @@ export interface EnrolmentOverview {
   readonly receipts: readonly number[];
   /** True once the commit is signed. The enrolment can then be resumed but not dropped. */
   readonly isCommitted: boolean;
+  /** Set if `finishEnrolments` will finish it once the guardians respond. */
+  readonly isWaiting?: true;
 }
 
 export interface ClaimOverview {
@@ -148,6 +151,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
       startedAt: enrolment.startedAt,
       receipts: enrolment.receipts.map(({ index }) => index),
       isCommitted: enrolment.commit !== null,
+      ...(finishesByItself(enrolment, state, context.clock.now()) && { isWaiting: true as const }),
     })),
     claims: state.claims.map(claimOverview),
     joins: (state.joins ?? []).map(({ federationId, claimId, join, joinedAt }) => ({

@@ -83,5 +83,7 @@ export const enrolmentState = z.strictObject({
   /** The signed commit; null until there are enough receipts. */
   commit: envelopeTextField.nullable(),
   startedAt: timestampField,
+  /** Set once it has failed because a guardian was unreachable. */
+  isWaiting: z.literal(true).optional(),
 });
 export type StoredEnrolment = z.output<typeof enrolmentState>;

@@ -9,6 +9,7 @@ import {
   RefusedError,
   summarizeOutcomes,
   quorumError,
+  TooFewGuardiansError,
   type ClientContext,
   type Collected,
   type StoredEnrolment,
@@ -16,7 +17,7 @@ import {
   type JoinedFederation,
 } from '../../internal/index.js';
 import { stage } from './stage.js';
-import { saveBackup, saveCommit } from './stored-enrolment.js';
+import { saveBackup, saveCommit, saveWaiting } from './stored-enrolment.js';
 
 /** Result of an enrolment or rotation. */
 export interface EnrolmentResult {
@@ -77,9 +78,16 @@ export async function stageAndCommit(
 ): Promise<EnrolmentResult> {
   const { guardians } = federation.config;
   const need = receiptsNeeded(federation, options);
-  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need));
+  const noteWaiting = async (error: unknown): Promise<never> => {
+    if (error instanceof TooFewGuardiansError && error.outcomes.some(({ kind }) => kind === 'unreachable'))
+      await saveWaiting(context, stored);
+    throw error;
+  };
+  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(
+    noteWaiting,
+  );
   const entry = await saveCommit(context, federation, stored, staging);
-  const committing = await withProgress(context, 'commit', () => commit(context, federation, entry));
+  const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(noteWaiting);
   await saveBackup(context, entry);
   const holders = entry.receipts.map(({ index }) => index);
   const missing = guardians.map(({ index }) => index).filter((index) => !holders.includes(index));

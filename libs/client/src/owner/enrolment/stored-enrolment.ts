@@ -58,10 +58,18 @@ export async function saveReceipts(
   if (receipts.length > stored.receipts.length) await replace(context, withReceipts(stored, receipts));
 }
 
+/** Records that an enrolment only waits for guardians, unlike one that was cancelled or refused. */
+export async function saveWaiting(context: ClientContext, { manifest }: StoredEnrolment): Promise<void> {
+  await changeState(context, (state) => ({
+    ...state,
+    enrolments: state.enrolments.map((each) => (each.manifest === manifest ? { ...each, isWaiting: true } : each)),
+  }));
+}
+
 /** Turns a pending enrolment into a backup and discards its parcels and payload. */
 export async function saveBackup(context: ClientContext, entry: StoredEnrolment): Promise<void> {
   const committedAt = context.clock.now();
-  const { parcels, policyParcels, payload, commit, startedAt, ...version } = entry;
+  const { parcels, policyParcels, payload, commit, startedAt, isWaiting, ...version } = entry;
   const backup = { ...version, committedAt };
   await changeState(context, (state) => ({
     ...state,

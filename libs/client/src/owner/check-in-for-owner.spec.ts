@@ -1,0 +1,45 @@
+import { beforeEach, expect, it } from '@jest/globals';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
+import { buildFederation, drop, type Fault, inMemoryNodes } from '@wardkeep/testing';
+import { deviceOf } from '../epoch-transition.fixture.js';
+import { type ClientContext, memoryStore } from '../internal/index.js';
+import { checkInForOwner } from './check-in-for-owner.js';
+import { deleteBackup } from './delete-backup.js';
+import { enrol } from './enrol.js';
+import { enrolledOwner } from './enrolled-owner.fixture.js';
+
+const federation = buildFederation({ guardians: 3 });
+let device: (...faults: Fault[]) => ClientContext;
+let first: BackupId;
+
+async function add(givenNames: string): Promise<BackupId> {
+  const identity = { surname: 'Müller', givenNames, dateOfBirth: '1980-02-03' };
+  const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('a note')) }];
+  return (await enrol(device(), { identity, memorable: 'third oven', secrets, remembersName: true })).backupId;
+}
+
+beforeEach(async () => {
+  const nodes = inMemoryNodes(federation);
+  const { enrolled } = await enrolledOwner(federation, nodes);
+  const store = memoryStore(enrolled);
+  device = (...faults) => deviceOf(store, nodes.transport, ...faults);
+  first = await add('Anna');
+});
+
+it("covers her other items, but not a deleted one, one without a name or her husband's", async () => {
+  const [second, deleted, his] = [await add('ANNA'), await add('Anna'), await add('Bo')];
+  await deleteBackup(device(), deleted);
+  expect((await checkInForOwner(device(), [first])).backupIds).toEqual([first, second]);
+  expect((await checkInForOwner(device(), [his])).backupIds).toEqual([his]);
+});
+
+it('fails if guardians miss the check-in for one item', async () => {
+  const second = await add('Anna');
+  const lossy = device(drop(({ body }) => JSON.stringify(body ?? '').includes(second)));
+  await expect(checkInForOwner(lossy, [first])).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+});
+
+it('needs an item', async () => {
+  await expect(checkInForOwner(device(), [])).rejects.toMatchObject({ code: 'INPUT_INVALID' });
+});

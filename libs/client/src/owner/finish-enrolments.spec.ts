@@ -1,0 +1,82 @@
+import { beforeEach, describe, expect, it } from '@jest/globals';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import type { BackupId } from '@wardkeep/protocol/internal';
+import { buildFederation, drop, type Fault, inMemoryNodes } from '@wardkeep/testing';
+import { deviceOf } from '../epoch-transition.fixture.js';
+import { type ClientContext, memoryStore, readState } from '../internal/index.js';
+import { listUnreachableGuardians } from '../list-unreachable-guardians.js';
+import { changeOwnerContact } from './change-owner-contact.js';
+import { deleteBackup } from './delete-backup.js';
+import { enrol } from './enrol.js';
+import { enrolledOwner } from './enrolled-owner.fixture.js';
+import { finishEnrolments } from './finish-enrolments.js';
+import { rotate } from './rotate.js';
+
+const federation = buildFederation({ guardians: 3 });
+const down = drop(federation.guardians[2]!.url);
+const TOO_FEW = { code: 'TOO_FEW_GUARDIANS' };
+const request = () => ({
+  identity: { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' },
+  memorable: 'third oven',
+  secrets: [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('a note')) }],
+});
+let device: (...faults: Fault[]) => ClientContext;
+let backupId: BackupId;
+const statuses = async (context = device()) => (await finishEnrolments(context)).map(({ status }) => status);
+const versions = async () =>
+  (await readState(device())).backups.map(({ backupVersion }) => backupVersion).toSorted((a, b) => a - b);
+
+beforeEach(async () => {
+  const nodes = inMemoryNodes(federation);
+  const owner = await enrolledOwner(federation, nodes);
+  const store = memoryStore(owner.enrolled);
+  ({ backupId } = owner);
+  device = (...faults) => deviceOf(store, nodes.transport, ...faults);
+});
+
+it('lists the guardians that are down', async () => {
+  expect([await listUnreachableGuardians(device(down)), await listUnreachableGuardians(device())]).toEqual([[3], []]);
+});
+
+it('finishes an enrolment whose commit reached nobody', async () => {
+  await expect(enrol(device(drop('/v1/enrolments/commit')), request())).rejects.toMatchObject(TOO_FEW);
+  expect([await statuses(), await versions()]).toEqual([['finished'], [1, 1]]);
+});
+
+it('leaves a cancelled enrolment to the owner', async () => {
+  const controller = new AbortController();
+  const cancel: Fault = (sent, next) => {
+    if (sent.path === '/v1/enrolments/stage') controller.abort(new Error('cancelled'));
+    return next(sent);
+  };
+  await expect(enrol({ ...device(cancel, down), signal: controller.signal }, request())).rejects.toThrow('cancelled');
+  expect([await statuses(), await versions()]).toEqual([['needs-owner'], [1]]);
+});
+
+describe('when a renewal and a new backup wait for a guardian', () => {
+  beforeEach(async () => {
+    await expect(rotate(device(down), { ...request(), backupId })).rejects.toMatchObject(TOO_FEW);
+    await expect(enrol(device(down), request())).rejects.toMatchObject(TOO_FEW);
+  });
+
+  it('finishes both once it is back', async () => {
+    expect(await statuses(device(down))).toEqual(['waiting', 'waiting']);
+    expect(await statuses()).toEqual(['finished', 'finished']);
+    expect([await statuses(), await versions()]).toEqual([[], [1, 2]]);
+  });
+
+  it.each([
+    ['deletion', () => deleteBackup(device(), backupId)],
+    ['change of address', () => changeOwnerContact(device(), { backupId, mail: 'new@example.org' })],
+  ])('does not undo a later %s, and finishes the other', async (_name, change) => {
+    await change();
+    expect(await statuses()).toEqual(['needs-owner', 'finished']);
+    expect(await versions()).toEqual([1, 1]);
+  });
+
+  it('signs nothing unasked after four weeks', async () => {
+    const clock = { ...device().clock, now: () => Date.now() + 28 * 86_400_000 };
+    expect(await statuses({ ...device(), clock })).toEqual(['needs-owner', 'needs-owner']);
+    expect(await versions()).toEqual([1]);
+  });
+});

@@ -1,0 +1,58 @@
+/** Finishes, without asking the owner again, the enrolments that waited for a guardian (ADR 67). */
+import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
+import {
+  ClientError,
+  readState,
+  type ClientContext,
+  type DeviceState,
+  type StoredEnrolment,
+} from '../internal/index.js';
+import { isSameBackup } from './enrolment/seal-version.js';
+import { resumeEnrolment } from './resume-enrolment.js';
+
+/** Four weeks, which leaves two days before guardians discard the staged parts. */
+const MAX_AGE_MS = (LIMITS.receiptedStagingSeconds - 2 * 86_400) * 1000;
+
+/** What {@link finishEnrolments} did with one pending enrolment. */
+export interface EnrolmentAttempt {
+  readonly backupId: BackupId;
+  readonly label: string;
+  /** `needs-owner` means that only `resumeEnrolment` or `dropEnrolment` ends it. */
+  readonly status: 'finished' | 'waiting' | 'needs-owner';
+  /** The error's code, if it was tried and failed. */
+  readonly code: string | null;
+}
+
+/** A commit is a sign of life and undoes a deletion, so it is signed unasked only while it is plainly still wanted. */
+export function finishesByItself(pending: StoredEnrolment, { backups }: DeviceState, now: number): boolean {
+  const isDeleted = backups.some((backup) => isSameBackup(backup, pending) && backup.endsAt !== undefined);
+  return pending.isWaiting === true && now - pending.startedAt < MAX_AGE_MS && !isDeleted;
+}
+
+/**
+ * Resumes each enrolment or renewal of the last four weeks that failed because a guardian was unreachable. It needs all
+ * guardians, and leaves alone those that were cancelled or whose backup is deleted. Call it when the app starts.
+ *
+ * @example
+ * ```ts
+ * for (const { label, status } of await finishEnrolments(context)) console.log(label, status);
+ * ```
+ * @returns one entry for each enrolment that was pending
+ */
+export async function finishEnrolments(context: ClientContext): Promise<readonly EnrolmentAttempt[]> {
+  const state = await readState(context);
+  const attempts: EnrolmentAttempt[] = [];
+  for (const pending of state.enrolments) {
+    const { backupId, label } = pending;
+    const isDue = finishesByItself(pending, state, context.clock.now());
+    try {
+      if (isDue) await resumeEnrolment(context, backupId);
+      attempts.push({ backupId, label, status: isDue ? 'finished' : 'needs-owner', code: null });
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      const { code } = error as ClientError;
+      attempts.push({ backupId, label, status: code === 'TOO_FEW_GUARDIANS' ? 'waiting' : 'needs-owner', code });
+    }
+  }
+  return attempts;
+}
