@@ -147,7 +147,7 @@ describe('when the owner moves to a new phone', () => {
     const text = await savedBy(resident);
     await look('move-saved');
     page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
-    await expectText('No backups on this device');
+    await expectText('No backups at this address');
     await look('backups-none');
     await page.getByRole('link', { name: 'Move your keys' }).click();
     const file = { name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };

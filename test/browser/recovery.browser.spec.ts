@@ -190,7 +190,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
 
   it("explains at another guardian's address why the device shows no backups", async () => {
     const phone = await owner.open(`${federation.at(2).url}/#/backups`);
-    await expect(phone.getByText('No backups on this device')).toBeVisible();
+    await expect(phone.getByText('No backups at this address')).toBeVisible();
     await expect(phone.getByText(`and this is ${new URL(federation.at(2).url).host}.`)).toBeVisible();
     await phone.close();
   });

@@ -1,16 +1,19 @@
 /** An owner's key is stored under one guardian's address, and each guardian's mail links to its own. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { enrol } from '@wardkeep/client/internal';
+import { enrol, recover } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import type { Browser } from 'playwright-core';
-import { claimAs, joinedDevice, newIdentity } from '../e2e/claims/index.js';
-import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import type { Browser, Page } from 'playwright-core';
+import { approveOn, claimAs, joinedDevice, newIdentity, untilReleasable } from '../e2e/claims/index.js';
+import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { acceptAll, agreeAll, startNewcomers, untilStage } from '../e2e/harness/reshares.js';
 import { MailInbox } from '../e2e/mail-inbox.js';
 import {
   enterInvite,
+  findUntranslated,
   goToPath,
   importDeviceState,
   launchChromium,
+  moveKeysTo,
   Person,
   Reviewer,
   typeIdentity,
@@ -28,7 +31,7 @@ let inbox: MailInbox;
 beforeAll(async () => {
   [browser, federation, inbox] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3 }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
     MailInbox.start(),
   ]);
   for (const index of [1, 2, 3]) await inbox.serve(federation.at(index));
@@ -39,31 +42,76 @@ afterAll(async () => {
   await inbox?.close();
 }, 30_000);
 
-describe('when an owner has two backups at the address of guardian 1', () => {
-  async function newOwner(mail: string) {
-    const identity = newIdentity();
-    const device = await joinedDevice(federation);
-    for (const label of ['savings', 'spending']) {
-      const secrets = [{ label, kind: 'note', bytes: SecretBytes.from(utf8(label)) }];
-      await enrol(device, { identity, memorable: MEMORABLE, secrets, label, mail });
-    }
-    const owner = await Person.with(browser);
-    return { identity, owner, page: await importDeviceState(owner, federation.at(1).url, device) };
-  }
+async function look(page: Page, name: string): Promise<void> {
+  await reviewer.look(page, `warnings-${name}`);
+  await page.getByLabel('Language').selectOption('es');
+  expect(await findUntranslated(page)).toEqual([]);
+  await page.getByLabel('Idioma').selectOption('en');
+  expect(reviewer.faults).toEqual([]);
+}
 
+/** Her browser has her key under the address of guardian 1. */
+async function newOwner(labels = ['savings', 'spending', 'passwords']) {
+  const identity = newIdentity();
+  const mail = `${identity.surname.toLowerCase()}@example.org`;
+  const device = await joinedDevice(federation);
+  for (const label of labels) {
+    const secrets = [{ label, kind: 'note', bytes: SecretBytes.from(utf8(label)) }];
+    await enrol(device, { identity, memorable: MEMORABLE, secrets, label, mail, remembersName: true });
+  }
+  const owner = await Person.with(browser);
+  /** Opens a false claim, and returns one guardian's only warning of it. */
+  const warningFrom = async (node: GuardianNode): Promise<string> => {
+    const before = inbox.warningsFrom(node, mail).length;
+    await approveOn([node], await claimAs(federation, identity), identity);
+    await waitFor('the warning', () => inbox.warningsFrom(node, mail).length > before);
+    expect(inbox.warningsFrom(node, mail)).toHaveLength(before + 1);
+    return inbox.warningsFrom(node, mail).at(-1)!;
+  };
+  return { identity, owner, warningFrom, page: await importDeviceState(owner, federation.at(1).url, device) };
+}
+
+describe('when an owner has her backups at the address of guardian 1', () => {
   it.each([1, 2, 3])('stops a false claim from the one warning of guardian %i', async (index) => {
-    const mail = `owner${String(index)}@example.org`;
-    const { identity, owner, page } = await newOwner(mail);
+    const { owner, warningFrom } = await newOwner();
+    const page = await vetoFromMail(owner, await warningFrom(federation.at(index)));
+    expect([new URL(page.url()).origin, ...owner.pageErrors]).toEqual([federation.at(1).url]);
+    await owner.context.close();
+  });
+
+  it('passes her replaced key after a recovery at another address', async () => {
+    const { identity, owner, warningFrom } = await newOwner(['savings']);
+    const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilReleasable(claim);
+    await recover(claim.device, { memorable: MEMORABLE });
+    // Without the new key in this browser, the recovery may have been a thief's.
+    const robbed = await owner.open(`${federation.at(2).url}/#/backups`);
+    await robbed.getByRole('button', { name: 'Find my keys' }).click();
+    await robbed.waitForURL(`${federation.at(1).url}/#/backups?not-found`);
+    await expect(robbed.getByText('If that was not you, call your guardians now')).toBeVisible();
+    await importDeviceState(owner, federation.at(3).url, claim.device);
+    const warning = await warningFrom(federation.at(1));
+    const passing = await owner.open(`${federation.at(1).url}/#/backups?tried=${federation.at(2).url}`);
+    await expect(passing.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
+    const page = await vetoFromMail(owner, warning);
+    for (const each of [passing, page]) expect(new URL(each.url()).origin).toBe(federation.at(3).url);
+    await owner.context.close();
+  });
+
+  it('shows one death notice, and answers it for every item with one check-in', async () => {
+    const { identity, page } = await newOwner();
+    await federation.at(2).post('/admin/v1/death-notices', { identity });
+    await waitFor('the notice', () => inbox.mails.some(({ subject }) => subject.includes('death was reported')));
+    await goToPath(page, '/backups');
+    await expect(page.getByRole('alert', { name: 'A guardian was told that you have died' })).toBeVisible();
+    await look(page, 'check-in');
+    await page.getByRole('button', { name: 'Check in' }).click();
+    await expect(page.getByText(/^You checked in on/)).toBeVisible();
     await page.close();
-    await claimAs(federation, identity, { approvedBy: [index] });
-    const warnings = () => inbox.warningsFrom(federation.at(index), mail);
-    await waitFor('the warning', () => warnings().length > 0);
-    await (await vetoFromMail(owner, warnings().join(), federation.at(1).url)).close();
-    expect(warnings()).toHaveLength(1);
   });
 
   it('reconnects after losing its IndexedDB connection without an event', async () => {
-    const { page } = await newOwner('owner@example.org');
+    const { page } = await newOwner(['savings']);
     expect(page.workers()).not.toHaveLength(0);
     for (const worker of page.workers()) {
       await worker.evaluate(`{
@@ -77,29 +125,76 @@ describe('when an owner has two backups at the address of guardian 1', () => {
       }`);
     }
     await goToPath(page, '/backups');
-    await page.getByRole('button', { name: 'Check in' }).first().click();
+    await page.getByRole('button', { name: 'Check in' }).click();
     await expect(page.getByText(/^You checked in on/)).toBeVisible();
     await page.close();
   });
 });
 
 describe('when a guardian is down', () => {
-  it('says so before the secret is typed, and finishes the backup once it is back', async () => {
-    const page = await (await Person.with(browser)).open(`${federation.at(1).url}/#/backups`);
-    await page.getByRole('link', { name: /^Guardian 2/ }).waitFor();
-    await reviewer.look(page, 'warnings-address-choice');
+  it('ends a search without keys where it began, and says what to do', async () => {
     await federation.stopAll([3]);
-    await goToPath(page, '/protect');
-    await enterInvite(page, federation.plainInvite());
-    await expect(page.getByText('Not responding: Guardian 3')).toBeVisible();
-    await reviewer.look(page, 'warnings-guardian-down');
-    await typeNote(page, 'a note');
-    await typeIdentity(page, newIdentity());
-    await typeMemorable(page, MEMORABLE);
-    await page.getByRole('button', { name: 'Protect it now' }).click();
-    await page.getByText('it finishes by itself').waitFor({ timeout: 60_000 });
+    const page = await (await Person.with(browser)).open(`${federation.at(1).url}/#/backups`);
+    await page.getByRole('button', { name: 'Find my keys' }).click();
+    await expect(page.getByText('No keys on the other pages that respond')).toBeVisible();
+    expect(new URL(page.url()).origin).toBe(federation.at(1).url);
+    await look(page, 'not-found');
+    await page.close();
     await federation.startAll([3]);
-    await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 75_000 });
-    expect(reviewer.faults).toEqual([]);
-  }, 180_000);
+  });
+
+  it.each(['the open page', 'the next visit'])(
+    'says so before the secret is typed, and finishes on %s',
+    async (when) => {
+      await federation.stopAll([3]);
+      const owner = await Person.with(browser);
+      const page = await owner.open(`${federation.at(1).url}/#/protect`);
+      await enterInvite(page, federation.plainInvite());
+      await expect(page.getByText('Not responding: Guardian 3')).toBeVisible();
+      const leaves = when === 'the next visit';
+      if (leaves) await look(page, 'guardian-down');
+      await typeNote(page, 'a note');
+      await typeIdentity(page, newIdentity());
+      await typeMemorable(page, MEMORABLE);
+      await page.getByRole('button', { name: 'Protect it now' }).click();
+      await page.getByText('it finishes by itself').waitFor();
+      if (leaves) await look(page, 'waiting').then(() => page.close());
+      await federation.startAll([3]);
+      const last = leaves ? await owner.open(federation.at(1).url) : page;
+      await expect(last.getByText(leaves ? 'is protected now' : 'Your backup is protected').first()).toBeVisible();
+      if (leaves) await look(last, 'finished');
+      await owner.context.close();
+    },
+    180_000,
+  );
+});
+
+describe('when her guardian leaves', () => {
+  it("leads from a newcomer's warning to the former address, and from there to a current one", async () => {
+    const { owner, warningFrom, page: before } = await newOwner(['savings']);
+    await before.close();
+    const { nodes, cards } = await startNewcomers(federation.world, ['Dora']);
+    const [dora] = nodes as [GuardianNode];
+    const staying = [federation.at(2), federation.at(3)];
+    const reshareId = await agreeAll([...staying, federation.at(1)], {
+      reason: 'retirement',
+      leaving: [1],
+      joining: cards,
+    });
+    await acceptAll(nodes, reshareId);
+    await untilStage([...staying, dora], reshareId, 'done');
+    await inbox.serve(dora);
+    const warning = await warningFrom(dora);
+    const page = await owner.open(`${dora.url}/#/backups`);
+    const former = page.getByRole('link', { name: /^Guardian 1/ });
+    await former.waitFor();
+    await look(page, 'choice');
+    await former.click();
+    await expect(page.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
+    await look(page, 'left');
+    await moveKeysTo(page, federation.at(2).url, () => look(page, 'move'));
+    await federation.stopAll([1]);
+    expect(new URL((await vetoFromMail(owner, warning)).url()).origin).toBe(federation.at(2).url);
+    expect(owner.pageErrors).toEqual([]);
+  }, 240_000);
 });

@@ -28,6 +28,7 @@ const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
 const OpenPage = lazy(() => import('./links/open-page.js'));
 const MovePage = lazy(() => import('./backups/move-page.js'));
+const NewAddressPage = lazy(() => import('./backups/key-address/new-address-page.js'));
 const ShowPage = lazy(() => import('./transfer/show-page.js'));
 const ScanPage = lazy(() => import('./transfer/scan-page.js'));
 const RecoverPage = lazy(() => import('./recovery/recover-page.js'));
@@ -95,6 +96,7 @@ export function App(): React.JSX.Element {
             <Route path="/inheritance/:backupId/will" element={<AddItemPage isWill />} />
             <Route path="/inheritance/:backupId/phrase" element={<TestPhrasePage />} />
             <Route path="/move" element={<MovePage />} />
+            <Route path="/move/address" element={<NewAddressPage />} />
             <Route path="/move/show" element={<ShowPage />} />
             <Route path="/move/scan" element={<ScanPage />} />
             <Route path="/open" element={<OpenPage />} />

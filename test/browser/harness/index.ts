@@ -12,4 +12,4 @@ export { findAxeViolations } from './screens.js';
 export { dismissNotifications, findUntranslated } from './spanish.js';
 export { Reviewer } from './page-reviewer.js';
 export * from './tab.js';
-export { vetoFromMail } from './warning-steps.js';
+export { moveKeysTo, vetoFromMail } from './warning-steps.js';

@@ -2,6 +2,7 @@ import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { FederationView } from '@wardkeep/client/browser';
 import { EmptyState, Icon, Page, SectionCard } from '@wardkeep/ui';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
@@ -10,9 +11,13 @@ import { Problem } from '../shell/problem.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 import { Waiting } from '../shell/waiting.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
+import { FinishedEnrolments } from './enrolment/finished-enrolments.js';
 import { homeQuery } from './enrolment/home-federation.js';
 import { FederationBackups } from './federation-backups.js';
-import { AddressChoice, MoveKeysNotice } from './key-address.js';
+import { FindKeys } from './key-address/find-keys.js';
+import { MoveKeysLink } from './key-address/move-keys-link.js';
+import { hasKeysInUse } from './key-address/search.js';
+import { useTakenOver } from './use-check-up.js';
 
 /** Guardians' contacts, for an owner who was warned of a claim but has no device that can veto it. */
 function CallGuardians(props: { readonly federations: readonly FederationView[] }): React.JSX.Element {
@@ -33,16 +38,25 @@ export default function BackupsPage(): React.JSX.Element {
   // Preloads the `later` messages, or the page would flash when the guardians respond.
   const { t } = useTranslation(['app', 'later']);
   const overview = useOverview();
-  const home = useQuery({ ...homeQuery, enabled: overview.data?.federations.length === 0 });
+  const joined = overview.data?.federations;
+  const takenOver = useTakenOver(joined ?? []);
+  // Without a backup there is no check-up, so the guardians stored here may be out of date.
+  const isEmpty = overview.data?.backups.length === 0;
+  const home = useQuery({ ...homeQuery, enabled: isEmpty }).data?.federation;
+  const known = useMemo(() => (isEmpty && home !== undefined ? [home] : (joined ?? [])), [isEmpty, home, joined]);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const { backups, federations, enrolments } = overview.data;
-  const known = federations.length === 0 && home.data !== undefined ? [home.data.federation] : federations;
+  const canVeto = backups.some(({ backupId }) => !takenOver.includes(backupId));
+  const findKeys = (
+    <FindKeys federations={known} isReplaced={takenOver.length > 0} hasKeys={hasKeysInUse(overview.data, takenOver)} />
+  );
   const withBackups = federations.filter(({ federationId }) =>
     backups.some((backup) => backup.federationId === federationId),
   );
   return (
     <Page title={t('backups.title')} {...(backups.length === 0 ? {} : { text: t('backups.text') })}>
-      {backups.length === 0 ? <AddressChoice federations={known} /> : null}
+      {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
+      <FinishedEnrolments overview={overview.data} />
       {enrolments.map(({ backupId, label }) => (
         <SectionCard key={backupId} title={label} text={t('backups.cutOff')}>
           <Group>
@@ -55,9 +69,7 @@ export default function BackupsPage(): React.JSX.Element {
       {withBackups.map((federation) => (
         <FederationBackups key={federation.federationId} federation={federation} overview={overview.data} />
       ))}
-      {withBackups.map((federation) => (
-        <MoveKeysNotice key={federation.federationId} federation={federation} />
-      ))}
+      {canVeto ? findKeys : null}
       {backups.length === 0 ? null : <StorageWarning />}
       {backups.length === 0 && enrolments.length === 0 ? (
         <EmptyState icon="key" title={t('backups.emptyTitle')} text={t('backups.emptyText')}>
@@ -70,7 +82,7 @@ export default function BackupsPage(): React.JSX.Element {
         </EmptyState>
       ) : null}
       {backups.length === 0 ? null : <PushNotices />}
-      {backups.length === 0 ? <CallGuardians federations={known} /> : <AddressChoice federations={known} />}
+      {backups.length === 0 ? <CallGuardians federations={known} /> : null}
       <SectionCard title={t('backups.moveTitle')} text={t('backups.moveText')}>
         <Group>
           <Button variant="light" leftSection={<Icon name="phone" />} component={Link} to="/move">

@@ -13,7 +13,7 @@ import { HandedNotice } from '../inheritance/plan/handed-notice.js';
 import { WindingDownNotice } from '../shell/winding-down-notice.js';
 import { areAllHeld } from './all-held.js';
 import { BackupHealthList } from './backup-health.js';
-import { CheckInButton } from './check-in-button.js';
+import { CheckIns } from './check-ins.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { FormerNameNotice } from './former-name-notice.js';
@@ -167,20 +167,21 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
   const backups = overview.backups.filter((backup) => backup.federationId === federationId);
   return (
     <Stack gap="lg">
+      {claims.map((claim) => (
+        <ClaimAlarm key={claim.claimId} claim={claim} federation={federation} />
+      ))}
       <WindingDownNotice federation={federation} />
       {moved === null ? null : (
         <MovedNotice move={moved} federation={federation} areAllHeld={areAllHeld(checkUp.data?.backups)} />
       )}
       <AttendedNotice attended={checkUp.data?.attended ?? null} federation={federation} />
-      {claims.map((claim) => (
-        <ClaimAlarm key={claim.claimId} claim={claim} federation={federation} />
-      ))}
       {checkUp.data === undefined ? null : <UnheardNotice found={checkUp.data} />}
       {checkUp.isPending ? (
         <GuardianProgress progress={{ ...NO_PROGRESS, step: 'check-up' }} />
       ) : (
         <ErrorNotice error={checkUp.error} />
       )}
+      <CheckIns backups={backups} federation={federation} found={checkUp.data} />
       {backups.map((backup) => {
         const { backupId, backupVersion, label, committedAt, endsAt, heirsSince, hasLaterRound } = backup;
         // Rejections caused by a wrong clock say nothing about what guardians hold.
@@ -242,9 +243,6 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
             ) : null}
             {endsAt === null && takenOver === null && !checkUp.isPending ? (
               <Warnings backup={backup} federation={federation} health={health} />
-            ) : null}
-            {endsAt === null && takenOver === null ? (
-              <CheckInButton backup={backup} federation={federation} deaths={checkUp.data?.deaths ?? []} />
             ) : null}
           </SectionCard>
         );

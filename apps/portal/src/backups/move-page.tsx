@@ -2,7 +2,7 @@ import { Button, FileButton, Group, Textarea } from '@mantine/core';
 import { AS_TYPED, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
+import { Link, useSearchParams } from 'react-router';
 import { findText } from '@wardkeep/protocol/internal';
 import { SecretInput } from '../shell/secret-input.js';
 import KeyFileForm from '../transfer/key-file-form.js';
@@ -71,12 +71,18 @@ function ByCamera(): React.JSX.Element {
 /** Moves this device's state to another device. */
 export default function MovePage(): React.JSX.Element {
   const { t } = useTranslation('later');
+  // She comes from another address, with the file that she has just saved there.
+  const isImport = useSearchParams()[0].has('import');
   return (
     <Page title={t('move.title')} text={t('move.text')}>
-      <ByCamera />
-      <SectionCard title={t('move.outTitle')} text={t('move.outText')}>
-        <KeyFileForm />
-      </SectionCard>
+      {isImport ? null : (
+        <>
+          <ByCamera />
+          <SectionCard title={t('move.outTitle')} text={t('move.outText')}>
+            <KeyFileForm />
+          </SectionCard>
+        </>
+      )}
       <Import />
       <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/">
         {t('shell.back')}

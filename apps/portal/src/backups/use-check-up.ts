@@ -1,7 +1,16 @@
-import { skipToken, useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import {
+  type QueryClient,
+  queryOptions,
+  skipToken,
+  useQueries,
+  useQuery,
+  useQueryClient,
+  type UseQueryResult,
+} from '@tanstack/react-query';
 import type { CheckUpResult, EpochTransition } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
-import { useCallback, useId } from 'react';
+import { useCallback } from 'react';
+import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
 
@@ -14,17 +23,9 @@ interface CheckUp {
   readonly forgetMoved: () => void;
 }
 
-/** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */
-export function useCheckUp(federationId: FederationView['federationId']): CheckUp {
-  const queries = useQueryClient();
-  const moved = useQuery<EpochTransition | null>({
-    queryKey: ['moved', federationId],
-    queryFn: skipToken,
-    gcTime: Infinity,
-  });
-  // Each page asks anew and never shows another's result: the owner may have vetoed or renewed in the meantime.
-  const page = useId();
-  const checkUp = useQuery({
+/** Each page asks anew and never shows another's result: the owner may have vetoed or renewed in the meantime. */
+const checkUpQuery = (queries: QueryClient, federationId: FederationView['federationId'], page: string) =>
+  queryOptions({
     queryKey: ['check-up', federationId, page],
     // Not aborted when the page is left, or a change of guardians could be stored but never reported.
     queryFn: async () => {
@@ -37,6 +38,30 @@ export function useCheckUp(federationId: FederationView['federationId']): CheckU
     staleTime: FRESH_MS,
     refetchInterval: FRESH_MS,
   });
+
+/** The backups that this page's check-ups have found to be taken over. Makes no request of its own. */
+export function useTakenOver(federations: readonly FederationView[]): readonly string[] {
+  const queries = useQueryClient();
+  const { pathname } = useLocation();
+  return useQueries({
+    queries: federations.map(({ federationId }) => ({
+      ...checkUpQuery(queries, federationId, pathname),
+      enabled: false,
+    })),
+  })
+    .flatMap(({ data }) => data?.backups ?? [])
+    .flatMap(({ backupId, takenOver }) => (takenOver === null ? [] : [backupId]));
+}
+
+/** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */
+export function useCheckUp(federationId: FederationView['federationId']): CheckUp {
+  const queries = useQueryClient();
+  const moved = useQuery<EpochTransition | null>({
+    queryKey: ['moved', federationId],
+    queryFn: skipToken,
+    gcTime: Infinity,
+  });
+  const checkUp = useQuery(checkUpQuery(queries, federationId, useLocation().pathname));
   const forgetMoved = useCallback(
     () => void queries.setQueryData(['moved', federationId], null),
     [queries, federationId],

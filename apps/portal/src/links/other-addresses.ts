@@ -1,8 +1,11 @@
-import type { FederationView } from '@wardkeep/client/browser';
+interface Addressed {
+  readonly name: string;
+  readonly urls: readonly string[];
+}
 
 /** Guardians' URLs on origins other than this page's. */
 export const otherAddresses = (
-  federations: readonly FederationView[],
+  federations: readonly { readonly guardians: readonly Addressed[] }[],
 ): readonly { readonly name: string; readonly url: string }[] =>
   federations
     .flatMap(({ guardians }) => guardians)

@@ -1,6 +1,8 @@
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js';
+import { MoveKeysLink } from '../backups/key-address/move-keys-link.js';
 import { useCheckUp } from '../backups/use-check-up.js';
 import { ActionLink } from './action-link.js';
 import { type BackupAlert, backupAlerts } from './backup-alerts.js';
@@ -42,13 +44,16 @@ function FederationAlerts(props: {
 
 /** Checks this device's backups with their guardians, and warns of claims and other findings. */
 export default function DeviceAlerts({ overview }: { readonly overview: DeviceOverview }): React.JSX.Element {
+  const federations = overview.federations.filter(({ federationId }) =>
+    overview.backups.some((backup) => backup.federationId === federationId),
+  );
   return (
     <>
-      {overview.federations
-        .filter(({ federationId }) => overview.backups.some((backup) => backup.federationId === federationId))
-        .map((federation) => (
-          <FederationAlerts key={federation.federationId} federation={federation} overview={overview} />
-        ))}
+      {federations.map((federation) => (
+        <FederationAlerts key={federation.federationId} federation={federation} overview={overview} />
+      ))}
+      <MoveKeysLink federations={federations} />
+      <FinishedEnrolments overview={overview} />
     </>
   );
 }

@@ -81,6 +81,16 @@ describe('when the start page suggests next steps', () => {
     ]);
   });
 
+  it('asks each person for one check-in', () => {
+    const due = { endsAt: null, signedAt: 0, heirs: { silenceSeconds: 1 }, heirsSince: null };
+    const backups = ['Ada', 'Ada', 'Bo'].map((label) => ({
+      ...due,
+      label,
+      identity: { givenNames: label },
+    })) as unknown as BackupOverview[];
+    expect(nextSteps(overview({ backups }), 9000).map(({ label }) => label)).toEqual(['Ada', 'Bo']);
+  });
+
   it('warns the owner first of all that a backup was released to heirs', () => {
     const handed = [{ label: 'wallet', endsAt: null, heirs: null, heirsSince: 7 }] as unknown as BackupOverview[];
     const [first] = nextSteps(overview({ claims: [claim('a', 5)], backups: handed }), 9);

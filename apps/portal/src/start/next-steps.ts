@@ -6,6 +6,10 @@ import { isOfHeirs } from '../recovery/of-heirs.js';
 /** Guardians and devices change, so an owner who checks less often may find too few guardians left. */
 const CHECK_UP_MS = 90 * 86_400_000;
 
+/** Compares names as typed: the rules for equal names are too large for the first load. */
+const personOf = ({ federationId, identity, backupId }: DeviceOverview['backups'][number]): string =>
+  JSON.stringify([federationId, identity ?? backupId]);
+
 interface NextStep {
   readonly kind:
     | 'claim'
@@ -64,6 +68,8 @@ export function nextSteps(
   );
   const silent = backups
     .filter((backup) => backup.endsAt === null && isReviewDue(backup, now))
+    // One check-in covers all of a person's items.
+    .filter((backup, at, due) => due.findIndex((other) => personOf(other) === personOf(backup)) === at)
     .map(({ backupId, label, signedAt }): NextStep => {
       return { kind: 'review', to: `/backups/${backupId}/review`, label, since: signedAt };
     });

@@ -35,7 +35,7 @@ export function StartPage(): React.JSX.Element {
   return (
     <Page title={t('start.title')} text={t('start.text')}>
       <ErrorNotice error={overview.error} />
-      {overview.data === undefined || backups.length === 0 ? null : (
+      {overview.data === undefined || backups.length + overview.data.enrolments.length === 0 ? null : (
         <Suspense>
           <DeviceAlerts overview={overview.data} />
         </Suspense>

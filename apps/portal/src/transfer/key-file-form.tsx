@@ -10,7 +10,7 @@ import { useSavedKeys } from '../shell/use-saved-keys.js';
 const SHORTEST_PASSPHRASE = 8;
 
 /** Saves this device's state as an encrypted key file. The passphrase is typed twice, since it may be needed only years later. */
-export default function KeyFileForm(): React.JSX.Element {
+export default function KeyFileForm({ onSaved }: { readonly onSaved?: () => void }): React.JSX.Element {
   const { t } = useTranslation('later');
   const task = useTask();
   const [, recordSaved] = useSavedKeys();
@@ -26,6 +26,7 @@ export default function KeyFileForm(): React.JSX.Element {
       setRepeated('');
       setSaved(true);
       recordSaved(overview);
+      onSaved?.();
     });
   };
   return (

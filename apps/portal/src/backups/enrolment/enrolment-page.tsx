@@ -58,7 +58,8 @@ export default function EnrolmentPage(): React.JSX.Element {
   };
   // This page already explains that too few guardians were reached.
   const error = task.error ?? (refusal?.code === 'TOO_FEW_GUARDIANS' ? null : refusal);
-  const isWaiting = error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS';
+  const isWaiting =
+    enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
   const isEnough = enrolment.receipts.length >= size.minReceipts;
   const missing = size.guardians - enrolment.receipts.length;
   return (

@@ -5,8 +5,9 @@ import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from '../../device/client.js';
+import { useOverview } from '../../device/use-overview.js';
 
-const POLL_MS = 30_000;
+const POLL_MS = 15_000;
 
 function useUnreachable({ federationId }: FederationView) {
   return useQuery({
@@ -22,8 +23,10 @@ export function UnreachableNotice({ federation }: { readonly federation: Federat
   const { t } = useTranslation();
   const format = useFormat();
   const { data: down = [] } = useUnreachable(federation);
+  // The query may have found new guardians.
+  const latest = useOverview().data?.federations.find(({ federationId }) => federationId === federation.federationId);
   if (down.length === 0) return null;
-  const { guardians, size } = federation;
+  const { guardians, size } = latest ?? federation;
   const names = format.list(guardians.filter(({ index }) => down.includes(index)).map(({ name }) => name));
   return (
     <Alert

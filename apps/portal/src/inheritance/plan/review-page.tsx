@@ -56,7 +56,7 @@ export default function ReviewPage(): React.JSX.Element {
             </Group>
           </SectionCard>
           <SectionCard title={t('family.yearly.hereTitle')} text={t('family.yearly.hereText')}>
-            <CheckInButton backup={backup} federation={federation} />
+            <CheckInButton backups={[backup]} federation={federation} />
           </SectionCard>
           <SectionCard title={t('family.calendar.heading')}>
             <Text>{t('family.calendar.why')}</Text>
