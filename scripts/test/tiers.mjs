@@ -116,7 +116,7 @@ export const LISTED = Object.freeze({
       cli-death-notices-and-continued-claims cli-founding cli-inheritance cli-names cli-notices cli-practice cli-reshare
       cli-system-errors cli-warnings clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
-      interrupted-init interrupted-shares invites key-source killed-claimant killed-restore locked-path log
+      interrupted-init interrupted-shares invites key-source life-events killed-claimant killed-restore locked-path log
       many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
       reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
       several-backups theft tls vault-shares warning-address wrong-clock
@@ -129,7 +129,7 @@ export const LISTED = Object.freeze({
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       several-backups
       enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
-      inheritance-policy installed-portal letters links names operator-states owner-states paper-kit paste portal-input renewal
+      inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],

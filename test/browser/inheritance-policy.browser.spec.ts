@@ -154,23 +154,6 @@ describe('when an owner edits an inheritance plan', () => {
     await press('Make these changes');
     await expectText('Plan saved.');
   });
-
-  it('marks the items under a former name, and starts their renewal with the new one', async () => {
-    await goToPath(page, '/backups');
-    await page.getByRole('link', { name: 'Change my name' }).last().click();
-    await page.getByLabel('Your surname').fill('Berg');
-    await page.getByRole('checkbox', { name: 'wallet' }).check();
-    await look('new-name');
-    await clickContinue(page);
-    await expectText('Still under your former name');
-    expect(await page.getByText('Still under your former name').count()).toBe(2);
-    await look('former-name');
-    await page.reload();
-    await follow('Use my new name');
-    await press('Start');
-    await typeNote(page, 'all to Eva');
-    expect(await page.getByLabel('Your surname').inputValue()).toBe('Berg');
-  });
 });
 
 describe('after all screens were shown', () => {

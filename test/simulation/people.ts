@@ -18,6 +18,11 @@ export const identityOf = (name: string) => ({ surname: 'Keller', givenNames: na
 
 export const marriedIdentityOf = (name: string) => ({ ...identityOf(name), surname: 'Okafor' });
 
+export const enrolledNameOf = ({ name, surname }: Owner) => ({
+  ...identityOf(name),
+  ...(surname !== undefined && { surname }),
+});
+
 export interface RealVersion extends Version {
   /** Such as "Ada's item 1 version 2". */
   readonly name: string;
@@ -74,6 +79,9 @@ export interface RealItem extends Item {
 
 export interface Owner extends OwnerHistory {
   readonly name: string;
+  /** Set once she has moved her items to a new name. */
+  surname?: string;
+  renamedAt?: number;
   readonly items: RealItem[];
   readonly claims: RealClaim[];
   /** The device that she used last. */

@@ -1,10 +1,10 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import * as the from './commands/index.js';
-import { replaceBeneficiary } from './commands/replace-beneficiary.js';
 import { checkRehearsalMail } from './commands/rehearse.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
+import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
 import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
@@ -321,16 +321,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     inherit('Ada'),
     concludeClaims,
   ),
-  'beneficiary-replaced': script(
-    '2-of-3',
-    enrolWill('Ada', { executors: ['Finn'] }),
-    wait(40),
-    on('Ada', replaceBeneficiary, { heir: 'Eva' }),
-    wait(31),
-    on('Ada', the.die),
-    inherit('Ada'),
-    concludeClaims,
-  ),
+  ...LIFE_EVENT_SCRIPTS,
   'replaced-plan': script(
     '2-of-3',
     enrol('Ada'),

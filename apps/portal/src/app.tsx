@@ -86,6 +86,7 @@ export function App(): React.JSX.Element {
             <Route path="/backups/:backupId/delete" element={<DeletePage />} />
             <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
             <Route path="/backups/:backupId/family" element={<FamilyPage />} />
+            <Route path="/backups/:backupId/beneficiaries" element={<FamilyPage isPeopleOnly />} />
             <Route path="/inheritance/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/review" element={<ReviewPage />} />

@@ -4,6 +4,7 @@ export { launchChromium, launchFullChromium } from './chromium.js';
 export * from './heirs-steps.js';
 export { Journey } from './journey.js';
 export * from './keyboard.js';
+export * from './life-event-steps.js';
 export { EXECUTOR_PHRASE, ownerWithHeirs } from './owner-with-heirs.js';
 export * from './portal-steps.js';
 export { useRealArgon2 } from './real-argon2.js';

@@ -7,7 +7,7 @@ import { namedIn } from '../oracle/conditions.js';
 import { readingsOf } from '../oracle/keys.js';
 import { namedAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
-import { claimedItems, identityOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
+import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
@@ -41,7 +41,7 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   const isFirst = claim.approvals.length === 0 && claim.voidedAt === null;
   const wanted = { one: 1, quorum: Math.max(1, size.q - approvers(claim, guardians).length), all: size.n }[by];
   const date = new Date(owner.diedAt ?? claim.openedAt).toISOString().slice(0, 10);
-  const name = (claim.nameProofs === undefined ? identityOf : marriedIdentityOf)(owner.name);
+  const name = claim.nameProofs === undefined ? enrolledNameOf(owner) : marriedIdentityOf(owner.name);
   const death = { names: [name], date, check: 'register', independent: true };
   const vote = { decision: 'approve', ...papersOf(claim), ...(kind === 'inheritance' && { death }) };
   for (const guardian of undecided(life, claim, first).slice(0, wanted)) {

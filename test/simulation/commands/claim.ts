@@ -7,6 +7,7 @@ import {
   EXECUTORS,
   hasWill,
   identityOf,
+  enrolledNameOf,
   IMPOSTOR,
   marriedIdentityOf,
   type Owner,
@@ -103,7 +104,7 @@ export async function open(
   const evidence = [{ mediaType: 'application/pdf', kind: 'death', bytes: EVIDENCE }] as const;
   const otherNames = owner.isMarried === true ? [marriedIdentityOf(owner.name)] : [];
   const input = {
-    identity: identityOf(owner.name),
+    identity: enrolledNameOf(owner),
     contact,
     ...(isHeir && {
       heir: { identity: identityOf(who.claimant), otherNames, continues: who.continues?.claimId },

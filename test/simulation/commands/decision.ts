@@ -3,7 +3,7 @@ import { type CaseView, parseEnvelope } from '@wardkeep/protocol/internal';
 import type { Life } from '../life.js';
 import type { Decision } from '../oracle/history.js';
 import { shortestLife } from '../oracle/release.js';
-import { identityOf, IMPOSTOR, marriedIdentityOf, newestOf, type RealClaim } from '../people.js';
+import { enrolledNameOf, identityOf, IMPOSTOR, marriedIdentityOf, newestOf, type RealClaim } from '../people.js';
 import { type Guardian, OperatorError } from '../world/guardian.js';
 
 /** Tolerance: a node signs nothing while it is frozen, has left, or is catching up with the new epoch (docs/protocol/reshare.md). */
@@ -11,11 +11,11 @@ const DURING_RESHARE = ['FEDERATION_FROZEN', 'FEDERATION_MOVED', 'NOT_ACTING'];
 
 /** The papers that a claimant shows. An impostor's are good enough. */
 export const papersOf = ({ claimant, owner }: RealClaim) => ({
-  identity: identityOf(claimant === IMPOSTOR ? owner.name : claimant),
+  identity: claimant === IMPOSTOR || claimant === owner.name ? enrolledNameOf(owner) : identityOf(claimant),
   ...(claimant === owner.name &&
     owner.isMarried === true && {
       identity: marriedIdentityOf(owner.name),
-      formerName: { identity: identityOf(owner.name), proof: 'marriage-certificate' },
+      formerName: { identity: enrolledNameOf(owner), proof: 'marriage-certificate' },
     }),
   method: 'in-person',
   documents: ['passport'],

@@ -9,6 +9,7 @@ import { overridesOf } from '../oracle/keys.js';
 import {
   EXECUTORS,
   identityOf,
+  enrolledNameOf,
   isThere,
   mailPrefixOf,
   newestOf,
@@ -137,7 +138,7 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
   const send = () =>
     life.onDevice(item.device, (device) => {
       const request = {
-        identity: identityOf(item.owner.name),
+        identity: enrolledNameOf(item.owner),
         memorable: item.form === 'will' ? null : phrases.recovery,
         secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(secret)) }],
         policy: paths.recovery,

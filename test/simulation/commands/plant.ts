@@ -13,7 +13,7 @@ import fc from 'fast-check';
 import { audit } from '../invariants/audit.js';
 import type { Life } from '../life.js';
 import { HOUR } from '../oracle/history.js';
-import { claimedItems, identityOf, type Owner } from '../people.js';
+import { claimedItems, identityOf, enrolledNameOf, type Owner } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
 import { command } from './command.js';
 import { onlineGuardiansFrom } from './decision.js';
@@ -28,7 +28,7 @@ async function enrolAs(device: ClientContext, owner: Owner, delayDays: number) {
   const { named, told } = await nameExecutors(device, [{ identity: identityOf('Planter') }]);
   owner.plantings.push(Date.now());
   return enrol(device, {
-    identity: identityOf(owner.name),
+    identity: enrolledNameOf(owner),
     memorable: 'the green door of a stranger',
     secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8('planted')) }],
     policy: { delaySeconds: delayDays * 86_400 },

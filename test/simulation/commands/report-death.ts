@@ -1,6 +1,6 @@
 import { checkDeathNotice } from '../invariants/truth.js';
 import { DAY } from '../oracle/history.js';
-import { identityOf } from '../people.js';
+import { enrolledNameOf } from '../people.js';
 import { command, NO_ARGS } from './command.js';
 
 /** An operator enters a death notice, true or not. One person can get one in 30 days. */
@@ -15,7 +15,7 @@ export const reportDeath = command({
   async run(life, owner) {
     const at = Date.now();
     const { noticeId } = await life.federation.up[0]!.operate('POST', '/death-notices', {
-      identity: identityOf(owner.name),
+      identity: enrolledNameOf(owner),
     });
     owner.deathNotice = { id: noticeId, at };
     await life.settle();

@@ -16,7 +16,7 @@ import { BackupHealthList } from './backup-health.js';
 import { CheckIns } from './check-ins.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
-import { FormerNameNotice } from './former-name-notice.js';
+import { NameChanges } from './name-changes.js';
 import { RehearsalLink } from './rehearsal/rehearsal-link.js';
 import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 import { useCheckUp } from './use-check-up.js';
@@ -182,6 +182,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
         <ErrorNotice error={checkUp.error} />
       )}
       <CheckIns backups={backups} federation={federation} found={checkUp.data} />
+      <NameChanges backups={overview.backups} federationId={federationId} />
       {backups.map((backup) => {
         const { backupId, backupVersion, label, committedAt, endsAt, heirsSince, hasLaterRound } = backup;
         // Rejections caused by a wrong clock say nothing about what guardians hold.
@@ -203,7 +204,6 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
                 {t('backups.givenUp', { when: format.time(endsAt) })}
               </Alert>
             )}
-            {endsAt === null && takenOver === null ? <FormerNameNotice backupId={backupId} /> : null}
             {hasLaterRound ? <NewerVaultShareNotice /> : null}
             {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
             {takenOver === null && recovered.includes(backupId) ? (

@@ -1,40 +1,50 @@
 import { Checkbox, Stack } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
-import { ErrorText, Page } from '@wardkeep/ui';
+import { isSamePerson, itemsOfPerson } from '@wardkeep/client/internal';
+import { ErrorNotice, ErrorText, Page, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
+import { useTask } from '../device/use-task.js';
 import { fullName } from '../inheritance/plan/family-draft.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { NOBODY } from './enrolment/draft.js';
-import { findEnrolledIdentity, keepNewName } from './enrolment/enrolled-identity.js';
+import { ownerNameOf, withOwnerName } from './enrolment/enrolled-identity.js';
 import { IdentityForm } from './enrolment/identity-form.js';
-import { isSamePerson } from './enrolment/same-owner.js';
+import { presentNameOf } from './enrolment/same-owner.js';
 
 function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const navigate = useNavigate();
   const { backupId = '' } = useParams();
-  const former = findEnrolledIdentity(backupId);
-  const items = backups.map(({ backupId: id, label }) => ({ id, label, under: findEnrolledIdentity(id) }));
-  const [chosen, setChosen] = useState<string[]>(() =>
-    items.filter(({ id, under }) => id === backupId || isSamePerson(under, former)).map(({ id }) => id),
-  );
+  const task = useTask();
+  const now = useNow(60_000);
+  const former = presentNameOf(backups.filter((each) => each.backupId === backupId));
+  const items = backups.map((each) => ({ id: each.backupId, label: each.label, under: ownerNameOf(each) }));
+  const [chosen, setChosen] = useState(() => [
+    ...new Set([backupId, ...itemsOfPerson(backups.map(withOwnerName), former, now).map((each) => each.backupId)]),
+  ]);
   const [isUnchanged, setUnchanged] = useState(false);
   return (
     <Page title={t('backups.rename')} text={t('newName.text')}>
       <IdentityForm
         whose="own"
         initial={{ ...NOBODY, identity: former ?? NOBODY.identity }}
-        disabled={chosen.length === 0}
+        disabled={chosen.length === 0 || task.isRunning}
         onBack={() => void navigate('/backups')}
         onDone={({ identity }) => {
-          const due = items.filter(({ id, under }) => chosen.includes(id) && !isSamePerson(under, identity));
-          for (const { id } of due) keepNewName(id, identity);
-          if (due.length === 0) setUnchanged(true);
-          else void navigate('/backups');
+          const hers = items.filter(({ id }) => chosen.includes(id));
+          const isSame = hers.every(({ under }) => isSamePerson(under, identity, now));
+          setUnchanged(isSame);
+          if (isSame) return;
+          void task.run(async (client, options) => {
+            await client.startNameChange({ identity, backupIds: hers.map(({ id }) => id) }, options);
+            // The draft of an abandoned renewal has the former name.
+            for (const { id } of hers) sessionStorage.removeItem(`wardkeep-owner${id}`);
+            await navigate('/backups');
+          });
         }}
       >
         <Checkbox.Group label={t('newName.items')} value={chosen} onChange={setChosen}>
@@ -50,6 +60,7 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
           </Stack>
         </Checkbox.Group>
         {isUnchanged ? <ErrorText>{t('newName.unchanged')}</ErrorText> : null}
+        <ErrorNotice error={task.error} />
       </IdentityForm>
     </Page>
   );

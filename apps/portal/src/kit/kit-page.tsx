@@ -70,7 +70,7 @@ function Kit(props: {
   const { federation, backups } = props;
   const { t } = useTranslation('later');
   const arrival = (useLocation().state ?? {}) as Arrival;
-  const choice = useNameChoice();
+  const choice = useNameChoice(backups);
   const [now] = useState(Date.now);
   const backupIds = backups.map(({ backupId }) => backupId);
   const groups = groupByOwner(backupIds, choice.findOwner, now);

@@ -1,9 +1,10 @@
 import { Checkbox, Stack, Text } from '@mantine/core';
+import type { BackupOverview } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NOBODY } from '../backups/enrolment/draft.js';
-import { findEnrolledIdentity, keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
+import { keepEnrolledIdentity, ownerNameOf } from '../backups/enrolment/enrolled-identity.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 
 export interface NameChoice {
@@ -16,14 +17,17 @@ export interface NameChoice {
 }
 
 /** Whether papers carry the owner's name and date of birth. They do by default. */
-export function useNameChoice(): NameChoice {
+export function useNameChoice(backups: readonly BackupOverview[]): NameChoice {
   const [isIncluded, setIncluded] = useState(true);
   const [typed, setTyped] = useState<NameChoice['typed']>(null);
   const keep: NameChoice['keep'] = (identity, backupIds) => {
     for (const backupId of backupIds) keepEnrolledIdentity(backupId, identity);
     setTyped({ identity, backupIds });
   };
-  const findOwner: NameChoice['findOwner'] = (backupId) => (isIncluded ? findEnrolledIdentity(backupId) : null);
+  const findOwner: NameChoice['findOwner'] = (backupId) => {
+    const backup = backups.find((each) => each.backupId === backupId);
+    return isIncluded && backup !== undefined ? ownerNameOf(backup) : null;
+  };
   return { isIncluded, setIncluded, typed, keep, findOwner };
 }
 

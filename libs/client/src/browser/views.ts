@@ -37,15 +37,11 @@ export interface DeviceOverview {
   readonly joins: readonly JoinOverview[];
 }
 
-export interface BackupOverview {
+export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' | 'newIdentity'>> {
   readonly federationId: FederationId;
   readonly backupId: BackupId;
   readonly backupVersion: number;
   readonly label: string;
-  /** The name that it is under, if the device remembers it. */
-  readonly identity?: StoredBackup['identity'];
-  /** The owner's new name, from `startNameChange` until `endNameChange`. */
-  readonly newIdentity?: StoredBackup['newIdentity'];
   /** The labels of its secrets. Missing if this device has not seen them. */
   readonly holds?: readonly string[];
   readonly committedAt: number;

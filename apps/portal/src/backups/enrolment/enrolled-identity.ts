@@ -1,39 +1,28 @@
 /**
- * The name and date of birth that each backup was enrolled under, for letters and further items (ADR 40).
- *
- * They are kept beside the device state, which earlier releases must still read. Callers ask the owner if they are missing.
+ * The name and date of birth that each backup is under. Local storage has them for backups whose device state does not:
+ * those of earlier releases, and those for which the owner typed her name onto a sheet (ADR 64).
  */
+import type { BackupOverview } from '@wardkeep/client/browser';
 import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } from '@wardkeep/protocol/internal';
 
 const PREFIX = 'wardkeep-identity-';
 
 export function keepEnrolledIdentity(backupId: string, identity: IdentityInput): void {
-  const text = JSON.stringify(plainIdentity(identity));
-  if (localStorage.getItem(`${PREFIX}${backupId}`) !== text) forgetNewName(backupId);
-  localStorage.setItem(`${PREFIX}${backupId}`, text);
+  localStorage.setItem(`${PREFIX}${backupId}`, JSON.stringify(plainIdentity(identity)));
 }
 
-const newNameId = (backupId: string): string => `${backupId}/new`;
-
-/** The name that a backup's next renewal starts with. It is forgotten once the backup's name changes. */
-export const findNewName = (backupId: string): IdentityInput | null => findEnrolledIdentity(newNameId(backupId));
-
-export function keepNewName(backupId: string, identity: IdentityInput): void {
-  keepEnrolledIdentity(newNameId(backupId), identity);
+export function findEnrolledIdentity(backupId: string): IdentityInput | null {
+  const kept = typedIdentity.safeParse(JSON.parse(localStorage.getItem(`${PREFIX}${backupId}`) ?? 'null'));
+  return kept.success ? identityInputOf(kept.data) : null;
 }
 
-export function forgetNewName(backupId: string): void {
-  localStorage.removeItem(`${PREFIX}${newNameId(backupId)}`);
-}
+export const ownerNameOf = ({ backupId, identity }: BackupOverview): IdentityInput | null =>
+  identity === undefined ? findEnrolledIdentity(backupId) : identityInputOf(identity);
 
-/** @returns the identity of the first of these backups that has one; null for older or transferred backups */
-export function findEnrolledIdentity(...backupIds: readonly string[]): IdentityInput | null {
-  for (const backupId of backupIds) {
-    const kept = typedIdentity.safeParse(JSON.parse(localStorage.getItem(`${PREFIX}${backupId}`) ?? 'null'));
-    if (kept.success) return identityInputOf(kept.data);
-  }
-  return null;
-}
+export const withOwnerName = (backup: BackupOverview): BackupOverview => ({
+  ...backup,
+  identity: ownerNameOf(backup) ?? undefined,
+});
 
 interface Pending {
   readonly backupId: string;

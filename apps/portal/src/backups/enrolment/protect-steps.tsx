@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Stack } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
-import { distinctLabel } from '@wardkeep/client/internal';
+import { distinctLabel, isSamePerson } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
 import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
@@ -12,20 +12,20 @@ import { fullName } from '../../inheritance/plan/family-draft.js';
 import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
 import { HeirsStep } from '../../inheritance/plan/heirs-step.js';
 import type { Plans } from '../../inheritance/plan/own-plans.js';
+import { RenewedPeople } from '../../inheritance/plan/people-changes.js';
 import { firstPhraseDraft, type PhraseDraft, type PhraseFault } from '../../inheritance/plan/phrase-draft.js';
 import { PhraseFields, PhraseSources } from '../../inheritance/plan/phrase-fields.js';
-import { backupIdsOf, personKey } from '../../inheritance/plan/plans.js';
+import { personKey } from '../../inheritance/plan/plans.js';
 import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
 import { RenewalDifferences } from './differences.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
-import { findEnrolledIdentity, findNewName } from './enrolled-identity.js';
 import { Folded } from './folded.js';
 import { MessageField } from './message-field.js';
 import { type OwnerDraft, OwnerStep, type RecoveryDraft, recoveryFault } from './owner-step.js';
 import { Review } from './review.js';
-import { isSamePerson, warningAddressOf } from './same-owner.js';
+import { presentNameOf, warningAddressOf } from './same-owner.js';
 import { SecretStep } from './secret-step.js';
 import { useSessionState } from './session-state.js';
 import { BEFORE, placeOf, type Step } from './steps.js';
@@ -53,13 +53,10 @@ interface ProtectStepsProps {
 
 /** The owner's details, taken from the replaced backup, the plan or earlier backups, in that order. */
 function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Heirs | null): OwnerDraft {
-  const plan = heirs?.plan ?? null;
-  const inPlan = plan === null ? [] : backupIdsOf(plan);
   const all = own.overview.backups.filter(({ federationId }) => federationId === federation.federationId);
-  const sources =
-    replaces === undefined ? (inPlan.length > 0 ? inPlan : all.map(({ backupId }) => backupId)) : [replaces.backupId];
+  const sources = replaces === undefined ? (heirs?.plan?.items.map(({ backup }) => backup) ?? all) : [replaces];
   const reach = heirs === null ? undefined : templateOf(heirs)?.plan?.owner;
-  const identity = (replaces && findNewName(replaces.backupId)) ?? findEnrolledIdentity(...sources);
+  const identity = presentNameOf(sources);
   return {
     identity: identity ?? NOBODY.identity,
     contact: reach?.contact ?? '',
@@ -131,7 +128,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   );
   // Someone else who shares the device must not inherit the known owner's address.
   const addressOf = ({ identity }: OwnerDraft): string =>
-    replaces !== undefined || known.identity === NOBODY.identity || isSamePerson(known.identity, identity)
+    replaces !== undefined || known.identity === NOBODY.identity || isSamePerson(known.identity, identity, now)
       ? known.mail
       : warningAddressOf(others, identity);
   const changeOwner = (next: OwnerDraft): void =>
@@ -246,6 +243,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
               {...{ federation, secret, owner, heirs, isWill }}
               unlock={phrase.source === 'none' ? 'quorum' : 'phrase'}
             />
+            {heirs === null ? null : <RenewedPeople {...{ plans, heirs }} />}
             {isRenamed ? (
               <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
                 {t('review.otherName', { name: fullName(known.identity) })}

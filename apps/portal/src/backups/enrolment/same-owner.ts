@@ -1,24 +1,15 @@
-/** Tells one owner's items from those of others who share the device. */
+/** What a further item takes from its owner's earlier ones, which may share the device with a spouse's. */
 import type { BackupOverview } from '@wardkeep/client/browser';
-import { type IdentityInput, isProtocolError, normalizeIdentity } from '@wardkeep/protocol/internal';
-import { findEnrolledIdentity } from './enrolled-identity.js';
+import { itemsOfPerson } from '@wardkeep/client/internal';
+import { type IdentityInput, identityInputOf } from '@wardkeep/protocol/internal';
+import { ownerNameOf, withOwnerName } from './enrolled-identity.js';
 
-/** False if either identity is unknown or only partly typed. */
-export function isSamePerson(a: IdentityInput | null, b: IdentityInput | null): boolean {
-  if (a === null || b === null) return false;
-  try {
-    return normalizeIdentity(a, Date.now()).canonical === normalizeIdentity(b, Date.now()).canonical;
-  } catch (error) {
-    if (isProtocolError(error)) return false;
-    throw error;
-  }
+/** The name that the owner of the first known backup has now. */
+export function presentNameOf(backups: readonly BackupOverview[]): IdentityInput | null {
+  const names = backups.flatMap((backup) => backup.newIdentity ?? ownerNameOf(backup) ?? []);
+  return names[0] === undefined ? null : identityInputOf(names[0]);
 }
 
 /** The warning address of this person's newest item that has one; empty if none has. */
-export function warningAddressOf(backups: readonly BackupOverview[], identity: IdentityInput | null): string {
-  const addresses = backups
-    .filter(({ backupId }) => isSamePerson(findEnrolledIdentity(backupId), identity))
-    .sort((a, b) => b.committedAt - a.committedAt)
-    .flatMap(({ mail }) => mail?.address ?? []);
-  return addresses[0] ?? '';
-}
+export const warningAddressOf = (backups: readonly BackupOverview[], identity: IdentityInput | null): string =>
+  itemsOfPerson(backups.map(withOwnerName), identity, Date.now()).flatMap(({ mail }) => mail?.address ?? [])[0] ?? '';

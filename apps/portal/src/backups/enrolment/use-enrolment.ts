@@ -121,9 +121,10 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
         onStored();
         const plan = heirs?.plan ?? null;
         const isPlainRenewal = plan !== null && findPlan([plan], backupId) !== null && others.length === 0;
+        const kitOrNextItem = replaces?.newIdentity === undefined ? `/kit/${federationId}` : '/backups';
         const path =
           heirs === null || isPlainRenewal
-            ? `/kit/${federationId}`
+            ? kitOrNextItem
             : plan === null
               ? `/inheritance/letters?backup=${result.backupId}`
               : '/inheritance';

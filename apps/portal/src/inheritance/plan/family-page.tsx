@@ -70,14 +70,14 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
   );
 }
 
-export default function FamilyPage(): React.JSX.Element {
+export default function FamilyPage({ isPeopleOnly = false }: { readonly isPeopleOnly?: boolean }): React.JSX.Element {
   const { backupId } = useParams();
   return (
     <OwnPlans including={backupId}>
       {({ plans }) => {
         const plan = findPlan(plans, backupId);
         const shown = plan?.items.find(({ backup }) => backup.backupId === backupId);
-        if (plan !== null && shown !== undefined) return <FamilyPlan plan={plan} shown={shown} />;
+        if (plan !== null && shown !== undefined) return <FamilyPlan {...{ plans, plan, shown, isPeopleOnly }} />;
         return <OwnBackup>{(own) => <InheritanceNotSetUp {...own} />}</OwnBackup>;
       }}
     </OwnPlans>

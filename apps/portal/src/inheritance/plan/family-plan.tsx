@@ -6,6 +6,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useSessionState } from '../../backups/enrolment/session-state.js';
+import { RenewalLinks } from '../../backups/renewal-links.js';
 import { TooFewNotice } from '../../backups/too-few-notice.js';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useTask } from '../../device/use-task.js';
@@ -17,7 +18,8 @@ import { faultOf } from './draft-fault.js';
 import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
 import { PeopleCard } from './people-card.js';
-import { PeopleChanges } from './people-changes.js';
+import { effectsOf, PeopleChanges } from './people-changes.js';
+import { PeopleSaved } from './people-saved.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 import { changesOf, previewChanges, type PreviewedChange, saveChanges } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
@@ -86,13 +88,16 @@ function ItemsCard({ items, excluded, onChange }: ItemsCardProps): React.JSX.Ele
 }
 
 interface FamilyPlanProps {
+  readonly plans: readonly InheritancePlan[];
+  /** Edits the beneficiaries, and no other condition. */
+  readonly isPeopleOnly: boolean;
   readonly plan: InheritancePlan;
   /** The item whose conditions the form starts with. */
   readonly shown: PlanItem;
 }
 
 /** Edits the beneficiaries and release conditions of all items in a plan. No secret is needed. */
-export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element {
+export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const navigate = useNavigate();
   const format = useFormat();
@@ -103,7 +108,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
   const { policy } = shown;
   const { backupId } = shown.backup;
   const saved = useMemo(() => draftOf(policy), [policy]);
-  const key = `wardkeep-family-${backupId}-${String(policy.number)}`;
+  const key = `wardkeep-${isPeopleOnly ? 'people' : 'family'}-${backupId}-${String(policy.number)}`;
   const [draft, keep, forget] = useSessionState(key, saved);
   const [excluded, keepExcluded, forgetExcluded] = useSessionState<readonly string[]>(`${key}-excluded`, []);
   // The shown item is saved last, so that a reload after a failure finds the draft and the unsaved items.
@@ -117,13 +122,15 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
   const unreadableCount = unreadableExecutors(policy).length;
   const isEdited = JSON.stringify(draft) !== JSON.stringify(saved);
   const chosen = items.filter(({ backup }) => !excluded.includes(backup.backupId));
-  const changes = changesOf(chosen, { draft, saved, now });
+  const changes = changesOf(chosen, { draft, saved, now, isPeopleOnly });
   const labelsOf = (some: readonly PlanItem[]): string => format.list(some.map(({ backup }) => backup.label));
   const unsaved = labelsOf(changes.map(({ item }) => item));
   const done = chosen.filter((item) => !plan.items.includes(item) && !changes.some((change) => change.item === item));
-  const waits = changes.flatMap((change) =>
-    pendingChanges(change.draft, change.item.policy, federation.policies.inheritanceWaitingSeconds),
-  );
+  const looserIn = (change: (typeof changes)[number]) =>
+    pendingChanges(change.draft, change.item.policy, federation.policies.inheritanceWaitingSeconds);
+  const waits = changes.flatMap(looserIn);
+  const unrenewed = changes.filter((each) => each.item.backup.isUnrenewedWill === true && looserIn(each).length > 0);
+  const effects = effectsOf(plans, ({ backup }) => chosen.some((each) => each.backup === backup), draft, now);
   const fault = faultOf(draft, {
     unreadableCount,
     hasPhrase,
@@ -145,6 +152,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
       setSaved(true);
       forget();
       forgetExcluded();
+      if (isPeopleOnly) return;
       const changed = changes[0]?.item.backup.backupId ?? backupId;
       await navigate(`/inheritance/letters?backup=${changed}`, { replace: true, state: { saved: true } });
     });
@@ -155,6 +163,7 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
     keep({ ...draft, executors: [...others, executor, ...draft.executors.slice(place + 1)] });
     void navigate(-1);
   };
+  if (isSaved && isPeopleOnly) return <PeopleSaved effects={effects} backups={chosen.map(({ backup }) => backup)} />;
   const part = { draft, onChange: keep };
   return (
     <UnsavedInputGuard isStored={isBusy || (step === 'plan' && !isEdited)}>
@@ -180,26 +189,51 @@ export function FamilyPlan({ plan, shown }: FamilyPlanProps): React.JSX.Element 
           onAgree={() => save(asked)}
         />
       ) : (
-        <Page key="plan" title={t('family.conditions.title')} text={t('family.text', { name })}>
-          <Alert variant="light" icon={<Icon name="info" />} title={t('family.rulesTitle')}>
-            {t(hasPhrase ? 'family.rules' : 'family.rulesOpen', { needed: federation.size.approvalThreshold })}
-          </Alert>
+        <Page
+          key="plan"
+          title={t(isPeopleOnly ? 'review.changeBeneficiary' : 'family.conditions.title')}
+          text={isPeopleOnly ? labelsOf(plan.items) : t('family.text', { name })}
+        >
+          {isPeopleOnly ? null : (
+            <Alert variant="light" icon={<Icon name="info" />} title={t('family.rulesTitle')}>
+              {t(hasPhrase ? 'family.rules' : 'family.rulesOpen', { needed: federation.size.approvalThreshold })}
+            </Alert>
+          )}
           <StillWaits policy={policy} />
           <PeopleCard {...part} unreadableCount={unreadableCount} hasPhrase={hasPhrase} onPerson={goTo} />
-          <PeopleChanges before={saved.executors} after={draft.executors} {...{ unreadableCount, hasPhrase }} />
-          <ConditionsCard {...part} federation={federation} unlock={unlock} />
-          <GuardianNotesCard {...part} />
-          <InformedCard {...part} />
+          {fault === 'nobody' ? null : <PeopleChanges effects={effects} />}
+          {isPeopleOnly ? null : (
+            <>
+              <ConditionsCard {...part} federation={federation} unlock={unlock} />
+              <GuardianNotesCard {...part} />
+              <InformedCard {...part} />
+            </>
+          )}
           {items.length > 1 ? <ItemsCard items={plan.items} excluded={excluded} onChange={keepExcluded} /> : null}
           {changes.length > 0 && !isEdited ? <Text>{t('family.items.differ', { labels: unsaved })}</Text> : null}
-          {changes.length > 0 ? <TakesEffect waits={[...new Set(waits)]} /> : null}
+          {(
+            isPeopleOnly
+              ? waits.some((field) => field !== 'executors' || effects.addedFrom === null)
+              : changes.length > 0
+          ) ? (
+            <TakesEffect waits={[...new Set(waits)]} />
+          ) : null}
+          {unrenewed.length === 0 ? null : (
+            <SectionCard title={t('family.changed.will')} text={t('family.changed.willText')}>
+              <RenewalLinks backups={unrenewed.map(({ item }) => item.backup)} action={t('family.changed.renew')} />
+            </SectionCard>
+          )}
           {done.length > 0 && changes.length > 0 ? (
             <ErrorText>{t('family.items.partly', { saved: labelsOf(done), unsaved })}</ErrorText>
           ) : null}
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
           {fault === null ? null : <ErrorText>{t(`family.faults.${fault}`)}</ErrorText>}
           <Stack gap="sm">
-            <Button size="lg" disabled={changes.length === 0 || fault !== null} onClick={() => save()}>
+            <Button
+              size="lg"
+              disabled={changes.length === 0 || fault !== null || unrenewed.length > 0}
+              onClick={() => save()}
+            >
               {t('family.save')}
             </Button>
             <Group gap="sm">

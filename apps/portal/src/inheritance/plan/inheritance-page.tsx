@@ -61,6 +61,14 @@ function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Eleme
             </Button>
           </>
         ) : null}
+        <Button
+          variant="default"
+          aria-label={`${t('review.changeBeneficiary')}: ${name}`}
+          component={Link}
+          to={`/backups/${id}/beneficiaries`}
+        >
+          {t('review.changeBeneficiary')}
+        </Button>
         <Button variant="default" component={Link} to={`/backups/${id}/family`}>
           {t('family.conditions.title')}
         </Button>

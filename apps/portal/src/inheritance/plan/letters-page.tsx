@@ -42,7 +42,7 @@ function Letters(props: {
   const { plans, backupId } = props;
   const { t } = useTranslation('later');
   const arrival = (useLocation().state ?? {}) as Arrival;
-  const choice = useNameChoice();
+  const choice = useNameChoice(plans.flatMap(({ items }) => items.map(({ backup }) => backup)));
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState('');
   const [hasSummary, setSummary] = useState(false);

@@ -1,30 +1,75 @@
-import { Text } from '@mantine/core';
-import { useFormat } from '@wardkeep/ui';
+import { Stack, Text } from '@mantine/core';
+import { type BeneficiaryEffects, beneficiaryEffects, type LeftItem } from '@wardkeep/client/internal';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
+import { useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { isSamePerson } from '../../backups/enrolment/same-owner.js';
-import { type ExecutorDraft, fullName } from './family-draft.js';
+import { type FamilyDraft, fullName } from './family-draft.js';
+import { type Heirs, peopleOf } from './heirs-choice.js';
+import type { InheritancePlan, PlanItem } from './plans.js';
 
-interface PeopleChangesProps {
-  readonly before: readonly ExecutorDraft[];
-  readonly after: readonly ExecutorDraft[];
-  /** Number of beneficiaries named on another device, who stay. */
-  readonly unreadableCount: number;
-  readonly hasPhrase: boolean;
+/** What it does to give some items of the plans these beneficiaries. */
+export function effectsOf(
+  plans: readonly InheritancePlan[],
+  isChanged: (item: PlanItem) => boolean,
+  { executors, together }: Pick<FamilyDraft, 'executors' | 'together'>,
+  now: number,
+): BeneficiaryEffects {
+  const left = ({ backup, policy }: PlanItem): LeftItem => ({
+    ...backup,
+    policy,
+    hasPhrase: backup.heirs?.unlock !== 'quorum',
+  });
+  const all = plans.flatMap(({ items }) => items);
+  const wanted = { people: executors.map(({ identity }) => identity), together };
+  return beneficiaryEffects(
+    all.filter(isChanged).map(left),
+    wanted,
+    all.filter((item) => !isChanged(item)).map(left),
+    now,
+  );
 }
 
-/** Says what removing a beneficiary does, before the owner saves. */
-export function PeopleChanges(props: PeopleChangesProps): React.JSX.Element | null {
-  const { before, after, unreadableCount, hasPhrase } = props;
-  const { t } = useTranslation('later');
+/** Says when a change of beneficiaries takes effect, and what it leaves to do. */
+export function PeopleChanges({ effects }: { readonly effects: BeneficiaryEffects }): React.JSX.Element | null {
+  const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
-  const removed = before.filter(({ identity }) => !after.some((each) => isSamePerson(each.identity, identity)));
-  if (removed.length === 0) return null;
-  const names = format.list(removed.map(({ identity }) => fullName(identity)));
-  if (after.length + unreadableCount === 0)
-    return hasPhrase ? <Text fw={600}>{t('family.effect.nobodyLeft', { names })}</Text> : null;
+  const { removed, added, addedFrom, hasGap, admitsAnyone, suggestsNewPhrase, stillNamedIn, otherPhraseIn } = effects;
+  if (removed.length + added.length === 0) return null;
+  const namesOf = (people: readonly IdentityInput[]) => ({ names: format.list(people.map(fullName)) });
+  const labelsOf = (labels: readonly string[]) => ({
+    labels: format.list(labels.map((label) => label || t('backups.unnamed'))),
+  });
   return (
-    <Text>
-      <strong>{t('family.effect.removed', { names })}</strong> {hasPhrase ? t('family.effect.newPhrase') : null}
-    </Text>
+    <Stack gap="xs">
+      {removed.length === 0 ? null : (
+        <Text fw={600}>{t(admitsAnyone ? 'family.effect.nobodyLeft' : 'family.effect.removed', namesOf(removed))}</Text>
+      )}
+      {suggestsNewPhrase && !admitsAnyone ? <Text>{t('family.effect.newPhrase')}</Text> : null}
+      {stillNamedIn.length === 0 ? null : <Text>{t('family.effect.stillNamed', labelsOf(stillNamedIn))}</Text>}
+      {added.length === 0 ? null : (
+        <Text fw={600}>
+          {addedFrom === null
+            ? t('family.effect.addedNow', namesOf(added))
+            : t('family.effect.added', { ...namesOf(added), when: format.time(addedFrom) })}
+        </Text>
+      )}
+      {hasGap ? <Text>{t('family.effect.gap')}</Text> : null}
+      {otherPhraseIn.length === 0 ? null : <Text>{t('family.effect.otherPhrase', labelsOf(otherPhraseIn))}</Text>}
+    </Stack>
+  );
+}
+
+/** The same for a renewal, which sets the phrase itself. */
+export function RenewedPeople({
+  plans,
+  heirs,
+}: {
+  readonly plans: readonly InheritancePlan[];
+  readonly heirs: Heirs;
+}): React.JSX.Element | null {
+  const draft = { executors: peopleOf(heirs), together: heirs.plan?.items[0].policy.paths.inheritance?.together ?? 1 };
+  const effects = effectsOf(plans, ({ policy }) => policy === heirs.previous, draft, useNow(60_000));
+  return effects.admitsAnyone ? null : (
+    <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false, otherPhraseIn: [] }} />
   );
 }

@@ -2,7 +2,7 @@
 import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
 import type { ChangePreview, PolicyChange } from '@wardkeep/client/internal';
 import { plainText } from '@wardkeep/protocol/internal';
-import { draftOf, executorsIn, type FamilyDraft, signedOf } from './family-draft.js';
+import { draftOf, executorsIn, type FamilyDraft, signedOf, unreadableExecutors } from './family-draft.js';
 import { personKey, type PlanItem } from './plans.js';
 
 interface Edit {
@@ -10,6 +10,8 @@ interface Edit {
   /** The state of the form before the owner changed it. */
   readonly saved: FamilyDraft;
   readonly now: number;
+  /** The form shows only the beneficiaries, so each item keeps its other conditions. */
+  readonly isPeopleOnly?: boolean;
 }
 
 interface ItemChange {
@@ -27,8 +29,10 @@ function contentOf({ executors, papers, ...rest }: FamilyDraft, now: number): st
 }
 
 /** The items that differ from the draft. Each keeps its digests, and its warning address unless that was edited. */
-export function changesOf(items: readonly PlanItem[], { draft, saved, now }: Edit): readonly ItemChange[] {
-  const isOwnerEdited = JSON.stringify(draft.owner) !== JSON.stringify(saved.owner);
+export function changesOf(
+  items: readonly PlanItem[],
+  { draft, saved, now, isPeopleOnly = false }: Edit,
+): readonly ItemChange[] {
   return items.flatMap((item) => {
     const own = draftOf(item.policy);
     const digests = new Map(own.executors.map(({ identity, digest }) => [personKey(identity, now), digest]));
@@ -36,7 +40,12 @@ export function changesOf(items: readonly PlanItem[], { draft, saved, now }: Edi
       ...each,
       digest: digests.get(personKey(each.identity, now)) ?? null,
     }));
-    const wanted = { ...draft, executors, owner: isOwnerEdited ? draft.owner : own.owner };
+    const ifEdited = <Field extends keyof FamilyDraft>(field: Field): FamilyDraft[Field] =>
+      JSON.stringify(draft[field]) === JSON.stringify(saved[field]) ? own[field] : draft[field];
+    const most = Math.max(1, executors.length + unreadableExecutors(item.policy).length);
+    const wanted = isPeopleOnly
+      ? { ...own, executors, together: Math.min(ifEdited('together'), most), standIn: ifEdited('standIn') }
+      : { ...draft, executors, owner: ifEdited('owner') };
     return contentOf(wanted, now) === contentOf(own, now) ? [] : [{ item, draft: wanted }];
   });
 }

@@ -1,0 +1,60 @@
+// Lives in which an owner's family changes.
+import * as the from './commands/index.js';
+import { changeName } from './commands/change-name.js';
+import { replaceBeneficiary } from './commands/replace-beneficiary.js';
+import type { Life } from './life.js';
+import { concludeClaims } from './random-life.js';
+import type { Script } from './run-life.js';
+import { addWill, enrolWill, inherit, on, QUORUM, replace, script, terms, wait } from './script-steps.js';
+
+/** The numbers of the items that each claim has opened. The oracle alone would accept a life in which nothing was due. */
+const opened =
+  (...expected: number[][]) =>
+  async (life: Life) => {
+    const { claims, items } = life.owners[0]!;
+    const found = claims.map(({ releases }) =>
+      items.flatMap((item, at) => (releases.some((each) => each.item === item) ? at + 1 : [])),
+    );
+    if (JSON.stringify(found) !== JSON.stringify(expected))
+      life.fail('status', `the claims opened items ${JSON.stringify(found)}`);
+  };
+
+const TWO_CHILDREN = [enrolWill('Ada'), addWill('Ada', { executors: ['Finn'] }), wait(40)];
+
+export const LIFE_EVENT_SCRIPTS: Readonly<Record<string, Script>> = {
+  'marriage-and-two-children': script(
+    '2-of-3',
+    ...TWO_CHILDREN,
+    on('Ada', changeName, terms()),
+    replace(1),
+    on('Ada', the.die),
+    inherit('Ada'),
+    inherit('Ada', 'Finn'),
+    concludeClaims,
+    opened([1], [2]),
+  ),
+  'marriage-and-lost-phone': script(
+    '2-of-3',
+    ...TWO_CHILDREN,
+    on('Ada', changeName, terms()),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    on("Ada's item 2", replaceBeneficiary, { heir: 'Eva' }),
+    wait(31),
+    on('Ada', the.die),
+    inherit('Ada'),
+    concludeClaims,
+    opened([1, 2], [1, 2]),
+  ),
+  'beneficiary-just-replaced': script(
+    '2-of-3',
+    ...TWO_CHILDREN,
+    on("Ada's item 2", replaceBeneficiary, { heir: 'Eva' }),
+    on('Ada', the.die),
+    inherit('Ada', 'Finn'),
+    inherit('Ada'),
+    concludeClaims,
+    opened([], [1]),
+  ),
+};
