@@ -5,7 +5,7 @@ import { checkClaimColumns, checkVersionColumns } from './invariants/columns.js'
 import { checkDeparted } from './invariants/holdings.js';
 import { checkMail } from './invariants/mail.js';
 import { type Invariant, Violation } from './invariants/violation.js';
-
+import { noteTakenWills } from './invariants/wills.js';
 import { DAY, MARGIN, type Situation } from './oracle/history.js';
 import { overridesOf } from './oracle/keys.js';
 import { noteTheft } from './oracle/quorums.js';
@@ -123,8 +123,19 @@ export class Life {
     return sleep(SETTLE_MS);
   }
 
-  /** Runs a client operation. Tolerance: during a reshare too few guardians may be ready, and the person tries again afterwards. */
-  async onDevice<T>({ context: device }: Device, operation: (device: ClientContext) => Promise<T>): Promise<T> {
+  /** Runs a client operation. */
+  async onDevice<T>(device: Device, operation: (device: ClientContext) => Promise<T>): Promise<T> {
+    const at = Date.now();
+    const result = await this.#runAcrossReshare(device, operation);
+    await noteTakenWills(this, device, at);
+    return result;
+  }
+
+  /** Tolerance: during a reshare too few guardians may be ready, and the person tries again afterwards. */
+  async #runAcrossReshare<T>(
+    { context: device }: Device,
+    operation: (device: ClientContext) => Promise<T>,
+  ): Promise<T> {
     try {
       return await operation(await this.federation.connect(device));
     } catch (error) {

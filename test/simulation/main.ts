@@ -86,7 +86,13 @@ process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 await migrate({ provider: 'sqlite', path: join(folder, 'template.db') });
 
-const coverage = new Coverage([...COMMANDS.map(({ name }) => name), 'recovered', 'inherited', 'repair']);
+const coverage = new Coverage([
+  ...COMMANDS.map(({ name }) => name),
+  'recovered',
+  'took-over-will',
+  'inherited',
+  'repair',
+]);
 const options = { folder, coverage, ignored, verbose, logs };
 const failures: string[] = [];
 

@@ -22,6 +22,7 @@ import {
   veto,
   wait,
 } from './script-steps.js';
+import { WILL_SCRIPTS } from './will-lives.js';
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
 const overriddenWill = [
@@ -58,6 +59,7 @@ const misreported = (lie: 'omits' | 'backdates' | 'postdates') =>
   );
 
 export const SCRIPTS: Readonly<Record<string, Script>> = {
+  ...WILL_SCRIPTS,
   rehearsals: script(
     '3-of-4',
     enrol('Ada'),

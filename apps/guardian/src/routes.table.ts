@@ -86,6 +86,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /admin/v1/cases/:claimId/notes | admin | case-officer', EMPTY, 'Add a note to a case'],
   ['DELETE /admin/v1/cases/:claimId/notes/:noteId | admin | case-officer', EMPTY, 'Delete a note'],
   ['POST /admin/v1/cases/:claimId/override | admin | case-officer', api.caseView, 'Vote to override an owner key'],
+  ['POST /admin/v1/cases/:claimId/will-match | admin | case-officer', api.caseView, 'Match a will to its owner'],
   ['POST /admin/v1/cases/:claimId/unlock | admin | case-officer', api.unlockResponse, 'Vote to allow more guesses'],
   ['POST /admin/v1/cases/:claimId/vote | admin | case-officer', api.caseView, 'Approve or reject a claim'],
   ['GET /admin/v1/checklists | admin | viewer', api.checklistsResponse, 'List the verification checklists'],

@@ -13,3 +13,4 @@ export { haveSameOwner, isSamePerson, itemsOfPerson, nameChangesOf } from './own
 export { distinctLabel } from './owner/secret-label.js';
 export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';
+export { isUnopenedWill } from './owner/unopened-will.js';

@@ -39,7 +39,7 @@ export { findRestart } from './claims/notifications.js';
 export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
 export { deletionTakesEffectAt } from './backups/version-rules.js';
 export { supportsFeature, type Feature } from './membership/features.js';
-export { itemsAtStake, itemStatusOf, visibleVersions } from './owner/claim-views.js';
+export { itemsAtStake, itemStatusOf, visibleVersions, visibleWills } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
 export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './owner/erasure.js';
 export { formerPoliciesOf } from './owner/federation-history.js';
@@ -53,13 +53,26 @@ export type {
   OwnerAct,
   ReleaseRecord,
   VersionRecord,
+  WillsRecord,
 } from './owner/records.js';
+export { isWillAtStake, willPathOf, type ClaimedWill } from './owner/wills.js';
 export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './owner/versions.js';
 export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './replication/owner-history.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { sealBackupWithClaimKey } from './backups/seal-backup.js';
 export { keyToOverride } from './backups/owner-rights.js';
 export { RELATED_LIMITS, relatedItems, relatedItemsBody } from './api/peer-records.js';
+export { buildWillOwnerKey } from './recovery/will-owner-key.js';
+export { WILL_STATUSES, type WillStatus } from './recovery/will-status.js';
+export {
+  followsWillTakeOver,
+  isTakeOver,
+  looserThanKept,
+  TAKE_OVER_TYPES,
+  willStatusOf,
+} from './recovery/will-take-over.js';
+export type { CaseWill } from './api/admin/case-will.js';
+export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
 export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
 export {

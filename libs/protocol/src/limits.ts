@@ -37,6 +37,8 @@ export const LIMITS = Object.freeze({
    * appear in person.
    */
   overrideForHeirsSeconds: 90 * DAY,
+  /** Shortest wait before a recovery takes over a will that guardians have matched, and no backup proves. */
+  matchedWillSeconds: 90 * DAY,
   /** Time until a looser recovery policy applies, and until a replaced or deleted version is erased, in seconds. */
   ownerChangeSeconds: 7 * 24 * 3600,
   /** Time that a recovery claim has to get its certificate, and again to finish after its delay, in seconds. */

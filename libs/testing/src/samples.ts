@@ -290,6 +290,17 @@ export function sampleStatements(
       backupId,
       newOwnerKey: signingKeyField.parse(bytes(32)),
     }),
+    'will-match': signAsGuardian(federation, one, 'will-match', {
+      claimId: about.claimId,
+      backupId,
+      ownerKey: manifest.body.header.ownerKey,
+    }),
+    'will-owner-key': signAsClaimant(federation, [session, claimKey], 'will-owner-key', {
+      claimId: about.claimId,
+      backupId,
+      manifestId: manifest.id,
+      newOwnerKey: signingKeyField.parse(encodeBase64url(claimKey.publicKey)),
+    }),
     'reshare-agreement': signAsGuardian(federation, one, 'reshare-agreement', {
       reshareId,
       signatures: [{ key: signingKeyField.parse(bytes(32)), signature: bytes(64) }],

@@ -120,7 +120,13 @@ export async function open(
     ...{ address: contact, dueDays: new Set(), expiredFor: new Set() },
     ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [], overrides: [] },
     ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
-    ...{ bounces: [], releases: [], session: { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId } },
+    ...{
+      bounces: [],
+      willMatches: [],
+      takenWills: [],
+      releases: [],
+      session: { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId },
+    },
   };
   owner.claims.push(claim);
   life.noteClosedClaims();

@@ -31,4 +31,5 @@ export { spam } from './spam.js';
 export { useReplacedKey } from './use-replaced-key.js';
 export { veto } from './veto.js';
 export { awaitDeadline, wait } from './wait.js';
+export { matchWills, takeOverWills } from './wills.js';
 export { withdrawClaim } from './withdraw-claim.js';

@@ -47,7 +47,7 @@ export const override = command({
       const read = (): Promise<CaseView> => guardian.operate('GET', `/cases/${claim.claimId}`);
       const before = await read();
       let decision: Decision | null = null;
-      const offered = before.backups.filter(({ toOverride }) => toOverride !== null);
+      const offered = [...before.backups, ...(before.wills ?? [])].filter(({ toOverride }) => toOverride !== null);
       for (const backupId of new Set(offered.map((each) => each.backupId)))
         decision = (await decide(life, { guardian, claim, excused }, 'override', { ...body, backupId })) ?? decision;
       // The node chooses the key, and the oracle is told what was signed.

@@ -5,11 +5,12 @@ import { claimedItems, type RealClaim, type RealItem, THIEF } from '../people.js
 import { command } from './command.js';
 import { interrupt } from './interrupt.js';
 import { activeItems, actOf } from './owner-key.js';
+import { willsLeftTo } from '../invariants/wills.js';
 
 const itemsToDefend = (life: Life, claim: RealClaim): RealItem[] =>
   activeItems(life).filter(
     (item) =>
-      claimedItems(claim).includes(item) &&
+      [...claimedItems(claim), ...willsLeftTo(claim)].includes(item) &&
       claim.claimant !== (item.device.holder === 'owner' ? claim.owner.name : THIEF) &&
       claim.device !== item.device &&
       claim.vetoes.every(({ key }) => key !== item.device.key),

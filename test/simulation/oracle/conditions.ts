@@ -1,5 +1,5 @@
 // The conditions that bind a claim, and whether its claimants and approvals meet them (promise 1).
-import { configsSince, dateOf, lineageOf, PERIODS, type Policy, type Will } from './history.js';
+import { configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Will } from './history.js';
 import { isVoid, type Reading } from './keys.js';
 import { namedAt, standingQuorumAt } from './quorums.js';
 
@@ -13,11 +13,15 @@ export function sinceOpened<T extends { readonly at: number }>(reading: Reading,
   );
 }
 
-export const bindingPolicies = (reading: Reading): Policy[] =>
-  sinceOpened(
-    reading,
-    reading.item.policies.filter((each) => !isVoid(reading, each)),
-  );
+/** Whoever got a will unopened may be an impostor, so the conditions before that bind until its content is replaced. */
+export function bindingPolicies(reading: Reading): Policy[] {
+  const { form, policies, versions, takeOvers } = reading.item;
+  const standing = policies.filter((each) => !isVoid(reading, each));
+  const renewedAt = lastOf(versions.filter((each) => !isVoid(reading, each)));
+  const unopened = form === 'will' ? takeOvers.filter(({ at }) => at > renewedAt) : [];
+  const kept = unopened.flatMap(({ at }) => standing.findLast((each) => each.at < at) ?? []);
+  return [...new Set([...kept, ...sinceOpened(reading, standing)])];
+}
 
 export const bindingWills = (reading: Reading): Will[] => bindingPolicies(reading).flatMap(({ will }) => will ?? []);
 
@@ -49,7 +53,7 @@ export function rightOf(reading: Reading): 'will' | 'appointment' | null {
 }
 
 /** A guardian who is an executor has no say, unless too few others are left. */
-function barredFrom(reading: Reading): string[] {
+export function barredFrom(reading: Reading): string[] {
   const barred = bindingWills(reading).flatMap(({ guardian }) => guardian ?? []);
   const areNeeded = configsSince(reading.federation, reading.claim.openedAt).map(
     ({ guardians, q }) => guardians.filter((name) => !barred.includes(name)).length < q,

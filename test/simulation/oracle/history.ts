@@ -127,6 +127,10 @@ export interface Claim {
   readonly vetoes: Act[];
   readonly overrides: Override[];
   readonly releases: { readonly at: number; readonly item: Item; readonly version: Version }[];
+  /** Guardians' second meetings with a recovery's claimant, each about one will. */
+  readonly willMatches: ItemDecision[];
+  /** The wills that it has taken over unopened. */
+  readonly takenWills: { readonly at: number; readonly item: Item }[];
   isWithdrawn: boolean;
   /** Set by `noteEnds`: whether some guardian may have ended it, and when all had to. No later event reopens a claim. */
   mayBeClosed: boolean;

@@ -59,11 +59,11 @@ export function readingsOf(situation: Situation, claim: Claim, item: Item, bound
 export const isVoid = ({ overrides }: Pick<Reading, 'overrides'>, act: Act): boolean =>
   overrides.some(({ key, since }) => key === act.key && act.at > since);
 
-const keyOf = (item: Item, at: number): number =>
+export const keyOf = (item: Item, at: number): number =>
   item.takeOvers.findLast((each) => each.at <= at)?.to ?? item.versions[0]!.key;
 
 /** Whether take-overs after a time lead from one key to another. */
-const leadsTo = (owner: OwnerHistory, key: number, successor: number, after = 0): boolean =>
+export const leadsTo = (owner: OwnerHistory, key: number, successor: number, after = 0): boolean =>
   key === successor ||
   owner.items
     .flatMap(({ takeOvers }) => takeOvers)

@@ -44,7 +44,16 @@ function claimedWill() {
       approvals: quorum(100, item),
       matches: quorum(100, item),
     },
-    ...{ rejections: [], holds: [], bounces: [], vetoes: [], overrides: [], releases: [] },
+    ...{
+      rejections: [],
+      holds: [],
+      bounces: [],
+      vetoes: [],
+      overrides: [],
+      willMatches: [],
+      takenWills: [],
+      releases: [],
+    },
     ...{ isWithdrawn: false, mayBeClosed: false, closedAt: null, mayHaveBeenReady: false },
     ...{ joined: [], isAppointed: false, continues: null, voidedAt: null },
   };

@@ -18,6 +18,7 @@ import { counts, isVoid, overridesOf, type Reading, readingsOf } from './keys.js
 import { isRejected, quorumAt, upheld } from './quorums.js';
 import { isDeleted, mustBeKept } from './retention.js';
 import { endFrom, endOfHolds, endOfWait, restartOf } from './wait.js';
+import { longestWillWait, willDueAt, willKeptUntil, willsOf } from './wills.js';
 
 /** The path whose words a claimant needs. */
 export const pathOf = ({ kind }: Claim, { form }: Item): Kind => (form === 'unplanned' ? 'recovery' : kind);
@@ -145,7 +146,7 @@ function longestLife(situation: Situation, claim: Claim): number {
   );
   const heardAt = dateOf(situation, decidedAt, 'latest');
   const byDefault = heardAt + Math.max(...federation.terms.map((each) => each[claim.kind])) * DAY;
-  return Math.max(heardAt + undecided, Math.max(byDefault, ...ends) + ready);
+  return Math.max(heardAt + undecided, Math.max(byDefault, longestWillWait(situation, claim), ...ends) + ready);
 }
 
 export const isContinued = ({ owner }: Situation, claim: Claim): boolean =>
@@ -160,12 +161,16 @@ export function noteEnds(situation: Situation): void {
     const fetchable = owner.items.flatMap((item) =>
       item.versions.map((each) => fetchableUntil(situation, claim, item, each)),
     );
-    const mayBeExpired = now > Math.max(shortestLife(situation, claim), ...fetchable);
+    const wills = willsOf(situation, claim).map((item) => willKeptUntil(situation, claim, item));
+    const mayBeExpired = now > Math.max(shortestLife(situation, claim), ...fetchable, ...wills);
     claim.mayBeClosed ||=
       claim.closedAt !== null ||
       isRejected(situation, claim, 'latest') ||
       mayBeExpired ||
       isContinued(situation, claim);
+    claim.mayHaveBeenReady ||= willsOf(situation, claim).some(
+      (item) => willDueAt(situation, claim, item, 'earliest') <= now,
+    );
     claim.mayHaveBeenReady ||= owner.items.some((item) =>
       item.versions.some((each) => opensAt(situation, claim, item, each, 'earliest') <= now),
     );

@@ -6,6 +6,10 @@ import { isContinued, fetchableUntil, shortestLife } from './release.js';
 
 const OLD_ADDRESS = 30 * DAY;
 
+/** Guardians take the renewal of a matched will for a veto. */
+const hasRenewedWill = ({ willMatches }: Claim): boolean =>
+  willMatches.some(({ item, at }) => lastOf(item.versions) > at);
+
 /** The statuses that are true of a claim, with regard to some of the owner's items (docs/operations/cases.md). */
 export function trueStatuses(situation: Situation, claim: Claim, items: readonly Item[]): string[] {
   const isVetoed = (item: Item): boolean =>
@@ -21,8 +25,8 @@ export function trueStatuses(situation: Situation, claim: Claim, items: readonly
   const isTrue = {
     open: isLive && (items.length === 0 || !isDisclosed || claim.kind === 'inheritance'),
     approved: isLive && quorumAt(situation, upheld(claim, claim.approvals), 'earliest') < Infinity,
-    released: claim.releases.length > 0,
-    vetoed: claim.vetoes.length > 0,
+    released: claim.releases.length + claim.takenWills.length > 0,
+    vetoed: claim.vetoes.length > 0 || hasRenewedWill(claim),
     rejected: isRejected(situation, claim, 'latest'),
     withdrawn: claim.isWithdrawn || isContinued(situation, claim),
     expired: claim.mayBeClosed,
@@ -37,7 +41,7 @@ export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: N
   const { owner, now } = situation;
   const isApproved = (claim: Claim): boolean => quorumAt(situation, claim.approvals, 'earliest') <= now;
   const isReleasedBy = (claim: Claim, time: number): boolean =>
-    claim.releases.some((each) => each.item === item && each.at <= time);
+    [...claim.releases, ...claim.takenWills].some((each) => each.item === item && each.at <= time);
   const mayHaveExpiredFor = (claim: Claim): boolean =>
     now >
     Math.max(
@@ -51,7 +55,11 @@ export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: N
       isApproved(claim) && !isReleasedBy(claim, now - MARGIN) && (claim.closedAt ?? now) > now - MARGIN,
     released: (claim) => isReleasedBy(claim, now),
     ended: (claim) =>
-      claim.mayBeClosed || mayHaveExpiredFor(claim) || claim.vetoes.length > 0 || claim.releases.length > 0,
+      claim.mayBeClosed ||
+      mayHaveExpiredFor(claim) ||
+      claim.vetoes.length > 0 ||
+      hasRenewedWill(claim) ||
+      claim.releases.length > 0,
     overruled: (claim) => claim.overrides.length > 0,
   };
   return owner.claims.some((claim) => claim.kind === kind && claim.openedAt <= now && isTrueOf[news](claim));

@@ -28,6 +28,8 @@ import { restoreItems, type RestoreItem } from './claim/restore-progress.js';
 import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
+import { settleWills } from './wills/take-over-wills.js';
+import type { ClaimedWill } from './wills/will-status.js';
 
 /** A backup under the claimed identity. Its date helps the claimant tell their own backup from a planted one. */
 export interface ClaimedBackupStatus extends ClaimableVersion {
@@ -53,13 +55,16 @@ export interface ClaimStatusReport extends ClaimSummary {
   readonly backups: readonly ClaimedBackupStatus[];
   /** What a recovery has restored and what is left. Absent for heirs, and while no backup is listed. */
   readonly items?: readonly RestoreItem[];
+  /** The wills that a recovery can take over; absent if there are none. Keep the claim until each is `taken-over`. */
+  readonly wills?: readonly ClaimedWill[];
   readonly evidence: EvidenceReport;
   /** Set after `finishRecovery`. Guardians can then no longer be asked, so the report has no votes, dates or backups. */
   readonly isFinished?: true;
 }
 
 /**
- * Asks the guardians for the status of a claim that this device opened. Also completes a take-over whose responses were lost.
+ * Asks the guardians for the status of a claim that this device opened. Also completes a take-over whose responses were lost,
+ * and takes over each will whose wait is over.
  *
  * @example
  * ```ts
@@ -84,7 +89,8 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const { current, queried } = await acrossEpochs(context, claim.federation, ask, ({ queried }) =>
     hasEpochMismatch(queried.outcomes),
   );
-  const report = buildStatusReport(current, queried);
+  const { wills } = await settleWills(context, current, queried.responses);
+  const report = { ...buildStatusReport(current, queried), ...(wills.length > 0 && { wills }) };
   const { status } = report;
   // Cached, so that an app can show the last known status before its first request.
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));

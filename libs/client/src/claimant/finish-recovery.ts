@@ -19,7 +19,7 @@ export interface FinishRecoveryInput {
  * device could test memorable information offline.
  *
  * It also erases the claim's session keys, if q guardians confirm that the claim has no other backup to open, and all that
- * it opened are saved and rotated. An inheritance claim is left as it is.
+ * it opened are saved and rotated. While a will waits they stay, and the `checkUp` after its take-over erases them. An inheritance claim is left as it is.
  *
  * @example
  * ```ts
@@ -42,7 +42,13 @@ export async function finishRecovery(context: ClientContext, input: FinishRecove
       status === 'right' && saved.includes(manifestId) ? 'saved' : 'erased',
     ),
   );
-  if (taken === undefined || (await mayOpenMore(context, claim))) return false;
+  return taken !== undefined && eraseSessionKeys(context, claim);
+}
+
+/** Erases a claim's keys if it has nothing left to open, save or take over, and returns whether they are erased. */
+export async function eraseSessionKeys(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
+  const { stored } = claim;
+  if (await mayOpenMore(context, claim)) return false;
   const { claims } = await changeState(context, (state) => ({
     ...state,
     claims: state.claims.map((each) =>
@@ -59,8 +65,9 @@ async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<
   const { responses } = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
   const taken = new Set(claim.stored.takeOvers.map(({ backupId }) => backupId));
   const complete = [...responses].filter(
-    ([, { delayEndsAt, backups, unavailable = [] }]) =>
+    ([, { delayEndsAt, backups, unavailable = [], wills = [] }]) =>
       (delayEndsAt ?? Infinity) <= askedAt &&
+      wills.every(({ backupId }) => claim.stored.wills?.stored.some((id) => id === backupId)) &&
       unavailable.every(({ reason }) => reason !== 'damaged') &&
       backups.every(({ manifest }) => taken.has(manifest.body.header.backupId)),
   );
@@ -75,7 +82,7 @@ const isSettled = ({ backups }: DeviceState, claim: StoredClaim): boolean =>
   );
 
 /** The entry stays, so that a check-up recognises the claim as this device's own. */
-function withoutKeys(claim: StoredClaim): StoredClaim {
+function withoutKeys({ wills: _, ...claim }: StoredClaim): StoredClaim {
   const keys = { signingSeed: marker('saved'), sealingSeed: marker('saved'), lookupId: marker('saved') };
   return { ...claim, ...keys, status: 'released', takeOvers: [], documents: [], evidenceLists: [] };
 }

@@ -11,6 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
 import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
+import { resumeWills } from '../claimant/wills/resume-wills.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   groupByAgreement,
@@ -46,7 +47,7 @@ import { mayBeOutranked, reaffirmPolicy } from './reaffirm-policy.js';
  * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
  * collects the claims on them. After an epoch transition it asks the new guardians and stores the new epoch parts.
  * It also signs the standing policy again where `dropEnrolment` or `recover` could not, and completes a take-over
- * whose responses were lost.
+ * whose responses were lost, or of a will whose wait is over.
  *
  * @example
  * ```ts
@@ -62,6 +63,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const known = await openFederation(context, federationId);
   await eraseLeftoverBlinds(context);
   await confirmTakeOvers(context, known);
+  await resumeWills(context, known.federationId);
   const perOwnerKey = await acrossEpochs(
     context,
     known,

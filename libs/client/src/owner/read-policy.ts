@@ -4,6 +4,7 @@ import {
   openOwnPlan,
   parseEnvelopeOf,
   planKeyOf,
+  readPlan as decryptPlan,
   type BackupId,
   type Body,
   type FederationId,
@@ -26,12 +27,13 @@ export interface OwnPolicy {
 
 /** @returns the plan of a backup; null if it has none, or this device cannot decrypt it */
 export async function readPlan(
-  stored: Pick<StoredBackup, 'policy' | 'backupId' | 'words'>,
+  stored: Pick<StoredBackup, 'policy' | 'backupId' | 'words' | 'formerContentKey'>,
   owner: DeviceOwnerKey,
 ): Promise<Plan | null> {
   const { body } = parseEnvelopeOf(stored.policy, 'policy');
   const planKey = planKeyOf(owner.key, stored.backupId);
   const plan = await openOwnPlan(body, planKey).finally(() => planKey.wipe());
+  if (plan === null && stored.formerContentKey !== undefined) return decryptPlan(body, stored.formerContentKey);
   const bundlePlanKey = plan === null ? await findBundlePlanKey(stored, owner) : null;
   return bundlePlanKey === null ? plan : openOwnPlan(body, bundlePlanKey).finally(() => bundlePlanKey.wipe());
 }

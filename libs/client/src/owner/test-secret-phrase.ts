@@ -13,6 +13,7 @@ import { findBundlePlanKey } from './bundle-plan-key.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { matchesCheckedSalt } from './phrase-check.js';
+import { isUnopenedWill } from './unopened-will.js';
 
 /** Input to {@link testSecretPhrase}. */
 export interface SecretPhraseTest {
@@ -23,7 +24,7 @@ export interface SecretPhraseTest {
   readonly federationId?: FederationId | undefined;
 }
 
-/** `unknown` means that the backup has no phrase, or that an earlier release made its newest version. */
+/** `unknown` means that the backup has no phrase, is a recovered will that is not renewed yet, or that an earlier release made its newest version. */
 export type SecretPhraseMatch = 'match' | 'mismatch' | 'unknown';
 
 /**
@@ -44,6 +45,7 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
   const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
   const path = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance;
   if (path?.unlock !== 'phrase') return 'unknown';
+  if (isUnopenedWill(newest)) return 'unknown';
   const phrases = textsToTry(path.unlock, test.phrase).map(normalizeMemorable);
   // Between a recovery and the renewal, the version still has the former owner's plan key.
   const keys = [planKeyOf(owner.key, backupId), await findBundlePlanKey(stored, owner)].filter((key) => key !== null);

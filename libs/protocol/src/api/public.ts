@@ -16,6 +16,7 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
+import { claimedWill, unavailableBackup } from './claimed-items.js';
 
 /** A message sealed by HPKE, base64url. */
 export const sealedField = base64urlUpTo(4096);
@@ -242,10 +243,9 @@ export const claimQueryResponse = z.object({
   delayEndsAt: timestampField.nullable(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
   /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired` or `after-release`. */
-  unavailable: z
-    .array(z.object({ backupId: base64urlOf(16), reason: z.string().max(64) }))
-    .max(LIMITS.backupsPerClaim)
-    .optional(),
+  unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
+  /** The wills that an approved recovery can take over. Absent from releases that take over none. */
+  wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),
   /** Present for an inheritance claim. */
   heirs: z
     .object({

@@ -135,7 +135,8 @@ function termsOf(asked: InheritancePolicy | undefined, { membership, unlock }: H
   };
 }
 
-function strictest(a: HeirsTerms, b: HeirsTerms): HeirsTerms {
+/** Combines two sets of conditions, so that both are met. */
+export function strictest(a: HeirsTerms, b: HeirsTerms): HeirsTerms {
   const byBoth = a.named.flatMap(({ digest, guardianIndex }) => {
     const again = b.named.find((each) => each.digest === digest);
     // An executor who is a guardian in either policy is barred from voting.

@@ -4,6 +4,7 @@
 const FIRST_RELEASES = {
   addedNames: [0, 6],
   rehearsal: [0, 6],
+  willTakeOver: [0, 6],
 } as const;
 
 export type Feature = keyof typeof FIRST_RELEASES;

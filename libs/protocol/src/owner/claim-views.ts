@@ -2,12 +2,20 @@
 import type { BackupState } from '../claims/backup-state.js';
 import { type ClaimState, hasExpiredFor } from '../claims/claim-state.js';
 import { isAtStake, type ClaimedVersion, type DerivedClaim } from './derive-claim.js';
+import type { ClaimedWill } from './wills.js';
 
 /** The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay. */
 export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
   const isOver = (at: number | null): boolean => at !== null && at <= now;
   if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
   return versions.filter((each) => each.isClaimable && (isOver(state.delayEndsAt) || isOver(each.state.releasableAt)));
+}
+
+/** The wills that a claimant may see: all, after approval and either the federation's delay or a release. */
+export function visibleWills<W extends ClaimedWill>(state: ClaimState, wills: readonly W[], now: number): W[] {
+  const isLive = state.approvedAt !== null && !['rejected', 'withdrawn', 'expired'].includes(state.status);
+  const isShown = isLive && (state.status === 'released' || (state.delayEndsAt ?? Infinity) <= now);
+  return wills.filter(({ takenBy }) => isShown || takenBy !== null);
 }
 
 /**
@@ -33,8 +41,8 @@ export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): 
 
 /** The status of a claim on one item. A claim that has opened one item can end for the others. */
 export function itemStatusOf(
-  { state, ballot, tally }: Omit<DerivedClaim, 'versions'>,
-  { state: own }: ClaimedVersion,
+  { state, ballot, tally }: Pick<DerivedClaim, 'state' | 'ballot' | 'tally'>,
+  { state: own }: Pick<ClaimedVersion, 'state'>,
   now: number,
 ): BackupState['status'] | 'withdrawn' | 'rejected' | 'expired' {
   if (own.status === 'released') return 'released';

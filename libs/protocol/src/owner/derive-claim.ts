@@ -15,6 +15,7 @@ import { takeOversOf } from './key-chain.js';
 import { deriveOwners, type ItemState, type OwnerState } from './owner-state.js';
 import type { ClaimRecord, ItemRecord, ReleaseRecord } from './records.js';
 import type { VersionState } from './versions.js';
+import { isWillAtStake, willsUnder, type ClaimedWill } from './wills.js';
 
 /** One version under one claim. */
 export interface ClaimedVersion
@@ -48,6 +49,8 @@ export interface DerivedClaim {
   readonly ballot: Ballot<KnownVote>;
   readonly tally: Tally;
   readonly versions: readonly ClaimedVersion[];
+  /** The wills under a recovery, which it can take over but never open. */
+  readonly wills: readonly ClaimedWill[];
 }
 
 /** A node's records of the claimed identity. */
@@ -63,7 +66,10 @@ export interface IdentityRecord {
 export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): DerivedClaim {
   const { membership, now } = viewpoint;
   const owners = identity.owners ?? deriveOwners(identity.items, now);
-  const takeOvers = identity.items.flatMap(takeOversOf).map((each) => ({ ...each, by: 'claimant' as const }));
+  const takeOvers = identity.items
+    .flatMap(takeOversOf)
+    .filter(({ isUnopened }) => isUnopened !== true)
+    .map((each) => ({ ...each, by: 'claimant' as const }));
   const releases = [...lineageOf(claim).flatMap((each) => each.releases), ...identity.releases, ...takeOvers];
   const openings = openingsOf(releases, membership);
   // An item that was erased before this node joined may have been any owner's.
@@ -72,6 +78,7 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     const own = [...openings.filter((opening) => isOfOwner(owner, opening)), ...unplaced];
     return versionsUnder(claim, owner, own, viewpoint);
   });
+  const wills = owners.flatMap((owner) => willsUnder(claim, owner, viewpoint));
   const { claimId, kind, openedAt, admittedAt, ballots } = claim;
   const state = claimState({
     claimId,
@@ -82,11 +89,11 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     decidedBy: deadlineOf(claim, membership),
     // A claim is also withdrawn, without a statement, when a later claim continues it.
     isWithdrawn: claim.isWithdrawn || claim.stored.status === 'withdrawn',
-    backups: versions.filter(isAtStake).map((version) => version.state),
+    backups: [...versions.filter(isAtStake), ...wills.filter(isWillAtStake)].map((each) => each.state),
     defaultDelaySeconds: defaultsSince(membership, openedAt).policies[claimRules(kind).delay],
     now,
   });
-  return { state: withStoredEnd(state, claim, now), ...decisiveBallot(claim), versions };
+  return { state: withStoredEnd(state, claim, now), ...decisiveBallot(claim), versions, wills };
 }
 
 /** No later policy, item or sign of life revives a claim. A released one keeps its status, and ends by its date. */

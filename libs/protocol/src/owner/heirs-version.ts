@@ -3,7 +3,7 @@ import type { BackupState } from '../claims/backup-state.js';
 import { isClosedByRejections } from '../claims/claim-state.js';
 import type { EarlierClaim } from '../inheritance/heirs-progress.js';
 import { earlierClaim, heirsBackupState } from '../inheritance/heirs-state.js';
-import { heirsTermsOn, type HeirsTerms } from '../inheritance/heirs-terms.js';
+import { heirsTermsOn, type HeirsTerms, strictest } from '../inheritance/heirs-terms.js';
 import { bounceInForce, effectiveHolds } from '../inheritance/waiting.js';
 import type { GuardianIndex } from '../membership/federation-size.js';
 import type { Membership } from '../membership/membership.js';
@@ -40,7 +40,9 @@ export function termsForHeirs(
   membership: Membership,
 ): HeirsTerms | null {
   const rules = { membership: defaultsSince(membership, openedAt), unlock: path.unlock };
-  return heirsTermsOn(on, version.policies, rules, openedAt);
+  const terms = heirsTermsOn(on, version.policies, rules, openedAt);
+  const kept = version.keptPolicies.map((policies) => heirsTermsOn(on, policies, rules, openedAt));
+  return kept.reduce((all, each) => all && each && strictest(each, all), terms);
 }
 
 /** When the overrides that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */

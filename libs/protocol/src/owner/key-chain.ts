@@ -76,7 +76,7 @@ function keysOf(item: ItemRecord): string[] {
   return [...new Set([item.ownerKey, ...holdersOf(item).map(({ by }) => by), ...reported])];
 }
 
-function reachable(start: string, next: (key: string) => readonly string[]): ReadonlySet<string> {
+export function reachable(start: string, next: (key: string) => readonly string[]): ReadonlySet<string> {
   const found = new Set([start]);
   // A set's iterator also visits what is added meanwhile.
   for (const key of found) for (const other of next(key)) found.add(other);

@@ -38,8 +38,12 @@ export interface PolicyAct extends OwnerAct {
 
 export interface TakeOverAct extends OwnerAct {
   readonly claimId: string;
-  /** The version that the claim opened. */
+  /** The version that the claim opened, or a will's newest. */
   readonly manifestId: string;
+  /** True for a will. */
+  readonly isUnopened?: boolean;
+  /** The statement's id. */
+  readonly id?: string;
 }
 
 /** A committed version that this node holds. */
@@ -103,6 +107,22 @@ export interface ClaimRecord {
   readonly covers: ReadonlySet<string>;
   /** Present for an inheritance claim that covers a version. */
   readonly heirs?: HeirsRecord | undefined;
+  /** Present for a recovery that covers a will. */
+  readonly wills?: WillsRecord | undefined;
+}
+
+/** A guardian's `will-match`, and when this node accepted it. */
+export interface WillMatch {
+  readonly backupId: string;
+  readonly ownerKey: string;
+  readonly by: { readonly index: number; readonly epoch: number };
+  readonly knownAt: number;
+}
+
+export interface WillsRecord {
+  readonly matches: readonly WillMatch[];
+  /** By backup id: when this node first tried to warn the owner that the will's wait is running. */
+  readonly warnedAt: ReadonlyMap<string, number>;
 }
 
 export interface HeirsRecord {

@@ -19,6 +19,8 @@ export interface VersionState extends VersionRecord {
   readonly isVoid: boolean;
   /** The policy enrolled with the version, and the others that took effect and are not void. */
   readonly policies: readonly StandingPolicy[];
+  /** For each time that it was taken over unopened: the policies of the keys before that, which later keys cannot loosen. */
+  readonly keptPolicies: readonly (readonly StandingPolicy[])[];
   /** Whether this node lacks the policy enrolled with the version, and so does not know the owner's conditions. */
   readonly lacksPolicy: boolean;
   /** When the owner key in force deleted the version, or null. */
@@ -31,6 +33,7 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
   return item.versions.map((version) => {
     const own = enrolledPolicyId(item, version);
     const { manifestId, backupVersion, madeBy, paths, source } = version;
+    const policies = policiesOf(item, version, enrolledAt, now);
     return {
       manifestId,
       backupVersion,
@@ -40,10 +43,25 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
       committedAt: Math.min(version.committedAt, commitOf(item, version)?.receivedAt ?? Infinity),
       isCurrent: current.has(version.manifestId),
       isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),
-      policies: policiesOf(item, version, enrolledAt, now),
+      policies,
+      keptPolicies: keptPoliciesOf(item, version, policies),
       lacksPolicy: item.policies.every(({ id }) => id !== own),
       deletedAt: deletionOf(item, version, now),
     };
+  });
+}
+
+function keptPoliciesOf(item: ItemRecord, version: VersionRecord, policies: readonly StandingPolicy[]) {
+  return takeOversOf(item).flatMap(({ isUnopened, manifestId, receivedAt: since }) => {
+    if (isUnopened !== true) return [];
+    const laterKeys = new Set(item.takeOvers.filter(({ receivedAt }) => receivedAt >= since).map(({ by }) => by));
+    // A later `owner-key` can install any public key, also a former one.
+    for (const { by, receivedAt } of item.takeOvers) if (receivedAt < since) laterKeys.delete(by);
+    const taken = item.commits.find((each) => each.manifestId === manifestId)?.backupVersion ?? Infinity;
+    if (version.backupVersion > taken && laterKeys.has(version.madeBy)) return [];
+    laterKeys.delete(version.madeBy);
+    const later = new Set(item.policies.filter(({ by }) => laterKeys.has(by)).map(({ id }) => id));
+    return [policies.filter(({ id }) => !later.has(id))];
   });
 }
 
@@ -82,7 +100,8 @@ function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
 function isPassedOver(item: ItemRecord, version: HeldVersion, now: number): boolean {
   const stands = ({ by, notBefore }: OwnerAct): boolean => !isVoid(item, by, notBefore, now);
   const later = takeOversOf(item).filter(
-    (each) => stands(each) && each.by !== version.madeBy && each.notBefore > version.committedAt,
+    (each) =>
+      each.isUnopened !== true && stands(each) && each.by !== version.madeBy && each.notBefore > version.committedAt,
   );
   const numberOf = ({ manifestId }: TakeOverAct) =>
     item.versions.find((each) => each.manifestId === manifestId)?.backupVersion;

@@ -7,6 +7,7 @@ import * as membership from './membership.js';
 import * as rehearsal from './rehearsal.js';
 import * as release from './release.js';
 import * as reshare from './reshare.js';
+import * as wills from './wills.js';
 
 /** The schema of every statement type of protocol version 1. */
 export const STATEMENT_SCHEMAS = Object.freeze({
@@ -75,6 +76,8 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   'release-request': release.releaseRequest,
   release: release.release,
   'owner-key': release.ownerKey,
+  'will-match': wills.willMatch,
+  'will-owner-key': wills.willOwnerKey,
 });
 
 export type StatementType = keyof typeof STATEMENT_SCHEMAS;

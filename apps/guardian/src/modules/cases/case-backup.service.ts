@@ -5,13 +5,14 @@ import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';
 import { findHeader } from '../backups/storage/stored-backup.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
-import { planOverride } from '../claims/voting/own-overrides.js';
+import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { contactOf } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
+import { CaseWillService } from './case-will.service.js';
 
-/** Builds the operators' view of one backup under a claim. */
+/** Builds the operators' view of the items under a claim. */
 @Injectable()
 export class CaseBackupService {
   constructor(
@@ -21,9 +22,19 @@ export class CaseBackupService {
     private readonly counters: GuessCounterService,
     private readonly plans: PlanService,
     private readonly heirs: InheritanceCaseService,
+    private readonly wills: CaseWillService,
   ) {}
 
-  async describe(
+  async describeAll(
+    snapshot: ClaimSnapshot,
+    people: People,
+  ): Promise<Pick<CaseView, 'holdsBackup' | 'backups' | 'wills'>> {
+    const backups = await Promise.all(snapshot.backups.map((backup) => this.describe(backup, snapshot, people)));
+    const wills = await this.wills.list(snapshot);
+    return { holdsBackup: backups.length + snapshot.wills.length > 0, backups, ...(wills.length > 0 && { wills }) };
+  }
+
+  private async describe(
     backup: BackupSnapshot,
     snapshot: ClaimSnapshot,
     people: People,
@@ -60,9 +71,7 @@ export class CaseBackupService {
 
   private findOverride(backup: BackupSnapshot, snapshot: ClaimSnapshot): OverrideScope | null {
     const self = this.federation.findSelf(snapshot.membership.current);
-    if (self === null) return null;
-    const { signed, ...scope } = planOverride(snapshot, backup, self.index);
-    return signed.some(({ backupId }) => backupId === backup.backupId) ? null : scope;
+    return self === null ? null : findUnsignedOverride(snapshot, backup, self.index);
   }
 
   /**

@@ -4,6 +4,7 @@ import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
 import { InvitesModule } from '../federation/invites/invites.module.js';
 import { InheritanceModule } from '../inheritance/inheritance.module.js';
+import { RecoveryModule } from '../recovery/recovery.module.js';
 import { ReleaseModule } from '../release/release.module.js';
 import { AssignmentsController } from './assignments.controller.js';
 import { AssignmentsService } from './assignments.service.js';
@@ -24,15 +25,18 @@ import { DeathNoticesController } from './death-notices.controller.js';
 import { ExecutorNameService } from './executor-name.service.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
 import { VotesController } from './votes.controller.js';
+import { CaseWillService } from './case-will.service.js';
+import { WillsController } from './wills.controller.js';
 
 /** The operators' view of claims. */
 @Module({
-  imports: [AuthModule, BackupsModule, ClaimsModule, InheritanceModule, InvitesModule, ReleaseModule],
+  imports: [AuthModule, BackupsModule, ClaimsModule, InheritanceModule, InvitesModule, RecoveryModule, ReleaseModule],
   controllers: [
     AssignmentsController,
     CaseNotesController,
     CasesController,
     VotesController,
+    WillsController,
     ChecklistsController,
     DeathNoticesController,
   ],
@@ -44,6 +48,7 @@ import { VotesController } from './votes.controller.js';
     CaseProgressService,
     CaseRecordsService,
     CaseTasksService,
+    CaseWillService,
     CasesService,
     ChecklistsService,
     ClaimCountsRepository,

@@ -88,8 +88,7 @@ export class CasesService {
       path: claim.path,
       approvedAt: state.approvedAt,
       rejectionsToClose: ballot.config.size.rejectionsToClose,
-      holdsBackup: snapshot.backups.length > 0,
-      backups: await Promise.all(snapshot.backups.map((backup) => this.backups.describe(backup, snapshot, people))),
+      ...(await this.backups.describeAll(snapshot, people)),
       earlierClaims: others
         .filter((other) => other.claim_id !== claimId && other.opened_at <= claim.opened_at)
         .map((other) => ({ claimId: other.claim_id, status: other.status, openedAt: other.opened_at })),

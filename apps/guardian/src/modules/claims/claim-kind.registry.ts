@@ -8,6 +8,7 @@ import type {
   ClaimantDetails,
   VoteRequest,
   HeirsRecord,
+  WillsRecord,
 } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
@@ -33,6 +34,7 @@ export interface ClaimKindDefinition {
   /** The lookup tags of the names that a claim covers, if not just the claim's own. */
   listTags?(reader: Reads, context: ClaimContext): Promise<Uint8Array[]>;
   readHeirs?(reader: Reads, context: ClaimContext, rows: readonly BackupRow[]): Promise<HeirsRecord>;
+  readWills?(reader: Reads, context: ClaimContext): Promise<WillsRecord>;
   /** Validates and returns further fields for this guardian's approval. */
   approvalFields?(claim: ClaimRow, request: ApprovalRequest): Promise<Partial<VoteFields>>;
   /** Validates and returns further fields for this guardian's override. */

@@ -78,6 +78,10 @@ export const claimProblem = defineProblems({
   NOTES_FULL: 409,
   /** The owner key has done nothing that an override would undo. */
   NOTHING_TO_OVERRIDE: 409,
+  /** The claim cannot take over this will now. A claim query gives the reason. */
+  WILL_NOT_READY: 403,
+  /** A guardian runs a release in which a recovery cannot take over wills. */
+  WILLS_UNSUPPORTED: 409,
   /** The owner has not been inactive for as long as the policy requires. */
   OWNER_NOT_SILENT: 403,
   /** No person with this id has joined the claim. */

@@ -4,7 +4,8 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 
 /**
  * Whether owners were notified of an heirs' certificate: one row per claim and backup once any channel accepted the
- * message, and one setting per backup whose owner's mail bounced. Times are Unix milliseconds.
+ * message, and one setting per backup whose owner's mail bounced. Under a recovery, a row dates the first attempt to warn
+ * of a will's take-over. Times are Unix milliseconds.
  */
 @Injectable()
 export class OwnerNotificationRepository {

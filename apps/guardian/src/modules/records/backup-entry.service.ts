@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LIMITS } from '@wardkeep/protocol/internal';
+import { LIMITS, isTakeOver, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
 import { OwnerKeyOverrideRepository } from '../backups/policies/owner-key-override.repository.js';
@@ -27,7 +27,7 @@ export class BackupEntryService {
   async adoptOwnerKey(tx: Tx, { subject, ownerKey, entries }: CheckedRecord): Promise<void> {
     const formers = (await this.backups.listVersions(tx, subject.id)).map((row) => row.owner_key);
     if (ownerKey === null || formers.every((former) => former === ownerKey)) return;
-    const known = await this.statements.list(tx, { backup_id: subject.id }, 'owner-key');
+    const known = await this.statements.list(tx, { backup_id: subject.id }, TAKE_OVER_TYPES);
     if (!known.every(({ id }) => entries.some(({ statement }) => statement.id === id))) return;
     for (const former of new Set(formers)) {
       if (former === ownerKey) continue;
@@ -51,7 +51,7 @@ export class BackupEntryService {
     let latest = Math.max(...versions.map((row) => row.policy_number));
     const counts = ({ statement: { id, body }, basis, shared, isConfirmed }: CheckedEntry): boolean => {
       // A stored owner key change never reaches its live handler, so it is stored only if it has been adopted.
-      if (body.type === 'owner-key') return basis === 'known' || (isConfirmed && agreedKey === ownerKey);
+      if (isTakeOver(body)) return basis === 'known' || (isConfirmed && agreedKey === ownerKey);
       if (body.type === 'unlock' && versions.every((row) => row.manifest_id !== body.manifestId)) return false;
       if (basis !== 'signed') return basis !== 'none';
       if (stagedBy.has(id)) return true;

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type FederationSize, isFinalClaimStatus, type ReportedStatus, statementOf } from '@wardkeep/protocol/internal';
+import {
+  type FederationSize,
+  isFinalClaimStatus,
+  type ReportedStatus,
+  statementOf,
+  isTakeOver,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
@@ -64,7 +70,7 @@ export class ClaimRecordService {
   /** A take-over that arrives with a backup's record shows that its claim was released. */
   async settleTakeOvers(tx: Tx, { entries }: CheckedRecord): Promise<void> {
     const bodies = entries.filter(({ basis }) => basis === 'corroborated').map(({ statement }) => statement.body);
-    for (const { claimId } of bodies.filter((body) => body.type === 'owner-key'))
+    for (const { claimId } of bodies.filter(isTakeOver))
       if ((await this.claims.find(tx, claimId)) !== null) await this.settling.settle(tx, claimId);
   }
 

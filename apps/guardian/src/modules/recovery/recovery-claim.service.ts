@@ -1,9 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { Database } from '../../platform/database/index.js';
+import type { WillsRecord } from '@wardkeep/protocol/internal';
+import { Database, type Reads } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerTakeOver } from '../backups/enrolment/owner-claims.registry.js';
 import { type ClaimKindDefinition, ClaimKindRegistry } from '../claims/claim-kind.registry.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
+import type { ClaimContext } from '../claims/status/claim-snapshot.js';
+import { OwnerNotificationRepository } from '../inheritance/owner-notification.repository.js';
+import { acceptedOf } from '../statements/accepted-statements.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 /** Capacity of a check-up response. */
@@ -15,7 +19,7 @@ export class RecoveryClaimService implements ClaimKindDefinition {
   readonly kind = 'recovery';
   readonly needsAdmission = false;
   readonly indexesNames = false;
-  readonly statementTypes = [];
+  readonly statementTypes = ['will-match'] as const;
   readonly detailCarriers = [];
 
   constructor(
@@ -25,9 +29,20 @@ export class RecoveryClaimService implements ClaimKindDefinition {
     private readonly db: Database,
     private readonly claims: ClaimRepository,
     private readonly claimStatus: ClaimStatusService,
+    private readonly notices: OwnerNotificationRepository,
   ) {
     kinds.register(this);
     owners.register(this);
+  }
+
+  async readWills(reader: Reads, { claim, facts }: ClaimContext): Promise<WillsRecord> {
+    const matches = facts.kindStatements
+      .filter(({ type }) => type === 'will-match')
+      .map((row) => {
+        const { by, body } = acceptedOf(row, 'will-match');
+        return { by, backupId: body.backupId, ownerKey: body.ownerKey, knownAt: row.received_at };
+      });
+    return { matches, warnedAt: await this.notices.listTold(reader, claim.claim_id) };
   }
 
   /** Lists the backups that an owner key lost to a recovery, with their approvals, for the replaced device. */

@@ -4,7 +4,7 @@ import { Database } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
-import { findHeader, isRowIntact } from '../backups/storage/stored-backup.js';
+import { findHeader, isRowIntact, isWill } from '../backups/storage/stored-backup.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 /** Finds the policy that claimants and owners are given. They sign it again, and a version's row may hold a void one. */
@@ -31,10 +31,18 @@ export class CarriedPolicyService {
     const changed = rows.filter(
       (row) => row.status === 'committed' && row.receipt?.includes(row.policy_id) !== true && isRowIntact(row),
     );
-    const items = await this.records.derive(this.db, changed, 'recovery');
+    const backups = await this.records.derive(
+      this.db,
+      changed.filter((row) => !isWill(row)),
+      'recovery',
+    );
+    // A recovery's override changes nothing for a will's heirs, so its owner must see the conditions that bind them.
+    const wills = await this.records.derive(this.db, changed.filter(isWill), 'inheritance');
     const found = new Map<string, string>();
     for (const row of changed) {
-      const version = items.get(row.backup_id)?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
+      const version = (isWill(row) ? wills : backups)
+        .get(row.backup_id)
+        ?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
       const policy = await this.get(row, version?.policies ?? []);
       if (policy !== row.policy) found.set(row.manifest_id, policy);
     }

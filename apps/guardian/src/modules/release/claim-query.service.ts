@@ -7,22 +7,18 @@ import {
   requireFresh,
   claimRules,
   LIMITS,
-  type ClaimedBackup,
-  highestAttempt,
   expiredBackups,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
-import { type ClaimSnapshot, type BackupSnapshot, visibleBackups } from '../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, visibleBackups } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
-import { GuessCounterService } from './attempts/guess-counter.service.js';
-import { CarriedPolicyService } from './carried-policy.service.js';
-import { PathCommitmentsService } from './path-commitments.service.js';
+import { ClaimedItemsService } from './claimed-items.service.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
@@ -36,12 +32,10 @@ export class ClaimQueryService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly evidence: EvidenceRepository,
-    private readonly commitments: PathCommitmentsService,
     private readonly claimStatus: ClaimStatusService,
-    private readonly counters: GuessCounterService,
     private readonly quorumRead: QuorumReadService,
-    private readonly policies: CarriedPolicyService,
     private readonly unavailable: UnavailableBackupsService,
+    private readonly items: ClaimedItemsService,
   ) {}
 
   /**
@@ -75,9 +69,10 @@ export class ClaimQueryService {
       if (status !== 'releasable') continue;
       this.quorumRead.prefetch({ claimId: claim.claim_id, backupId: row.backup_id, manifestId: row.manifest_id });
     }
-    const [described, lost] = await Promise.all([
-      Promise.all(visible.map((backup) => this.describe(backup, snapshot))),
+    const [described, lost, wills] = await Promise.all([
+      Promise.all(visible.map((backup) => this.items.describeBackup(backup, snapshot))),
       this.unavailable.list(snapshot, this.clock.now()),
+      isJoined ? [] : this.items.listWills(snapshot, this.clock.now()),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
     // They stay in `backups`, so that clients of earlier releases try them and get CLAIM_EXPIRED.
@@ -95,6 +90,7 @@ export class ClaimQueryService {
       evidence: (await this.evidence.list(this.db, claim.claim_id)).map(({ digest, isHere }) => ({ digest, isHere })),
       delayEndsAt: state.delayEndsAt,
       backups: described.flat(),
+      ...(claim.kind === 'recovery' && state.approvedAt !== null && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
       ...(claimRules(claim.kind).isForHeirs ? { heirs: await this.describeHeirs(snapshot) } : {}),
     };
@@ -110,26 +106,5 @@ export class ClaimQueryService {
     const { approvedAt, delayEndsAt, expiresAt } = state;
     if (approvedAt === null || delayEndsAt === null) return claim.expires_at;
     return this.clock.now() < delayEndsAt ? delayEndsAt + LIMITS.claimLifetimeSeconds * 1000 : expiresAt;
-  }
-
-  /** Omits a backup whose epoch part has not reached this node, since the client could not use it. */
-  private async describe(backup: BackupSnapshot, { membership }: ClaimSnapshot): Promise<ClaimedBackup[]> {
-    const { row, on, state } = backup;
-    const contents = await this.commitments.find(this.db, row, on, membership);
-    if (contents === null) return [];
-    const counter = await this.counters.readOf(this.db, backup);
-    return [
-      {
-        manifest: row.manifest,
-        epochPart: contents.epochPart,
-        policy: await this.policies.get(row, backup.policies),
-        status: state.status,
-        approvalsNeeded: state.approvalsNeeded,
-        releasableAt: state.releasableAt,
-        committedAt: row.committed_at ?? 0,
-        lastAttempt: counter.last,
-        limit: highestAttempt(counter),
-      },
-    ];
   }
 }

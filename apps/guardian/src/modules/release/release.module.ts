@@ -16,6 +16,7 @@ import { UnlockService } from './attempts/unlock.service.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { ClaimQueryController } from './claim-query.controller.js';
 import { ClaimQueryService } from './claim-query.service.js';
+import { ClaimedItemsService } from './claimed-items.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { ReleaseGateService } from './release-gate.service.js';
@@ -37,6 +38,7 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     AttemptCheckService,
     CarriedPolicyService,
     ClaimQueryService,
+    ClaimedItemsService,
     EvaluationService,
     GuessCounterRepository,
     HeldPartsService,

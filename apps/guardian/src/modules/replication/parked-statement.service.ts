@@ -26,6 +26,7 @@ const TEMPORARY_CODES = new Set([
   'QUOTA_EXCEEDED',
   'STATEMENTS_TOO_FAST',
   'VOTE_NOT_FOUND',
+  'WILL_NOT_READY',
 ]);
 
 /**

@@ -1,5 +1,5 @@
 // Row shapes and select queries of `StatementRepository`, whose methods document them.
-import type { StatementType } from '@wardkeep/protocol/internal';
+import { type StatementType, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { countRows, kysely, precompile, selectRows } from '../../platform/database/index.js';
 import type { Row, RowOf, Tables } from '../../platform/database/index.js';
@@ -136,7 +136,7 @@ export const queries = {
       .selectFrom('statements as c')
       .innerJoin('statements as o', 'o.manifest_id', 'c.manifest_id')
       .select(['o.claim_id', 'o.backup_id', 'o.received_at'])
-      .where('o.type', '=', 'owner-key')
+      .where('o.type', 'in', TAKE_OVER_TYPES)
       .where('c.signer_key', '=', ownerKey)
       .where('c.type', '=', 'commit')
       .orderBy('o.seq')

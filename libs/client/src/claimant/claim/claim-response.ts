@@ -66,8 +66,16 @@ export function responseVerifier(
     if (epochPart.configId !== current.id) throw new ProtocolError('EPOCH_OVER', 'epoch part belongs to another epoch');
     return { manifest, epochPart };
   }, LIMITS.backupsPerClaim * 2);
+  const verifyWill = (will: NonNullable<ClaimQueryResponse['wills']>[number]) => {
+    if (will.owned === undefined) return will;
+    const { manifest } = backupOf(JSON.stringify([will.owned.manifest, will.owned.epochPart]));
+    if (policyOf(will.owned.policy, manifest).body.backupId !== will.backupId)
+      throw new ProtocolError('WRONG_SUBJECT', 'manifest belongs to another will');
+    return will;
+  };
   return ({ votes, vouches = [], admissions, backups, ...rest }) => ({
     ...rest,
+    ...(rest.wills && { wills: rest.wills.map(verifyWill) }),
     votes: votes.map((text) => voteOf(text)),
     vouches: vouches.map((text) => vouchOf(text)).filter(({ body }) => body.claimId === claimId),
     admissions: admissions.map((text) => admissionOf(text)),

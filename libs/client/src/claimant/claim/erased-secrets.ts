@@ -46,6 +46,10 @@ export const takeOversOf = ({ takeOvers }: StoredClaim) =>
     .filter((entry) => !isPlanKey(entry))
     .map(({ seed, statement }) => ({ ...parseEnvelopeOf(statement, 'owner-key').body, seed }));
 
+/** The seed of the one owner key that a claim installs on all its items; undefined before the first take-over. */
+export const newOwnerSeedOf = (claim: StoredClaim): SecretBytes | undefined =>
+  takeOversOf(claim)[0]?.seed ?? claim.wills?.seed;
+
 /** Whether a take-over is still to be stored. A claim's backups share one key, so holding that key does not settle it. */
 export const isUnconfirmed = ({ owners, backups, claims }: DeviceState, key: string, backupId: string): boolean =>
   owners.every((owner) => owner.key !== key) ||

@@ -33,7 +33,7 @@ import { openOwnBackup } from '../../owner/owner-statement.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
-import { eraseBlinds, planKeyEntry, takeOversOf } from '../claim/erased-secrets.js';
+import { eraseBlinds, newOwnerSeedOf, planKeyEntry, takeOversOf } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
@@ -216,9 +216,8 @@ async function prepare(
 ) {
   const { claim, path, backup } = correct.guess;
   // All items of a claim get one key, so that they keep one owner.
-  const [earlier] = takeOversOf(claim.stored);
-  const key =
-    earlier === undefined ? generateSigningKeyPair(context.rng) : signingKeyPairFromSeed(earlier.seed.reveal());
+  const earlier = newOwnerSeedOf(claim.stored);
+  const key = earlier === undefined ? generateSigningKeyPair(context.rng) : signingKeyPairFromSeed(earlier.reveal());
   const wanted = {
     claimId: claim.claimId,
     manifestId: backup.manifest.id,

@@ -85,6 +85,8 @@ export const claimState = z.strictObject({
   openedAt: timestampField,
   attempts: z.array(attemptState),
   takeOvers: z.array(takeOverState),
+  /** The seed of the new owner key, stored before the first take-over of a will is sent, and the wills stored since. */
+  wills: z.strictObject({ seed: secretField(32), stored: z.array(backupIdField) }).optional(),
   documents: z.array(documentState).default([]),
   evidenceLists: z.array(evidenceListState).default([]),
   /** Missing in claims from older releases. */

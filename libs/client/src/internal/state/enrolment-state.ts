@@ -67,6 +67,8 @@ export const backupState = z.strictObject({
   endsAt: timestampField.optional(),
   /** Time at which this device learned of a release to heirs. */
   heirsSince: timestampField.optional(),
+  /** For a will that was taken over unopened: the key that decrypts the former owner key's plan. */
+  formerContentKey: secretField(32).optional(),
   /** The owner's recent statements, oldest first, so that a retry sends the same text. Also the bundle's plan key and staged policies. */
   words: z.array(envelopeTextField).optional(),
 });

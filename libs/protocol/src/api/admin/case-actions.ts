@@ -86,6 +86,10 @@ export const overrideRequest = z.strictObject({
 });
 export type OverrideRequest = z.infer<typeof overrideRequest>;
 
+/** POST /admin/v1/cases/:claimId/will-match, after the guardian met a recovery's claimant again. */
+export const willMatchRequest = overrideRequest.omit({ since: true });
+export type WillMatchRequest = z.infer<typeof willMatchRequest>;
+
 /** POST /admin/v1/cases/:claimId/unlock */
 export const unlockRequest = z.strictObject({
   manifestId: statementIdField,

@@ -7,6 +7,7 @@ import { indexField, pathField, statementIdField, timestampField } from '../../s
 import { CLAIM_STATUSES } from '../public.js';
 import { identityView, nameView } from './case-names.js';
 import { idText, type ReadonlyView } from './view.js';
+import { caseWill } from './case-will.js';
 
 const status = z.enum(CLAIM_STATUSES);
 
@@ -217,6 +218,8 @@ export const caseView = caseSummary.extend({
   rejectionsToClose: z.int(),
   holdsBackup: z.boolean(),
   backups: z.array(caseBackup),
+  /** The wills that an approved recovery can take over; absent if there are none. */
+  wills: z.array(caseWill).optional(),
   /** Earlier claims on this identity. */
   earlierClaims: z.array(z.object({ claimId: idText, status, openedAt: timestampField })),
   votes: z.array(voteView),

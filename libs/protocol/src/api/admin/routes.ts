@@ -88,6 +88,7 @@ export const ADMIN_ROUTES = Object.freeze({
   addNote: route('POST', '/cases/:claimId/notes'),
   removeNote: route('DELETE', '/cases/:claimId/notes/:noteId'),
   override: route('POST', '/cases/:claimId/override'),
+  matchWill: route('POST', '/cases/:claimId/will-match'),
   unlock: route('POST', '/cases/:claimId/unlock'),
   createAdmissionCode: route('POST', '/admission-codes'),
   practise: route('POST', '/practice'),

@@ -5,6 +5,9 @@ import {
   verifyPolicy,
   type ParsedStatement,
   type VerifiedStatement,
+  looserThanKept,
+  TAKE_OVER_TYPES,
+  versionsOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
@@ -24,6 +27,7 @@ import { OwnerRightsService } from './owner-rights.service.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { QuotaService } from '../storage/quota.service.js';
 import { latestPolicyOf, requireSmallStep } from './sequence-numbers.js';
+import { itemRecordOf } from '../storage/item-records.js';
 
 /** Limits per owner key and backup, because evaluating a claim reads all policies. At most 16 may be pending. */
 const BOUNDS: readonly StatementBound[] = [
@@ -66,7 +70,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     const versions = await this.rights.getLive(this.db, backupId, signer.key, this.clock.now());
     // A staged renewal may have other paths, and changes nothing until it is committed.
     const newest = versions.find(({ status }) => status !== 'staged') ?? versions[0];
-    const { paths } = await this.#getOwnHeader(newest);
+    const { paths, ownerKey: madeBy } = await this.#getOwnHeader(newest);
     const expected = { backupId, ownerKey: newest.owner_key, paths };
     const membership = await this.federation.current();
     const verified = verifyPolicy(policy, wire.parcels ?? [], membership, expected);
@@ -78,6 +82,8 @@ export class PolicyHandler implements StatementHandler<'policy'> {
       const detail = `policy number must be above ${String(latestPolicy)}, got ${String(number)}`;
       throw backupProblem('POLICY_STALE', detail, { latestPolicy });
     }
+    if (paths.recovery === undefined && madeBy !== newest.owner_key && !isFromPeer(origin))
+      await this.#requireKeptConditions(policy, newest);
     return verified;
   }
 
@@ -86,6 +92,21 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     await this.quotas.reserveForStatement(tx, body.signer.key, text.length);
     await this.columns.refresh(tx, body.backupId, this.clock.now());
     if (body.plan !== null) await this.pending.addIfUnreadable(tx, { kind: 'backup', id: body.backupId }, policy);
+  }
+
+  /** The derivation would ignore the loosening, and a replaced beneficiary would leave the will to nobody. */
+  async #requireKeptConditions({ body }: ParsedStatement<'policy'>, newest: VersionRow): Promise<void> {
+    const { backupId, paths } = body;
+    const { item } = await this.columns.read(this.db, backupId);
+    const statements = await this.statements.list(this.db, { backup_id: backupId }, TAKE_OVER_TYPES);
+    const { takeOvers } = itemRecordOf({ ...item, statements, versions: [], overrides: [], renamedAfter: 0 });
+    const version = versionsOf({ ...item, takeOvers }, this.clock.now()).find(
+      ({ manifestId }) => manifestId === newest.manifest_id,
+    );
+    if (version === undefined || paths.inheritance === undefined) return;
+    const fields = looserThanKept(paths.inheritance, version, (await this.federation.current()).current);
+    if (fields.length > 0)
+      throw backupProblem('WILL_NOT_RENEWED', `renew this recovered will to loosen ${fields.join(', ')}`);
   }
 
   /** Until it renews, a new owner key has the version that it took over. A thief's newer one may have other paths. */

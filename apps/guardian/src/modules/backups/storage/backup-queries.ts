@@ -1,5 +1,6 @@
 // The precompiled and the long queries of `BackupRepository`.
 import { sql, type Updateable } from 'kysely';
+import { TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
 import { columnsOf, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Tables } from '../../../platform/database/index.js';
 import { BACKUP, VERSION, LIVE_STATUSES } from './backup-rows.js';
@@ -101,7 +102,7 @@ export const queries = {
       .select(['b.owner_key', 's.signer_key', 's.text'])
       .distinct()
       .where('b.lookup_tag', 'in', lookupTags)
-      .where('s.type', 'in', ['commit', 'owner-key'])
+      .where('s.type', 'in', ['commit', ...TAKE_OVER_TYPES])
       .whereRef('s.signer_key', '<>', 'b.owner_key'),
   ),
 

@@ -7,6 +7,7 @@ import {
   type VersionRecord,
   type AnyBody,
   isProtocolError,
+  isTakeOver,
 } from '@wardkeep/protocol/internal';
 import type { Row } from '../../../platform/database/index.js';
 import type { BackupRow } from './backup-rows.js';
@@ -92,8 +93,15 @@ function addAct(lists: ActLists, row: StatementRow): void {
     });
   // Only policy changes are shared. An unshared policy came with a version.
   else if (body?.type === 'policy') lists.policies.push({ id: row.id, body, isChange: row.shared === 1, ...act });
-  else if (body?.type === 'owner-key')
-    lists.takeOvers.push({ claimId: body.claimId, manifestId: body.manifestId, ...act, by: body.newOwnerKey });
+  else if (isTakeOver(body))
+    lists.takeOvers.push({
+      id: row.id,
+      isUnopened: body.type === 'will-owner-key',
+      claimId: body.claimId,
+      manifestId: body.manifestId,
+      ...act,
+      by: body.newOwnerKey,
+    });
 }
 
 function versionRecordOf(row: BackupRow, statements: readonly StatementRow[]): VersionRecord {

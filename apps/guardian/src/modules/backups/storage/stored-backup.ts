@@ -10,6 +10,7 @@ import {
   type Path,
   type PathHeader,
   type AnyBody,
+  willPathOf,
 } from '@wardkeep/protocol/internal';
 import type { BackupRow } from './backup.repository.js';
 
@@ -78,3 +79,6 @@ export function groupByBackup<R extends { readonly backup_id: string | null }>(
   }
   return found;
 }
+
+/** Whether only heirs can open a version. */
+export const isWill = (row: BackupRow): boolean => willPathOf(findHeader(row) ?? { paths: {} }) !== undefined;

@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { claimRules, isClosedStatus, itemsAtStake, itemStatusOf } from '@wardkeep/protocol/internal';
+import { claimRules, isClosedStatus, itemStatusOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
@@ -8,7 +8,7 @@ import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
-import type { ClaimSnapshot } from './claim-snapshot.js';
+import { type ClaimSnapshot, itemsOf } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { RelatedItemsService } from './related-items.service.js';
 
@@ -117,11 +117,11 @@ export class CheckUpClaimsService implements OnModuleInit {
   }
 
   private async listItems(snapshot: ClaimSnapshot): Promise<Item[]> {
-    const { claim, facts, backups } = snapshot;
+    const { claim, facts } = snapshot;
     const { isForHeirs } = claimRules(claim.kind);
     // Before an approval, even a revoked one, this would tell anyone who planted a backup that the person has asked for help.
     if (!isForHeirs && facts.votes.every(({ vote }) => vote.decision !== 'approve')) return [];
-    const covered = itemsAtStake(backups).map((item) => ({
+    const covered = itemsOf(snapshot).map((item) => ({
       backupId: item.backupId,
       status: itemStatusOf(snapshot, item, this.clock.now()),
       releasableAt: item.state.releasableAt,

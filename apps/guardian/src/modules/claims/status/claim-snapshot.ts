@@ -12,6 +12,9 @@ import {
   type DerivedClaim,
   type KnownOverride,
   visibleVersions,
+  type ClaimedWill,
+  isWillAtStake,
+  itemsAtStake,
 } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../../backups/storage/backup-rows.js';
 import type { StatementRow } from '../../statements/statement.repository.js';
@@ -42,6 +45,11 @@ export interface BackupSnapshot extends ClaimedVersion {
   readonly isIncomplete: boolean;
 }
 
+/** The status of one will under a recovery. */
+export interface WillSnapshot extends ClaimedWill, Pick<BackupSnapshot, 'row' | 'isIncomplete'> {}
+
+export type ItemSnapshot = BackupSnapshot | WillSnapshot;
+
 /** The inputs from which a claim's status is derived. */
 export interface ClaimContext {
   readonly membership: Membership;
@@ -55,6 +63,7 @@ export interface ClaimContext {
 /** A claim's status at one moment, derived from the statements that this node knows. */
 export interface ClaimSnapshot extends ClaimContext, Omit<DerivedClaim, 'versions'> {
   readonly backups: readonly BackupSnapshot[];
+  readonly wills: readonly WillSnapshot[];
   /** Manifest ids of the versions omitted from `backups` because their manifest or a policy is damaged here. */
   readonly damaged: readonly string[];
 }
@@ -84,6 +93,12 @@ export const requireDecidable = (claim: ClaimRow, now: number): ClaimRow =>
 /** Returns the guardians that have admitted the claim, explicitly or by approving it. */
 export const admittingGuardians = ({ admissions, votes }: KnownFacts) =>
   admittersOf({ admissions, votes: votes.map(({ vote }) => vote) });
+
+/** One entry for each backup and will that the claim threatens. */
+export function itemsOf({ backups, wills }: Pick<ClaimSnapshot, 'backups' | 'wills'>): ItemSnapshot[] {
+  const items = [...itemsAtStake(backups), ...wills.filter(isWillAtStake)];
+  return [...new Map(items.map((item) => [item.backupId, item])).values()];
+}
 
 /** The versions that a claimant may see. */
 export const visibleBackups = ({ state, backups }: ClaimSnapshot, now: number): readonly BackupSnapshot[] =>

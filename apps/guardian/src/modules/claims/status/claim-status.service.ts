@@ -24,6 +24,7 @@ import { ClaimFactsService } from './claim-facts.service.js';
 import type { ClaimSnapshot, KnownFacts, ClaimContext } from './claim-snapshot.js';
 import { releaseRecordOf } from '../../backups/storage/item-records.js';
 import { OwnerRecordService } from './owner-record.service.js';
+import { isWill } from '../../backups/storage/stored-backup.js';
 
 /** Claims that are derived together, so that they read and parse the records of an identity once. */
 interface Batch {
@@ -72,6 +73,22 @@ export class ClaimStatusService {
   async get(reader: Reads, claimId: string, focus?: string): Promise<ClaimSnapshot> {
     const [claim, facts] = await together([this.getClaim(claimId, reader), this.facts.of(reader, claimId)]);
     return this.snapshotOf(reader, claim, facts, focus);
+  }
+
+  /** The claim without a take-over that this transaction has stored, so that its handler can decide again. */
+  async getBefore(tx: Reads, claimId: string, takeOverId: string): Promise<ClaimSnapshot> {
+    const after = await this.get(tx, claimId);
+    const records = this.#records.get(after);
+    if (records === undefined) throw new Error('a snapshot without a focus has no records');
+    const { identity } = records;
+    const items = identity.items.map((item) => ({
+      ...item,
+      takeOvers: item.takeOvers.filter(({ id }) => id !== takeOverId),
+    }));
+    return snapshotFrom(after, {
+      ...records,
+      identity: { ...identity, items, owners: deriveOwners(items, identity.now) },
+    });
   }
 
   /** The whole claim once this node has recorded a release. `before` must come from the same transaction. */
@@ -178,6 +195,7 @@ export class ClaimStatusService {
       releases: facts.releases.map((row) => releaseRecordOf(row, self)),
       covers: new Set(rows.map((row) => row.manifest_id)),
       heirs: rows.length === 0 ? undefined : await kind.readHeirs?.(reader, context, rows),
+      wills: rows.some(isWill) ? await kind.readWills?.(reader, context) : undefined,
     };
     return { record, tags, rows, self, filter };
   }
@@ -194,7 +212,8 @@ export class ClaimStatusService {
     const openedAt = Math.min(...lineageOf(record).map((each) => each.openedAt));
     const hasNewVersion = !isPast && rows.some((row) => (row.committed_at ?? 0) >= openedAt);
     // Erased backups matter only for their releases, vetoes and signs of life, so most recoveries skip them.
-    const formerTags = hasNewVersion || record.vetoes.length > 0 || record.heirs !== undefined ? tags : [];
+    const formerTags =
+      hasNewVersion || record.vetoes.length > 0 || (record.heirs ?? record.wills) !== undefined ? tags : [];
     const key = [record.kind, hasNewVersion, ...formerTags.map(encodeBase64url), ...record.covers].join();
     const known = identities.get(key);
     if (known !== undefined) return known;
@@ -226,20 +245,23 @@ export class ClaimStatusService {
 function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: Records): ClaimSnapshot {
   const { membership, claim, facts, ballots, focus } = context;
   const { damaged, locked, now } = identity;
-  const { versions, state, ballot, tally } = deriveClaim(
+  const { versions, wills, state, ballot, tally } = deriveClaim(
     damaged.length === 0
       ? record
       : { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
     identity,
     { membership, self, now },
   );
-  const byId = new Map(versions.map((version) => [version.manifestId, version]));
-  const backups = rows.flatMap((row) => {
-    const version = byId.get(row.manifest_id);
-    const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
-    return version === undefined ? [] : [{ row, isIncomplete: version.lacksPolicy || isLocked, ...version }];
-  });
-  return { membership, claim, facts, ballots, focus, state, ballot, tally, backups, damaged };
+  const withRows = <V extends { manifestId: string; lacksPolicy: boolean }>(derived: readonly V[]) => {
+    const byId = new Map(derived.map((version) => [version.manifestId, version]));
+    return rows.flatMap((row) => {
+      const version = byId.get(row.manifest_id);
+      const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
+      return version === undefined ? [] : [{ row, isIncomplete: version.lacksPolicy || isLocked, ...version }];
+    });
+  };
+  const items = { backups: withRows(versions), wills: withRows(wills) };
+  return { membership, claim, facts, ballots, focus, state, ballot, tally, damaged, ...items };
 }
 
 const backupIdsOf = (rows: readonly BackupRow[]): string[] => [...new Set(rows.map((row) => row.backup_id))];

@@ -1,3 +1,4 @@
+import { isTakeOver } from '@wardkeep/protocol/internal';
 import { type Reads, together } from '../../../platform/database/index.js';
 import type { BackupRepository, OwnerFilter } from '../../backups/storage/backup.repository.js';
 import type { OwnerHistoryRepository } from '../../backups/storage/owner-history.repository.js';
@@ -36,7 +37,7 @@ export class OwnerFocus implements OwnerFilter {
     ]);
     const linked = handOvers.flatMap((row) => {
       const body = findBody(row.text);
-      return [row.owner_key, body?.type === 'owner-key' ? body.newOwnerKey : row.signer_key];
+      return [row.owner_key, isTakeOver(body) ? body.newOwnerKey : row.signer_key];
     });
     return [...new Set([own?.owner_key ?? '', ...linked, ...released, ...reported])];
   }

@@ -7,6 +7,7 @@ import {
   type OwnerAct,
   joinHistories,
   type OwnerHistory,
+  TAKE_OVER_TYPES,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
@@ -23,7 +24,7 @@ import { isUnreadable, itemRecordOf, RELEASE_TYPES, ownerActOf } from '../../bac
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
 import { OwnerFocus } from './owner-focus.js';
 
-const ACTS = ['commit', 'policy', 'deletion', 'owner-key'] as const;
+const ACTS = ['commit', 'policy', 'deletion', ...TAKE_OVER_TYPES] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */
 const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto'] } as const;
 

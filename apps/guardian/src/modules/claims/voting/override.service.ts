@@ -19,7 +19,7 @@ import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
 import { claimProblem } from '../claim-problems.js';
 import { DocumentCheckService } from '../identity/document-check.service.js';
-import { findApproval, type ClaimSnapshot, requireDecidable, type BackupSnapshot } from '../status/claim-snapshot.js';
+import { findApproval, type ClaimSnapshot, requireDecidable, type ItemSnapshot } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
 import { planOverride } from './own-overrides.js';
@@ -52,14 +52,14 @@ export class OverrideService {
     const issuedAt = this.clock.now();
     await this.db.write(async (tx) => {
       const snapshot = await this.claimStatus.get(tx, claimId);
-      const { membership, backups } = snapshot;
+      const { membership, backups, wills } = snapshot;
       requireDecidable(snapshot.claim, issuedAt);
       const { index } = this.federation.self(membership);
       const approval = findApproval(snapshot, index);
       if (approval === undefined)
         throw claimProblem('NOT_APPROVED_HERE', 'approve the claim before overriding an owner key');
       const dated = this.kinds.get(snapshot.claim.kind).overrideFields?.(request, approval, issuedAt) ?? {};
-      const chosen = backups.find(({ backupId }) => backupId === request.backupId);
+      const chosen = [...backups, ...wills].find(({ backupId }) => backupId === request.backupId);
       if (chosen === undefined) throw claimProblem('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
       const { signed, ...scope } = planOverride(snapshot, chosen, index);
       requireAllowed(overrideDecision(await this.actsOf(tx, snapshot, scope, dated.since)), claimProblem);
@@ -75,11 +75,11 @@ export class OverrideService {
   /** Includes the key's statements about items outside the claim, because they are signs of life. */
   private async actsOf(
     reader: Reads,
-    { backups }: ClaimSnapshot,
+    { backups, wills }: ClaimSnapshot,
     { ownerKey, backupIds }: OverrideScope,
     since = Infinity,
   ): Promise<OwnerActions> {
-    const versions = backups.filter(({ backupId }) => backupIds.includes(backupId));
+    const versions = [...backups, ...wills].filter(({ backupId }) => backupIds.includes(backupId));
     const about = { signer_key: ownerKey };
     // An enrolment after the owner's death delays her heirs, so its policy counts as an action.
     const enrolments = listCommits(await this.statements.list(reader, about, 'commit')).filter(
@@ -96,7 +96,7 @@ export class OverrideService {
     };
   }
 
-  private async isAnyReplaced(reader: Reads, versions: readonly BackupSnapshot[]): Promise<boolean> {
+  private async isAnyReplaced(reader: Reads, versions: readonly ItemSnapshot[]): Promise<boolean> {
     for (const { backupId, backupVersion } of versions) {
       const commits = listCommits(await this.statements.list(reader, { backup_id: backupId }, 'commit'));
       if (commits.some((commit) => commit.backupVersion > backupVersion)) return true;

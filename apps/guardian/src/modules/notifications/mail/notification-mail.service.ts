@@ -60,11 +60,11 @@ export class NotificationMailService {
 
   private async describe(
     { event, reminder, place: { role } }: MailMessage,
-    { kind, date, membership }: Topic,
+    { kind, date, membership, isAboutWills }: Topic,
   ): Promise<Omit<MailContext, 'language'>> {
     const guardians = await this.changes.listAddresses(membership);
     return {
-      kind,
+      kind: isAboutWills === true ? 'will' : kind,
       event,
       isReminder: reminder !== null,
       role,

@@ -19,7 +19,7 @@ const ENGLISH: Language = { locale: 'en-GB', messages: en, claimant: claimantEn 
 const SPANISH: Language = { locale: 'es', messages: es, claimant: claimantEs };
 
 export interface MailContext {
-  readonly kind: Topic['kind'];
+  readonly kind: Topic['kind'] | 'will';
   readonly event: NotificationEvent;
   readonly isReminder: boolean;
   readonly role: PlanPosition['role'];
@@ -140,7 +140,7 @@ function actOf({ kind, event, role }: MailContext): string {
   const isOver = event === 'ended' || event === 'released' || event === 'answered';
   if (role !== 'owner') return isOver ? 'others.ended' : 'others.open';
   if (event === 'ended' || event === 'overruled') return event;
-  if (event === 'ready' && kind === 'recovery') return 'recovery.ready';
+  if (event === 'ready' && (kind === 'recovery' || kind === 'will')) return `${kind}.ready`;
   return `${kind}.${isOver ? 'released' : 'open'}`;
 }
 

@@ -5,7 +5,6 @@ import {
   isFinalClaimStatus,
   type ClaimNotification,
   reminderSender,
-  itemsAtStake,
   itemStatusOf,
   findRestart,
 } from '@wardkeep/protocol/internal';
@@ -13,8 +12,9 @@ import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { ClaimNotifier } from '../../claims/claim-notifier.js';
-import type { ClaimSnapshot } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
+import { OwnerNotificationRepository } from '../../inheritance/owner-notification.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ClaimantQueueService } from './claimant-queue.service.js';
 import { NotificationRepository, type Notification } from './notification.repository.js';
@@ -24,7 +24,7 @@ const LIFETIME_MS = 60 * 86_400_000;
 
 /** The notifications that currently apply to a claim. */
 export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readonly ClaimNotification[] {
-  const { claim, facts, state, backups } = snapshot;
+  const { claim, facts, state } = snapshot;
   // Until the sealed identity is verified against the signed one, it could name anyone.
   if (claim.practice === 1 || claim.identity_status !== 'matches') return [];
   // The record of past notifications is erased, so they would be repeated.
@@ -35,7 +35,7 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
     isHeard: facts.votes.some(({ vote }) => vote.decision === 'approve'),
     admittedAt: facts.admittedAt,
     approvedAt: state.approvedAt,
-    backups: itemsAtStake(backups).map((item) => ({
+    backups: itemsOf(snapshot).map((item) => ({
       ...item,
       hasEnded: itemStatusOf(snapshot, item, now) !== item.state.status,
     })),
@@ -47,10 +47,10 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
 function groupUnsent(
   due: readonly ClaimNotification[],
   known: Awaited<ReturnType<NotificationRepository['listEvents']>>,
-  { claim, backups }: ClaimSnapshot,
+  { claim, backups, wills }: ClaimSnapshot,
   now: number,
 ): Iterable<Notification> {
-  const states = new Map(itemsAtStake(backups).map(({ backupId, state }) => [backupId, state]));
+  const states = new Map(itemsOf({ backups, wills }).map(({ backupId, state }) => [backupId, state]));
   const grouped = new Map<string, Notification>();
   const add = (backupId: string, fields: Omit<Notification, 'subjectId' | 'backupIds'>): void => {
     const key = [fields.event, fields.reminder?.number, fields.restartedAt].join('/');
@@ -82,6 +82,7 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
     private readonly federation: FederationService,
     private readonly notifications: NotificationRepository,
     private readonly claimant: ClaimantQueueService,
+    private readonly ownerNotices: OwnerNotificationRepository,
   ) {}
 
   /** Queues each event of a claim once per waiting period, however often the claim is evaluated. */
@@ -96,6 +97,9 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
     if (due.length === 0) return;
     const known = await this.notifications.listEvents(tx, subjectId);
     for (const each of groupUnsent(due, known, snapshot, this.clock.now())) await this.notify(tx, each);
+    for (const { backupId } of snapshot.wills)
+      if (due.some((each) => each.event === 'certified' && each.backupId === backupId))
+        await this.ownerNotices.insert(tx, subjectId, backupId, this.clock.now());
   }
 
   /** Records and queues a notification, unless it is already recorded. */

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { type ClaimKind, LIMITS, type Membership, itemsAtStake } from '@wardkeep/protocol/internal';
+import { type ClaimKind, LIMITS, type Membership, isWillAtStake } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
-import type { ClaimSnapshot } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
@@ -22,6 +22,8 @@ export interface Topic {
   readonly backups: readonly BackupRow[];
   /** Absent unless the notification is about a claim. */
   readonly claim?: ClaimSnapshot['claim'];
+  /** Whether it concerns only wills, which a recovery takes over without a release. */
+  readonly isAboutWills?: boolean;
   /** Versions that were derived on the way. */
   readonly derived?: ClaimSnapshot['backups'];
   /** The release time or the owner's deadline, in milliseconds since 1970; null if not yet known. */
@@ -67,18 +69,22 @@ export class TopicService {
       await this.agreedClock.require();
       return null;
     }
-    const dates = itemsAtStake(standing.backups)
+    const dates = itemsOf(standing)
       .filter(({ row }) => notification.backupIds.includes(row.backup_id))
       .map(({ state, overriddenAt }) =>
         notification.event === 'overruled' ? overriddenAt : (state.heirs?.waiting?.untilIfTold ?? state.releasableAt),
       )
       .filter((at) => at !== null);
+    const backups = (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id));
+    const wills = new Set(standing.wills.filter(isWillAtStake).map(({ backupId }) => backupId));
     return {
       kind: claim.kind,
       claim,
       since: claim.opened_at,
-      backups: (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id)),
+      backups,
       derived: standing.backups,
+      isAboutWills:
+        notification.event !== 'opened' && wills.size > 0 && backups.every((row) => wills.has(row.backup_id)),
       date: dates.length === 0 ? null : Math.min(...dates),
       membership,
     };
@@ -88,7 +94,9 @@ export class TopicService {
   private async listWarned(snapshot: ClaimSnapshot): Promise<BackupRow[]> {
     const isWhole = snapshot.claim.kind === 'recovery' && snapshot.damaged.length === 0;
     const named = isWhole ? snapshot.backups : await this.standing.listNamed(snapshot);
-    return [...new Map(named.map(({ row }) => [row.backup_id, row])).values()];
+    return [
+      ...new Map([...named, ...snapshot.wills.filter(isWillAtStake)].map(({ row }) => [row.backup_id, row])).values(),
+    ];
   }
 
   private async findDeath(notification: Notification): Promise<Topic | null> {

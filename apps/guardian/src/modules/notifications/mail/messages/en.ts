@@ -14,6 +14,12 @@ export const en = {
   'subject.inheritance.released': 'Your backup was released as an inheritance',
   'subject.inheritance.ended': 'The inheritance claim on your backup has ended',
   'subject.inheritance.overruled': 'An inheritance claim that you stopped is going ahead',
+  'subject.will.certified': 'Your inheritance plan is moving to a new device',
+  'subject.will.soon': 'Your inheritance plan can move within a week',
+  'subject.will.ready': 'Your inheritance plan is ready to move',
+  'subject.will.released': 'Your inheritance plan has moved to a new device',
+  'subject.will.ended': 'Your inheritance plan is no longer moving',
+  'subject.will.overruled': 'Your inheritance plan is moving although you stopped it',
   'subject.death.asked': 'Your death was reported: please check in',
   'subject.winding-down.closing': 'Your guardians are closing: move your backup',
   'subject.reshare.left-behind': 'Your backup was lost: make a new one',
@@ -56,6 +62,17 @@ export const en = {
     'The inheritance claim on your backup at {federation} was stopped, declined or withdrawn, or has expired.',
   'inheritance.overruled':
     'An inheritance claim on your backup at {federation} was stopped from one of your devices. Your guardians believe that you have died and that someone else has that device. From {date}, it can no longer stop the claim.',
+  'will.certified':
+    'Your guardians at {federation} have approved a recovery on a new device. From {date}, that device can take control of what you left only to your beneficiaries. It cannot read it, but can replace or delete it.',
+  'will.soon': 'From {date}, a new device can take control of what you left to your beneficiaries at {federation}.',
+  'will.ready':
+    'The wait to move your inheritance plan at {federation} ended on {date}, but the new device has not taken it yet. The claim expires 30 days after that date.',
+  'will.released':
+    'A new device now controls what you left to your beneficiaries at {federation}. It was not opened, and your former device can no longer change it.',
+  'will.ended':
+    'The claim to move your inheritance plan at {federation} was stopped, declined or withdrawn, or has expired. What you left only to your beneficiaries stays with your former device.',
+  'will.overruled':
+    'The move of your inheritance plan at {federation} was stopped from one of your devices. Your guardians believe that someone else has that device. From {date}, it can no longer stop the move.',
   'death.asked':
     'One of your guardians at {federation} has been told that you have died. Please check in by {date}. Otherwise, the people named in your inheritance plan will be notified. This alone releases nothing.',
   'winding-down.closing':
@@ -86,6 +103,12 @@ export const en = {
   'others.unheard':
     'Someone named you in their inheritance plan. Their guardians at {federation} are closing, and have not heard from them for two months. If you can, ask this person to make a backup with other guardians soon.',
 
+  'act.will.open':
+    'If this was you, open Wardkeep on the new device within 30 days after that date. If not, open this page on the device that holds your plan, and stop the claim:',
+  'act.will.ready':
+    'If this was you, open Wardkeep on the new device now. If not, open this page on the device that holds your plan, and stop the claim:',
+  'act.will.released':
+    'If this was you, check its beneficiaries and conditions. If not, call your guardians today. For details, open this page:',
   'act.death.open':
     'To check in, open this page on a device that holds your backup. If you have no such device, call a guardian.',
   'act.winding-down.open': 'To see the status of your backup, open this page on a device that holds it:',

@@ -16,6 +16,12 @@ export const es: Messages = {
   'subject.inheritance.released': 'Su copia de seguridad se ha entregado como herencia',
   'subject.inheritance.ended': 'La solicitud de herencia sobre su copia se ha cerrado',
   'subject.inheritance.overruled': 'Una solicitud de herencia que usted detuvo sigue adelante',
+  'subject.will.certified': 'Su plan de herencia va a pasar a otro dispositivo',
+  'subject.will.soon': 'Su plan de herencia puede trasladarse en menos de una semana',
+  'subject.will.ready': 'Su plan de herencia ya puede trasladarse',
+  'subject.will.released': 'Su plan de herencia ha pasado a otro dispositivo',
+  'subject.will.ended': 'Su plan de herencia ya no se traslada',
+  'subject.will.overruled': 'Su plan de herencia se traslada aunque usted lo detuvo',
   'subject.death.asked': 'Han comunicado su fallecimiento: confirme que sigue aquí',
   'subject.winding-down.closing': 'Sus guardianes cesan su actividad: traslade su copia',
   'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: cree otra',
@@ -59,6 +65,18 @@ export const es: Messages = {
     'La solicitud de herencia sobre su copia en {federation} se ha detenido, rechazado o retirado, o ha caducado.',
   'inheritance.overruled':
     'Una solicitud de herencia sobre su copia en {federation} se detuvo desde uno de sus dispositivos. Sus guardianes creen que usted ha fallecido y que ese dispositivo está en otras manos. A partir del {date}, ya no podrá detener la solicitud.',
+  'will.certified':
+    'Sus guardianes de {federation} han aprobado una recuperación en otro dispositivo. A partir del {date}, ese dispositivo podrá controlar lo que usted dejó solo a sus beneficiarios. No podrá leerlo, pero sí sustituirlo o eliminarlo.',
+  'will.soon':
+    'A partir del {date}, otro dispositivo podrá controlar lo que usted dejó a sus beneficiarios en {federation}.',
+  'will.ready':
+    'La espera para trasladar su plan de herencia en {federation} terminó el {date}, pero el nuevo dispositivo aún no lo ha recogido. La solicitud caduca 30 días después de esa fecha.',
+  'will.released':
+    'Otro dispositivo controla ahora lo que usted dejó a sus beneficiarios en {federation}. No se ha abierto, y su dispositivo anterior ya no puede cambiarlo.',
+  'will.ended':
+    'La solicitud para trasladar su plan de herencia en {federation} se detuvo, se rechazó, se retiró o ha caducado. Lo que usted dejó solo a sus beneficiarios sigue en su dispositivo anterior.',
+  'will.overruled':
+    'El traslado de su plan de herencia en {federation} se detuvo desde uno de sus dispositivos. Sus guardianes creen que lo tiene otra persona. A partir del {date}, ya no podrá detener el traslado.',
   'death.asked':
     'Han comunicado a uno de sus guardianes de {federation} que usted ha fallecido. Confirme que sigue aquí antes del {date}. De lo contrario, se avisará a las personas de su plan de herencia. Esto, por sí solo, no entrega nada.',
   'winding-down.closing':
@@ -89,6 +107,12 @@ export const es: Messages = {
   'others.unheard':
     'Una persona le incluyó en su plan de herencia. Sus guardianes de {federation} cesan su actividad y llevan dos meses sin noticias suyas. Si puede, pídale que cree pronto una copia con otros guardianes.',
 
+  'act.will.open':
+    'Si fue usted, abra Wardkeep en el nuevo dispositivo en los 30 días siguientes a esa fecha. Si no, abra esta página en el dispositivo que tiene su plan y detenga la solicitud:',
+  'act.will.ready':
+    'Si fue usted, abra ahora Wardkeep en el nuevo dispositivo. Si no, abra esta página en el dispositivo que tiene su plan y detenga la solicitud:',
+  'act.will.released':
+    'Si fue usted, revise los beneficiarios y condiciones. Si no, llame hoy a sus guardianes. Para ver los detalles, abra esta página:',
   'act.death.open':
     'Para confirmar que sigue aquí, abra esta página en un dispositivo que tenga su copia. Si no tiene ninguno, llame a un guardián.',
   'act.winding-down.open': 'Para ver el estado de su copia, abra esta página en un dispositivo que la tenga:',

@@ -1,0 +1,57 @@
+import { Injectable } from '@nestjs/common';
+import { type CaseWill, findPendingChange, policiesForHeirs, willStatusOf } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { PlanService } from '../backups/policies/plan.service.js';
+import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/status/claim-snapshot.js';
+import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
+import { FederationService } from '../membership/federation.service.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { contactOf, identityView } from './identity-view.js';
+
+const MATCHABLE: readonly CaseWill['status'][] = ['needs-backup', 'needs-meeting', 'vetoed', 'deleted'];
+
+/** Builds the operators' view of the wills under a recovery. */
+@Injectable()
+export class CaseWillService {
+  constructor(
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly features: FeatureService,
+    private readonly plans: PlanService,
+  ) {}
+
+  /** Empty before q approvals: anyone can open a claim, and a plan names other people. */
+  async list(snapshot: ClaimSnapshot): Promise<CaseWill[]> {
+    if (snapshot.state.approvedAt === null || snapshot.wills.length === 0) return [];
+    const isSupported = (await this.features.listLacking('willTakeOver')).length === 0;
+    return Promise.all(snapshot.wills.map((will) => this.describe(will, snapshot, isSupported)));
+  }
+
+  private async describe(will: WillSnapshot, snapshot: ClaimSnapshot, isSupported: boolean): Promise<CaseWill> {
+    const { backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, policies, matchedBy } = will;
+    const { claim, membership, state } = snapshot;
+    const now = this.clock.now();
+    const applying = policiesForHeirs(policies, claim.opened_at);
+    const plans = (await Promise.all(applying.map(({ id }) => this.plans.find(id)))).filter((plan) => plan !== null);
+    // A thief of the device may have signed the newest plan, so operators see every one that applies.
+    const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].filter((text) => text !== '');
+    const joined = (texts: readonly string[]): string | null => distinct(texts).join(' / ') || null;
+    const self = this.federation.findSelf(membership.current)?.index;
+    const status = willStatusOf(state, will, now, isSupported);
+    const isUnmatched = self !== undefined && findApproval(snapshot, self) !== undefined && !matchedBy.includes(self);
+    const guardians = membership.chain.flatMap(({ config }) => config.guardians);
+    return {
+      ...{ backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, status },
+      committedAt: will.row.committed_at,
+      approvalsNeeded: will.state.approvalsNeeded,
+      matchedBy: matchedBy.flatMap((index) => guardians.findLast((each) => each.index === index)?.name ?? []),
+      mayMatch: isUnmatched && will.link !== 'backup' && MATCHABLE.includes(status),
+      toOverride: self === undefined || will.takenBy !== null ? null : findUnsignedOverride(snapshot, will, self),
+      contact: joined(plans.map(({ owner }) => contactOf(owner))),
+      named: distinct(plans.flatMap(({ executors }) => executors.map((each) => identityView(each, now).display ?? ''))),
+      facts: joined(plans.map(({ facts }) => facts)),
+      instruction: joined(plans.map(({ instruction }) => instruction)),
+      changedAt: findPendingChange(policies, claim.opened_at)?.changedAt ?? null,
+    };
+  }
+}

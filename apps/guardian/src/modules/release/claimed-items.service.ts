@@ -1,0 +1,89 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type ClaimQueryResponse,
+  isWillAtStake,
+  LIMITS,
+  parseEnvelopeOf,
+  visibleWills,
+  willStatusOf,
+  type ClaimedBackup,
+  highestAttempt,
+} from '@wardkeep/protocol/internal';
+import { Database } from '../../platform/database/index.js';
+import { PlanKeyService } from '../backups/policies/plan-key.service.js';
+import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
+import type { BackupSnapshot, ClaimSnapshot, WillSnapshot } from '../claims/status/claim-snapshot.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { CarriedPolicyService } from './carried-policy.service.js';
+import { PathCommitmentsService } from './path-commitments.service.js';
+import { GuessCounterService } from './attempts/guess-counter.service.js';
+
+type ReportedWill = NonNullable<ClaimQueryResponse['wills']>[number];
+
+/** Describes backups and wills to a claimant. */
+@Injectable()
+export class ClaimedItemsService {
+  constructor(
+    private readonly db: Database,
+    private readonly features: FeatureService,
+    private readonly identities: ClaimIdentityService,
+    private readonly commitments: PathCommitmentsService,
+    private readonly policies: CarriedPolicyService,
+    private readonly counters: GuessCounterService,
+    private readonly planKeys: PlanKeyService,
+  ) {}
+
+  /** Omits a backup whose epoch part has not reached this node, since the client could not use it. */
+  async describeBackup(backup: BackupSnapshot, { membership }: ClaimSnapshot): Promise<ClaimedBackup[]> {
+    const { row, on, state } = backup;
+    const contents = await this.commitments.find(this.db, row, on, membership);
+    if (contents === null) return [];
+    const counter = await this.counters.readOf(this.db, backup);
+    return [
+      {
+        manifest: row.manifest,
+        epochPart: contents.epochPart,
+        policy: await this.policies.get(row, backup.policies),
+        status: state.status,
+        approvalsNeeded: state.approvalsNeeded,
+        releasableAt: state.releasableAt,
+        committedAt: row.committed_at ?? 0,
+        lastAttempt: counter.last,
+        limit: highestAttempt(counter),
+      },
+    ];
+  }
+
+  /** A recovery's claimant gets a will's conditions and plan only once she owns it. */
+  async listWills(snapshot: ClaimSnapshot, now: number): Promise<ReportedWill[]> {
+    // Anyone can plant wills under her name, and they must not crowd out hers.
+    const wills = visibleWills(snapshot.state, snapshot.wills, now)
+      .sort((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
+      .slice(0, LIMITS.backupsPerClaim);
+    if (wills.length === 0) return [];
+    const isSupported = (await this.features.listLacking('willTakeOver')).length === 0;
+    const found: ReportedWill[] = [];
+    for (const will of wills) {
+      const { backupId, manifestId, readyAt, row, state, takenBy } = will;
+      found.push({
+        ...{ backupId, manifestId, readyAt, approvalsNeeded: state.approvalsNeeded },
+        status: willStatusOf(snapshot.state, will, now, isSupported),
+        committedAt: row.committed_at ?? 0,
+        ...(takenBy === row.owner_key && (await this.describeOwned(will, snapshot))),
+      });
+    }
+    return found;
+  }
+
+  private async describeOwned({ row }: WillSnapshot, snapshot: ClaimSnapshot): Promise<Pick<ReportedWill, 'owned'>> {
+    const contents = await this.commitments.find(this.db, row, 'inheritance', snapshot.membership);
+    if (contents === null) return {};
+    const policy = (await this.policies.findPolicies([row])).get(row.manifest_id) ?? row.policy;
+    const { id, body } = parseEnvelopeOf(policy, 'policy');
+    const { sealingKey } = await this.identities.bodyOf(snapshot.claim);
+    const sealedKey = body.signer.key === row.owner_key ? null : await this.planKeys.sealFor(id, sealingKey);
+    return {
+      owned: { ownerKey: row.owner_key, manifest: row.manifest, epochPart: contents.epochPart, policy, sealedKey },
+    };
+  }
+}

@@ -1,0 +1,34 @@
+/** The operators' view of a will under a recovery. */
+import * as z from 'zod';
+import { WILL_STATUSES } from '../../recovery/will-status.js';
+import { timestampField } from '../../statements/fields.js';
+import { idText, type ReadonlyView } from './view.js';
+
+/** A will under a recovery, with all that bears on matching it. */
+export const caseWill = z.object({
+  backupId: idText,
+  backupVersion: z.int(),
+  committedAt: timestampField.nullable(),
+  /** When the owner key deleted it; null if no deletion stands. */
+  deletedAt: timestampField.nullable(),
+  /** The owner's contact details. Untrusted: written by the will's creator. */
+  contact: z.string().nullable(),
+  approvalsNeeded: z.int(),
+  overriddenAt: timestampField.nullable(),
+  /** The key and items that an override would cover; null once this guardian has signed it. */
+  toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullable(),
+  status: z.enum(WILL_STATUSES),
+  enrolledAt: timestampField,
+  readyAt: timestampField.nullable(),
+  /** The names of the guardians whose matches count. */
+  matchedBy: z.array(z.string()),
+  /** Whether this guardian has approved, and its match is still missing and could count. */
+  mayMatch: z.boolean(),
+  /** The beneficiaries of all plans that apply. One of them is the likeliest impostor. */
+  named: z.array(z.string()),
+  facts: z.string().nullable(),
+  instruction: z.string().nullable(),
+  /** When a looser policy was signed that has not taken effect; null without one. */
+  changedAt: timestampField.nullable(),
+});
+export type CaseWill = ReadonlyView<z.infer<typeof caseWill>>;
