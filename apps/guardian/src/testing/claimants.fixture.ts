@@ -78,6 +78,8 @@ export interface VersionChoices {
   readonly origin?: BackupOrigin;
   /** What is asked of heirs, who then have a path of their own. */
   readonly heirs?: InheritancePolicy;
+  /** Leaves out the recovery path. */
+  readonly isWill?: boolean;
   readonly unlock?: 'phrase' | 'quorum';
   /** What the owner tells guardians beside a contact. */
   readonly plan?: Partial<Plan>;
@@ -97,11 +99,14 @@ export async function sealFor(
     lookup = IDENTITY,
     origin = originOf(keyOf(owner)),
     heirs,
+    isWill = false,
     unlock = 'phrase',
     plan = {},
   }: VersionChoices,
 ): Promise<SealedBackup> {
-  const name = JSON.stringify([config.id, owner, policy, number, backupVersion, lookup, origin, heirs, unlock, plan]);
+  const name =
+    JSON.stringify([config.id, owner, policy, number, backupVersion, lookup, origin, heirs, unlock, plan]) +
+    (isWill ? 'will' : '');
   const found =
     typeof lookup === 'string'
       ? parseLookupId(digestOf(lookup))
@@ -116,7 +121,7 @@ export async function sealFor(
         backupVersion,
         lookupId: found,
         paths: {
-          recovery: { unlock: 'memorable', memorable: normalizeMemorable('memorable') },
+          ...(isWill ? {} : { recovery: { unlock: 'memorable', memorable: normalizeMemorable('memorable') } }),
           ...(heirs === undefined ? {} : { inheritance: { unlock, memorable: normalizeMemorable('for heirs') } }),
         },
         secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(`seed of ${owner}`)) }],

@@ -13,6 +13,7 @@ import {
 import { signAsClaimant, signAsOwner } from '@wardkeep/testing';
 import { codeOf, keyOf, sealFor, textOf } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
+import { INHERITANCE_POLICY } from '../../testing/heirs.fixture.js';
 import { heldPayload } from '../../testing/held-payload.js';
 import { updateRows } from '../../testing/tables.js';
 import { StagingService } from '../backups/enrolment/staging.service.js';
@@ -167,6 +168,11 @@ describeOnBothEngines('when an owner key rehearses', (databases) => {
       verifyRehearsalEvaluation(text, { membership, index: 1, attempt, alpha, commitments: paths.get(path)!.oprf });
     expect(verify('recovery').guardian).toBe(1);
     expect(() => verify('inheritance')).toThrow('invalid proof');
+  });
+
+  it('refuses a will, which has only a path for heirs', async () => {
+    const will = await mailing.node.enrol('ben', undefined, { heirs: INHERITANCE_POLICY, isWill: true });
+    expect(await codesOf(guess(1, 'ben', will))).toEqual(thrice('BACKUP_NOT_FOUND'));
   });
 
   it('refuses while a guardian lacks the feature', async () => {

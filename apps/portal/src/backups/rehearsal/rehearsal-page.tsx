@@ -32,7 +32,9 @@ export default function RehearsalPage(): React.JSX.Element {
       const tested = await client.rehearse({ backupId, federationId, memorable }, options);
       setMemorable('');
       setResult(tested);
-      if (tested.outcome === 'right') localStorage.setItem(rehearsedAtKey(backupId), String(Date.now()));
+      // The owner can do nothing about an old guardian, so that also postpones the suggestion.
+      if (tested.outcome === 'right' || tested.outcome === 'unsupported')
+        localStorage.setItem(rehearsedAtKey(backupId), String(Date.now()));
     });
   };
   const back = (
@@ -73,6 +75,11 @@ export default function RehearsalPage(): React.JSX.Element {
         <Button size="lg" variant="light" component={Link} to={`/backups/${backupId}/change?forgot`}>
           {t('memoryTest.forgot')}
         </Button>
+        {result?.outcome === 'used-up' ? (
+          <Button size="lg" variant="light" component={Link} to={`/backups/${backupId}/change`}>
+            {t('backups.change')}
+          </Button>
+        ) : null}
         {back}
       </Stack>
     </Page>
