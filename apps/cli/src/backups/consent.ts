@@ -73,7 +73,9 @@ export async function askConsent(
   terminal: Terminal,
 ): Promise<string> {
   const heading = needsConsent ? 'Warning: only what you give now will count.' : 'Changes:';
-  if (differences.length > 0) terminal.err(joinLines([heading, ...differences.map(lineOf)]));
+  // The preview leaves its progress line open.
+  const start = terminal.showsProgress ? [''] : [];
+  if (differences.length > 0) terminal.err(joinLines([...start, heading, ...differences.map(lineOf)]));
   if (!needsConsent) return consent;
   const extras = { differences };
   if (refusesLoss) throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss', { extras });

@@ -66,6 +66,8 @@ interface OwnerStepProps {
   readonly federation: FederationView;
   readonly owner: OwnerDraft;
   readonly recovery: RecoveryDraft;
+  /** What a renewal does with the memorable information. */
+  readonly note: string | null;
   readonly onOwner: (owner: OwnerDraft) => void;
   readonly onRecovery: (recovery: RecoveryDraft) => void;
   readonly onBack: () => void;
@@ -99,6 +101,7 @@ export function OwnerStep(props: OwnerStepProps): React.JSX.Element {
       <MailInput value={owner.mail} onChange={(mail) => onOwner({ ...owner, mail })} />
       {isWill ? null : (
         <>
+          {props.note === null ? null : <Hint>{props.note}</Hint>}
           <SecretInput
             label={t('memorable.label')}
             description={t('memorable.hint')}

@@ -186,9 +186,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         {shown === 'secret' && replaces?.holds !== undefined ? (
           <Hint>{t('change.holds', { labels: format.list(replaces.holds) })}</Hint>
         ) : null}
-        {shown === 'owner' && replaces?.isWill === false && !isWill ? (
-          <Hint>{t(props.isNewMemorable === true ? 'change.newMemorable' : 'change.sameMemorable')}</Hint>
-        ) : null}
         {shown === 'run' ? <GuardianProgress progress={enrolment.progress} federation={federation} /> : null}
         {shown === 'secret' ? (
           <SecretStep
@@ -216,6 +213,11 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             federation={federation}
             owner={typed}
             recovery={recovery}
+            note={
+              replaces?.isWill === false
+                ? t(props.isNewMemorable === true ? 'change.newMemorable' : 'change.sameMemorable')
+                : null
+            }
             onOwner={changeOwner}
             onRecovery={setRecovery}
             onBack={back}
