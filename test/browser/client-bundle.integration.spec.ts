@@ -81,6 +81,11 @@ describe('when the client is bundled for browsers', () => {
     expect(inputs.filter((path) => foreign.test(path))).toEqual([]);
   });
 
+  it('loads the secret checker on demand', () => {
+    expect(Object.keys(bundle.metafile.inputs).some((path) => path.endsWith('secret-check/checksums.ts'))).toBe(true);
+    expect(bundle.text.match(/shamir_extendable|ncryptsec|InternetShortcut|academic acid/g)).toBeNull();
+  });
+
   it('stays within its gzipped size budget', () => {
     const { length } = gzipSync(bundle.text);
     expect(length).toBeGreaterThan(50 * 1024);

@@ -290,7 +290,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     const device = await joinedDevice(federation);
     const will = { device, dead, executors: [HEIR], phrase, together: 1, waitingSeconds: DAY_SECONDS };
     const items = [
-      await leaveWill(federation, { ...will, secrets: { 'Wallet seed': seed } }),
+      await leaveWill(federation, { ...will, secrets: { 'Wallet seed': seed, 'Wallet app': 'Sparrow' } }),
       await leaveWill(federation, { ...will, secrets: { 'My will': 'The house goes to Bruno.' } }),
     ];
     const letter = await scanLetter(device);
@@ -352,6 +352,7 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await read('open');
     await press('Open 2 items');
     await expectText('2 of 2 opened');
+    await expectText('Sparrow');
     await expectText('What is a wallet seed?');
     await expectText('A will stored here does not replace a legal will.');
     for (const name of ['Wallet seed', 'My will'])

@@ -102,12 +102,39 @@ afterAll(async () => {
 describe('when a seed is typed', () => {
   const words = () => page.getByRole('list', { name: 'Your seed words' }).getByRole('listitem');
 
-  it('names a misspelt word by its position, and does not continue', async () => {
+  it('names a misspelt word by its position, and lets the owner continue anyway', async () => {
     await start('Seed');
     await field('Wallet seed').fill(SEED.replace('sausage', 'sausge'));
     await expectText('word 6 “sausge”');
-    await clickContinue(page);
-    await expectText('Correct the seed');
+    await reviewer.look(page, 'seed-misspelt');
+    await page.getByRole('button', { name: 'Continue anyway' }).click();
+    await heading('About you');
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    expect(await field('Wallet seed').inputValue()).toBe(SEED.replace('sausage', 'sausge'));
+  });
+
+  it('asks for the wallet app when two formats fit', async () => {
+    await field('Wallet seed').fill('couch fancy holiday unit thrive scene balance satisfy bulb will soul approve');
+    await expectText('These words fit two kinds of seed');
+    await expectText('Continue anyway');
+    await reviewer.look(page, 'seed-two-formats');
+    await field('Which wallet app?').fill('Electrum');
+    await expect(page.getByRole('button', { name: 'Continue', exact: true })).toBeVisible();
+    await field('Which wallet app?').clear();
+  });
+
+  it('warns of a wrong character in a key', async () => {
+    await field('Wallet seed').fill('nsec165q80stffjzwuakq5xyrqa32l7tdn4efuhqyn029ecwj6j6u75ksy2rqsc');
+    await expectText('A character in this key is wrong');
+    await reviewer.look(page, 'seed-key');
+  });
+
+  it('saves the last entry of a numbered list as the passphrase, without its number', async () => {
+    const lines = [...SEED.split(' '), 'Otter47'].map((word, at) => `${String(at + 1)}. ${word}`);
+    await field('Wallet seed').fill(lines.join('\n'));
+    await page.getByRole('button', { name: 'Save as seed passphrase' }).click();
+    expect(await field('Seed passphrase').inputValue()).toBe('Otter47');
+    await field('Seed passphrase').clear();
   });
 
   it('accepts a Spanish BIP 39 seed, and shows the words as they will be saved', async () => {
@@ -161,9 +188,6 @@ describe('when a seed is typed', () => {
     await expectText('This is one of several parts');
     await field('Which wallet app?').fill('Trezor Suite');
     await reviewer.look(page, 'seed-share');
-    await page.getByLabel('Language').selectOption('es');
-    await reviewer.look(page, 'seed-share-es');
-    await page.getByLabel('Idioma').selectOption('en');
     await clickContinue(page);
     expect(await roundTrip()).toEqual([
       ['seed', 'Wallet seed', share],
@@ -171,15 +195,14 @@ describe('when a seed is typed', () => {
     ]);
   });
 
-  it('recognises an Electrum seed, and stores it as typed once the owner confirms', async () => {
+  it('recognises an Electrum seed, and stores it as typed', async () => {
     await start('Seed');
     await field('Wallet seed').fill(`${ELECTRUM}\n`);
-    await expectText('Other wallets use other kinds of seed');
+    await expectText('This looks like an Electrum seed');
     await page.getByLabel('Language').selectOption('es');
     expect(await findUntranslated(page)).toEqual([]);
     await reviewer.look(page, 'seed-electrum-es');
     await page.getByLabel('Idioma').selectOption('en');
-    await page.getByLabel('This seed is from Electrum').check();
     await clickContinue(page);
     expect(await roundTrip()).toEqual([['seed', 'Electrum seed', `${ELECTRUM}\n`]]);
   });
@@ -191,6 +214,11 @@ describe('when a file is chosen', () => {
     await choose('Will.gdoc', Buffer.from('{}'));
     await expectText('This is a link, not the document');
     await reviewer.look(page, 'link-file');
+  });
+
+  it('warns that a database may be in use', async () => {
+    await choose('purse.sqlite3', Buffer.from('SQLite format 3\0\u0002\0\u0002\u0002'));
+    await expectText('If this database is in use');
   });
 
   it('rejects an oversized file and a damaged vault share', async () => {

@@ -6,10 +6,11 @@
  */
 export * from './current.js';
 export { renewedLabel } from './owner/changes/renewed-label.js';
-export { findKeys, isOnlyValidKey, warningsOfKeys } from './secret-check/keys.js';
-export { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { beneficiaryEffects, type LeftItem } from './owner/life-events/beneficiary-effects.js';
 export { haveSameOwner, isSamePerson, itemsOfPerson, nameChangesOf } from './owner/life-events/same-person.js';
+export { checkText, needsWordLists } from './secret-check/check-text.js';
+export { loadWordLists } from './secret-check/word-lists.js';
+export { checkSeedPhrase, isSeed, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { distinctLabel } from './owner/secret-label.js';
 export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';

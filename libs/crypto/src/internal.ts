@@ -5,13 +5,4 @@
  * @packageDocumentation
  */
 export * from './current.js';
-export {
-  findSlip39Share,
-  hasMoneroCheckWord,
-  isAezeed,
-  isBech32Of,
-  isCodex32,
-  isDescriptorChecksum,
-  isExtendedKey,
-  isPolyseed,
-} from './wallet-checksums.js';
+export { isBech32Of, isExtendedKey } from './wallet-keys.js';

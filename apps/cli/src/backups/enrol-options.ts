@@ -1,5 +1,4 @@
 import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client/internal';
-import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   assessMemorable,
   type IdentityInput,
@@ -17,7 +16,7 @@ import { readIdentity } from '../input/identity.js';
 import { readSecret, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
-import { type LabelledWarning, warnAboutSecret } from './secret-warnings.js';
+import { type LabelledWarning, reviewSecrets } from './secret-warnings.js';
 
 const LEVELS: Readonly<Record<MemorableAssessment['level'], string>> = Object.freeze({
   name: 'only your own personal data, so a threshold of colluding guardians could open the backup',
@@ -137,24 +136,18 @@ export async function readBackup(
   const heirs = openers === 'recovery' ? null : { phrase: await readPhrase(phraseFile, unlock, terminal) };
   const passwords = await readVaultPasswords(vaultPasswordFile, files.length, terminal);
   const secrets: SecretToEnrol[] = [];
-  const secretWarnings: LabelledWarning[] = [];
   for (const [at, file] of files.entries()) {
     const names = namesOf(file, options.label[at], options.kind[at]);
     const password = passwords[at] ?? passwords[0];
-    const secret = { ...names, bytes: await readSecret(file, terminal), password };
-    secrets.push(secret);
-    secretWarnings.push(...(await warnAboutSecret(secret, file, terminal)));
+    secrets.push({ ...names, bytes: await readSecret(file, terminal), password });
   }
-  if (options.walletApp !== undefined)
-    secrets.push({ label: 'Wallet app', kind: 'wallet-app', bytes: SecretBytes.from(utf8(options.walletApp)) });
   const { contact, mail, language, minReceipts } = options;
   return {
     identity,
     memorable: text,
     heirs,
     said,
-    secrets,
-    secretWarnings,
+    ...(await reviewSecrets(secrets, files, options.walletApp, terminal)),
     despite: [
       ...(options.vaultSharesTogether ? (['VAULT_SHARES_TOGETHER'] as const) : []),
       ...(options.replaceVaultShare ? (['VAULT_SHARE_REPLACED'] as const) : []),

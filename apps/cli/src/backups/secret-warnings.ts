@@ -1,13 +1,21 @@
-import { checkSecret, type SecretToEnrol, type SecretWarning } from '@wardkeep/client/internal';
+import {
+  checkSecret,
+  type SecretToEnrol,
+  type SecretWarning,
+  toLabel,
+  WALLET_APP_KIND,
+} from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import type { Terminal } from '../terminal/terminal.js';
 
 const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'wrong-character': 'A character in this key is wrong or missing. Compare it with your original.',
   'public-key': 'This key is public and can’t restore access on its own. Protect the seed or private key too.',
-  'needs-password': 'This key only works with its password. Protect the password too.',
-  'one-of-several': 'This is one of several parts. It can’t restore the wallet on its own.',
-  multisig: 'This wallet has several keys (multisig). Restoring it takes enough of them, and its descriptor.',
+  'needs-password': 'This only works with its password. Protect the password too.',
+  'one-of-several': 'This is one of several parts. Restoring the wallet takes enough of them.',
+  multisig:
+    'This is one of several keys (multisig). Restoring the wallet takes enough of them and its descriptor, so protect that too.',
   'no-checksum': 'This descriptor has no check code after “#”. Compare it with your original.',
   'wrong-word': 'A word in this seed seems wrong, missing or out of order. Compare it with your original.',
   'extra-text': 'There is other text with this seed. Check the words, and save any seed passphrase separately.',
@@ -34,14 +42,41 @@ export interface LabelledWarning {
   readonly code: SecretWarning;
 }
 
-/** Prints the checker's warnings on standard error. They never quote the secret. */
-export async function warnAboutSecret(
-  secret: SecretToEnrol,
-  file: string,
+/**
+ * Prints the checker's warnings on standard error; they never quote a secret. If two formats fit and no wallet app
+ * is named, asks for it on a terminal.
+ *
+ * @param files - where each secret was read from
+ * @returns the warnings, and the secrets followed by the wallet app, if any
+ */
+export async function reviewSecrets(
+  secrets: readonly SecretToEnrol[],
+  files: readonly string[],
+  walletApp: string | undefined,
   terminal: Terminal,
-): Promise<LabelledWarning[]> {
-  const { label, kind, fileName } = secret;
-  const codes = await checkSecret({ kind, fileName, bytes: secret.bytes.reveal(), hasJournal: hasJournal(file) });
-  for (const code of codes) terminal.err(`Warning about “${label}”: ${ADVICE[code]}\n`);
-  return codes.map((code) => ({ label, code }));
+): Promise<{ readonly secrets: readonly SecretToEnrol[]; readonly secretWarnings: readonly LabelledWarning[] }> {
+  const found: LabelledWarning[] = [];
+  for (const [at, { label, kind, fileName, bytes }] of secrets.entries()) {
+    const codes = await checkSecret({
+      kind,
+      fileName,
+      bytes: bytes.reveal(),
+      hasJournal: hasJournal(files[at] ?? '-'),
+    });
+    found.push(...codes.map((code) => ({ label, code })));
+  }
+  const isInFile = secrets.some(({ kind }) => kind === WALLET_APP_KIND);
+  const app = walletApp ?? (isInFile ? '' : await askWalletApp(found, terminal));
+  const secretWarnings = found.filter(({ code }) => code !== 'two-formats' || (app === '' && !isInFile));
+  for (const { label, code } of secretWarnings) terminal.err(`Warning about “${label}”: ${ADVICE[code]}\n`);
+  if (secretWarnings.length > 0) terminal.err('Files are saved as they are. To correct one later: wardkeep rotate\n');
+  const named = app === '' ? [] : [{ label: 'Wallet app', kind: WALLET_APP_KIND, bytes: SecretBytes.from(utf8(app)) }];
+  return { secrets: [...secrets, ...named], secretWarnings };
+}
+
+async function askWalletApp(warnings: readonly LabelledWarning[], terminal: Terminal): Promise<string> {
+  const ambiguous = warnings.find(({ code }) => code === 'two-formats');
+  if (ambiguous === undefined || !terminal.isInteractive) return '';
+  terminal.err(`The words in “${ambiguous.label}” fit two kinds of seed, which open different wallets.\n`);
+  return toLabel(await terminal.ask('Which wallet app? (Enter to skip) '));
 }

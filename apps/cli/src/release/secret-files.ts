@@ -1,3 +1,4 @@
+import { toLabel, WALLET_APP_KIND } from '@wardkeep/client/internal';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { randomBytes } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
@@ -76,6 +77,8 @@ export interface WrittenSecret {
   readonly kind: string;
   readonly bytes: number;
   readonly file: string;
+  /** The content of the secret that names the wallet app. No other secret is printed. */
+  readonly walletApp?: string;
 }
 
 /** Writes all recovered secrets, or none. */
@@ -84,8 +87,17 @@ export async function writeSecrets(secrets: readonly BackupSecret[], outputs: Se
     secrets.map(({ bytes }) => bytes.reveal()),
     secrets.map(({ label }) => label),
   );
-  return secrets.map(({ label, kind, bytes }, at) => ({ label, kind, bytes: bytes.length, file: files[at] ?? '' }));
+  return secrets.map(({ label, kind, bytes }, at) => ({
+    label,
+    kind,
+    bytes: bytes.length,
+    file: files[at] ?? '',
+    ...(kind === WALLET_APP_KIND ? { walletApp: toLabel(new TextDecoder().decode(bytes.reveal())) } : {}),
+  }));
 }
 
 export const writtenLines = (secrets: readonly WrittenSecret[]): string[] =>
-  secrets.map(({ label, kind, bytes, file }) => `Wrote “${label}” (${kind}, ${String(bytes)} bytes) to ${file}.`);
+  secrets.flatMap(({ label, kind, bytes, file, walletApp }) => [
+    `Wrote “${label}” (${kind}, ${String(bytes)} bytes) to ${file}.`,
+    ...(walletApp === undefined ? [] : [`Restore the wallet in this app: ${walletApp}`]),
+  ]);

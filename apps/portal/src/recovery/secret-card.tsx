@@ -1,4 +1,5 @@
 import { Button, Group, Text } from '@mantine/core';
+import { WALLET_APP_KIND } from '@wardkeep/client/internal';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { Hint, Icon, saveFile, SecretWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
@@ -9,6 +10,8 @@ export { asText };
 
 /** How long a secret stays on the screen and in the clipboard. */
 const SHOWN_MS = 60_000;
+/** Anything longer is not a name, whatever its kind says. */
+const MAX_APP_NAME_BYTES = 320;
 
 /** Kinds that need a note on how to use them. */
 const EXPLAINED: ReadonlySet<string> = new Set(['bip39-passphrase', 'seed']);
@@ -17,13 +20,35 @@ export function useWipeOnUnmount(secrets: readonly BackupSecret[]): void {
   useEffect(() => () => secrets.forEach(({ bytes }) => bytes.wipe()), [secrets]);
 }
 
-export function SecretCard(props: {
+interface SecretCardProps {
   readonly secret: BackupSecret;
   /** Called when the secret is shown or copied, which does not prove that the user has stored it. */
   readonly onTaken: () => void;
   /** Called when the secret is saved to a file. */
   readonly onKept: () => void;
-}): React.JSX.Element {
+}
+
+export function SecretCard(props: SecretCardProps): React.JSX.Element {
+  const isAppName = props.secret.kind === WALLET_APP_KIND && props.secret.bytes.length <= MAX_APP_NAME_BYTES;
+  return isAppName ? <WalletAppCard {...props} /> : <HiddenCard {...props} />;
+}
+
+/** The app's name is shown at once, and nobody has to save it before leaving. */
+function WalletAppCard({ secret, onKept }: SecretCardProps): React.JSX.Element {
+  const { t } = useTranslation();
+  const [name] = useState(() => asText(secret));
+  const keep = useRef(onKept);
+  useEffect(() => keep.current(), []);
+  return (
+    <SectionCard title={t('recovered.walletApp')}>
+      <Text fw={650} size="lg" translate="no" style={{ overflowWrap: 'anywhere' }}>
+        {name}
+      </Text>
+    </SectionCard>
+  );
+}
+
+function HiddenCard(props: SecretCardProps): React.JSX.Element {
   const { secret, onTaken, onKept } = props;
   const { t } = useTranslation();
   const format = useFormat();

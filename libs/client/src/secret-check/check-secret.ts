@@ -1,20 +1,11 @@
-import { findKeys, isOnlyValidKey, type KeyWarning, MAX_CHECKED_LENGTH, warningsOfKeys } from './keys.js';
-import { checkSeedPhrase, loadWordLists, mayBeForeign, type SeedPhraseCheck } from './seed-phrase.js';
+/** Checks a secret before it is stored (ADR 68). The checks and their word lists are loaded on first use. */
+import type { SecretWarning } from './secret-warning.js';
 
-/** Later releases may add values. */
-export type SecretWarning =
-  | KeyWarning
-  | 'wrong-word'
-  | 'extra-text'
-  | 'two-formats'
-  | 'other-format'
-  | 'weak-checksum'
-  | 'unrecognised'
-  | 'link-file'
-  | 'database-in-use'
-  | 'database-may-be-in-use';
+/** The kind of the secret that names, in UTF-8, the app that restores a backup's seed. */
+export const WALLET_APP_KIND = 'wallet-app';
 
 export interface SecretToCheck {
+  /** If it names a format, such as `bip39` or `nsec`, any other content gets a warning. */
   readonly kind: string;
   readonly bytes: Uint8Array;
   readonly fileName?: string | undefined;
@@ -22,76 +13,40 @@ export interface SecretToCheck {
   readonly hasJournal?: boolean | undefined;
 }
 
-const CHECKED_KINDS = [
-  'bip39',
-  'seed',
-  'electrum',
-  'slip39',
-  'codex32',
-  'aezeed',
-  'monero',
-  'polyseed',
-  'nsec',
-  'ncryptsec',
-  'xprv',
-  'descriptor',
-];
-const LINK_NAME =
-  /\.(?:g(?:doc|sheet|slides|draw|form|map|site|jam|script|table|note|link|shortcut)|url|website|webloc|inetloc|fileloc|lnk|desktop|icloud|papert?|nextcloud|owncloud)$/i;
-/** Windows shortcuts, macOS aliases, and pointers of Git LFS and Google Drive, under any name. */
-const LINK_STARTS = [
-  'L\0\0\0\u0001\u0014\u0002\0',
-  'book\0\0\0\0mark',
-  '[InternetShortcut]',
-  '[Desktop Entry]',
-  'version https://git-lfs',
-  '{"doc_id"',
-];
-/** The byte of SQLite's header that is 2 if changes go to a write-ahead log first. */
-const SQLITE_WRITE_VERSION = 18;
+/** No encoding needs more bytes for a UTF-16 code unit. */
+const MAX_CHARACTER_BYTES = 4;
+/** Twelve Chinese characters and their spaces. */
+const SHORTEST_SEED = 23;
 
+/** Unlike `findText`, this accepts any bytes, because links and databases are binary. */
 function decode(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes.subarray(0, MAX_CHECKED_LENGTH));
-}
-
-const checkSeed = async (text: string): Promise<SeedPhraseCheck> =>
-  checkSeedPhrase(text, mayBeForeign(text) ? await loadWordLists() : []);
-
-function warningsOfSeed(check: SeedPhraseCheck, kind: string): SecretWarning[] {
-  const { status, words } = check;
-  const other: SecretWarning[] = kind === 'bip39' || kind === 'nsec' ? ['other-format'] : [];
-  if (status === 'valid') return kind === 'nsec' ? other : [];
-  if (status === 'ambiguous') return ['two-formats'];
-  if (status === 'electrum') return other;
-  if (status === 'monero') return [...other, 'weak-checksum'];
-  if (status === 'recognised') return check.needsOthers ? [...other, 'one-of-several'] : other;
-  const isNearlySeed = words.length >= 11 && (status !== 'unknown-words' || check.unknown.length === 1);
-  if (status === 'extra' || status === 'stray') return ['extra-text'];
-  if (isNearlySeed) return ['wrong-word'];
-  return CHECKED_KINDS.includes(kind) ? ['unrecognised'] : [];
+  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
+  return new TextDecoder(mark === 0xff_fe ? 'utf-16le' : mark === 0xfe_ff ? 'utf-16be' : 'utf-8').decode(bytes);
 }
 
 /** Looks for mistakes that would make a secret useless later. Show the warnings, but let the owner continue. */
-export async function checkSecret({ kind, bytes, fileName = '', hasJournal }: SecretToCheck): Promise<SecretWarning[]> {
-  if (kind === 'bip39-passphrase') return [];
-  const text = decode(bytes);
-  if (LINK_NAME.test(fileName) || LINK_STARTS.some((start) => text.startsWith(start))) return ['link-file'];
-  if (hasJournal === true) return ['database-in-use'];
-  if (text.startsWith('SQLite format 3\0'))
-    return hasJournal === undefined && bytes[SQLITE_WRITE_VERSION] === 2 ? ['database-may-be-in-use'] : [];
-  const keys = bytes.length > MAX_CHECKED_LENGTH ? [] : findKeys(text);
-  if (keys.length === 0) return warningsOfSeed(await checkSeed(text), kind);
-  return kind === 'bip39' ? ['other-format', ...warningsOfKeys(keys)] : warningsOfKeys(keys);
+export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[]> {
+  const { kind, bytes } = secret;
+  if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
+  const [{ findFileWarning }, { checkText, loadListsFor, MAX_TEXT_LENGTH }] = await Promise.all([
+    import('./check-file.js'),
+    import('./check-text.js'),
+  ]);
+  const text = decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
+  const warning = findFileWarning(secret, text);
+  if (warning !== null) return [warning];
+  const readable = text.includes('\0') ? '' : text;
+  return checkText(readable, kind, await loadListsFor(readable)).warnings;
 }
 
-/** The standard form of one valid seed or private key with nothing around it. Null for any other text, which may be guessable. */
-export function canonicalSecret(text: string): string | null {
-  const [key] = findKeys(text);
-  if (key === undefined) {
-    // English only: an enrolment must not depend on loading another word list.
-    const { status, words } = checkSeedPhrase(text);
-    return ['valid', 'electrum', 'ambiguous', 'recognised'].includes(status) ? words.join(' ') : null;
-  }
-  return isOnlyValidKey(text) && !key.warnings.includes('public-key') && key.format !== 'descriptor' ? key.text : null;
+/**
+ * The standard form of one valid seed or private key with nothing around it. Null for any other text, which may be
+ * guessable. Also null if a page cannot fetch the checker: that must not stop an enrolment or a recovery.
+ */
+export async function canonicalSecret(text: string): Promise<string | null> {
+  if (text.length < SHORTEST_SEED) return null;
+  const loaded = await import('./check-text.js')
+    .then(async ({ findCanonicalText, loadListsFor }) => ({ findCanonicalText, lists: await loadListsFor(text) }))
+    .catch(() => null);
+  return loaded?.findCanonicalText(text, loaded.lists) ?? null;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { otherMnemonicLists } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { checkSeedPhrase, mayBeForeign } from './seed-phrase.js';
+import { loadWordLists } from './word-lists.js';
 
 const PHRASE = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
 const WORDS = PHRASE.split(' ');
@@ -76,7 +76,7 @@ describe('when more than a seed is typed', () => {
     [PHRASE.replace('wave', '42 wave'), { status: 'stray', stray: '42' }],
     [PHRASE.replace('wave', 'wave$'), { status: 'stray', stray: '$' }],
     [`${PHRASE} legal winer thank`, { status: 'unknown-words' }],
-    [`${PHRASE} legal winner thank year`, { status: 'wrong-count' }],
+    [`${PHRASE} legal winner thank year wave`, { status: 'wrong-count' }],
     [`${PHRASE} `.repeat(100), { status: 'too-long' }],
   ])('does not accept %#', (text, expected) => expect(checkSeedPhrase(text)).toMatchObject(expected));
 
@@ -110,11 +110,11 @@ describe('when it is in another language', () => {
       'implorer visage sonnette voyage véloce pourpre volaille tribunal implorer visage sonnette voyelle',
     ],
   ])('accepts %s', async (text, phrase) => {
-    expect(checkSeedPhrase(text, await otherMnemonicLists())).toEqual({ status: 'valid', words: phrase.split(' ') });
+    expect(checkSeedPhrase(text, await loadWordLists())).toEqual({ status: 'valid', words: phrase.split(' ') });
   });
 
   it('reports unknown words against the best-matching word list', async () => {
-    expect(checkSeedPhrase(SPANISH.replace('queso', 'qeso'), await otherMnemonicLists())).toMatchObject({
+    expect(checkSeedPhrase(SPANISH.replace('queso', 'qeso'), await loadWordLists())).toMatchObject({
       unknown: [{ place: 6, word: 'qeso' }],
     });
   });

@@ -1,9 +1,9 @@
-import { withExtension, type SecretToEnrol, type VaultShareConflict } from '@wardkeep/client/internal';
+import { WALLET_APP_KIND, withExtension, type SecretToEnrol, type VaultShareConflict } from '@wardkeep/client/internal';
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { normalizeMemorableText, type IdentityInput } from '@wardkeep/protocol/internal';
 
 export interface DraftSecret {
-  /** `bip39` is a checked seed in its standard form; `seed` is any other kind, as typed. */
+  /** `bip39` is a checked seed in its standard form; `seed` is any other seed or key. */
   readonly kind: 'bip39' | 'seed' | 'file' | 'note';
   readonly label: string;
   readonly bytes: SecretBytes;
@@ -37,7 +37,7 @@ export function secretsOf({
   return [
     secret,
     ...(passphrase === undefined ? [] : [{ kind: 'bip39-passphrase', ...passphrase }]),
-    ...(walletApp === undefined ? [] : [{ kind: 'wallet-app', ...walletApp }]),
+    ...(walletApp === undefined ? [] : [{ kind: WALLET_APP_KIND, ...walletApp }]),
   ];
 }
 

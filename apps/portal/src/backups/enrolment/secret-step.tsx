@@ -1,14 +1,5 @@
 import { Group, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
-import { queryOptions, useQuery } from '@tanstack/react-query';
 import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/browser';
-import {
-  checkSeedPhrase,
-  findKeys,
-  isOnlyValidKey,
-  loadWordLists,
-  mayBeForeign,
-  warningsOfKeys,
-} from '@wardkeep/client/internal';
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
@@ -19,6 +10,7 @@ import type { DraftSecret } from './draft.js';
 import { fileFault, FileField } from './file-field.js';
 import { SeedNotice } from './seed-notice.js';
 import { FileWarnings, SecretWarnings } from './secret-warnings.js';
+import { useTextCheck } from './use-text-check.js';
 import { type SecretPlace, type ShareChoice, VaultShareNotice } from './vault-share.js';
 
 const KINDS = ['bip39', 'file', 'note'] as const;
@@ -41,9 +33,6 @@ interface SecretStepProps {
   readonly onDone: (secret: DraftSecret) => void;
 }
 
-/** Separate chunks, which are not loaded for an English seed. */
-const mnemonicLists = queryOptions({ queryKey: ['mnemonic-lists'], queryFn: loadWordLists, staleTime: Infinity });
-
 function secretBytes(bytes: Uint8Array): SecretBytes {
   const secret = SecretBytes.from(bytes);
   bytes.fill(0);
@@ -65,7 +54,6 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [text, setText] = useState(() => (initial?.kind === 'file' ? '' : decode(initial?.bytes)));
   const [passphrase, setPassphrase] = useState(() => decode(initial?.passphrase?.bytes));
   const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.bytes));
-  const [isAsTyped, setAsTyped] = useState(initial?.kind === 'seed');
   const [label, setLabel] = useState(initial?.label ?? props.label ?? '');
   const [file, setFile] = useState(() => fileOf(initial));
   // Null until the file has been inspected.
@@ -75,30 +63,26 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const [isUnfolded, setUnfolded] = useState(passphrase !== '');
   const [wasSent, setSent] = useState(false);
   const isSeed = kind === 'bip39';
-  const lists = useQuery({ ...mnemonicLists, enabled: isSeed && mayBeForeign(text) });
-  const keys = findKeys(kind === 'file' ? '' : text);
-  const warnings = warningsOfKeys(keys);
-  const check = checkSeedPhrase(isSeed && keys.length === 0 ? text : '', lists.data);
+  const {
+    seed: check,
+    warnings,
+    isValidKey,
+    isDoubtful,
+    isLoading,
+  } = useTextCheck(kind === 'file' ? '' : text, isSeed ? 'seed' : 'note');
   const hasValidWords = ['valid', 'ambiguous', 'recognised'].includes(check.status);
-  const isValidKey = keys.length > 0 && isOnlyValidKey(text);
-  const isValid = hasValidWords || isValidKey;
+  const isUnanswered = check.status === 'ambiguous' && walletApp.trim() === '';
   const isFileFit = file !== null && fileFault(file, limit) === null;
   const findFault = (): string | null => {
     if (kind === 'file' && file === null) return t('secret.missing.file');
     if (kind === 'file') return share?.isFit === false ? t('secret.missing.share') : null;
     if (text.trim() === '') return t(isSeed ? 'secret.missing.phrase' : 'secret.missing.note');
-    if (new Blob([text, isSeed ? passphrase : '']).size > limit) {
+    if (new Blob(isSeed ? [text, passphrase, walletApp] : [text]).size > limit) {
       return t('secret.faults.long', { limit: format.mostBytes(limit) });
     }
-    return isSeed && !isValid && !isAsTyped ? t('secret.missing.bip39') : null;
+    return null;
   };
   const fault = findFault();
-  const isBeingTyped =
-    !wasSent && keys.length === 0 && (check.status === 'empty' || (check.status === 'wrong-count' && !isAsTyped));
-  const type = (typed: string): void => {
-    setText(typed);
-    setAsTyped(false);
-  };
   const choose = (chosen: File | null): void => {
     // Clears a label that was the previous file's name.
     if (file !== null && label === toLabel(file.name)) setLabel('');
@@ -159,7 +143,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
             {...AS_TYPED}
             autoComplete="off"
             value={text}
-            onChange={(event) => type(event.currentTarget.value)}
+            onChange={(event) => setText(event.currentTarget.value)}
           />
         )}
         {kind === 'file' && isFileFit ? (
@@ -167,21 +151,18 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         ) : null}
         {kind === 'file' && isFileFit ? <FileWarnings key={`check-${String(choices)}`} file={file} /> : null}
         <SecretWarnings warnings={warnings} />
-        {isValidKey && warnings.length === 0 ? (
-          <Text role="status" fw={600}>
+        {isValidKey ? (
+          <Text role="status" fw={600} c="var(--mantine-color-ward-light-color)">
             {t('seed.validKey')}
           </Text>
         ) : null}
         {isSeed ? (
           <SeedNotice
             check={check}
-            offersAsTyped={!isValid && text.trim() !== '' && !isBeingTyped}
-            isAsTyped={isAsTyped && !isValid}
-            onAsTyped={setAsTyped}
             onPassphrase={
               passphrase === ''
                 ? (seed, extra) => {
-                    type(seed);
+                    setText(seed);
                     setPassphrase(extra);
                     setUnfolded(true);
                   }
@@ -227,8 +208,14 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           </Stack>
         </details>
         {children}
+        {isDoubtful ? <Text size="sm">{t('seed.asTyped')}</Text> : null}
         {wasSent && fault !== null ? <ErrorText>{fault}</ErrorText> : null}
-        <BackAndNext onBack={onBack} next={next} disabled={kind === 'file' && isFileFit && share === null} />
+        <BackAndNext
+          onBack={onBack}
+          next={next ?? (isDoubtful || isUnanswered ? t('seed.anyway') : undefined)}
+          loading={isLoading}
+          disabled={kind === 'file' && isFileFit && share === null}
+        />
       </Stack>
     </Form>
   );

@@ -1,14 +1,10 @@
-import { Button, Checkbox, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import type { SeedPhraseCheck } from '@wardkeep/client/internal';
 import { SecretWords } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 interface SeedNoticeProps {
   readonly check: SeedPhraseCheck;
-  /** Whether to offer storing text that is not a BIP-39 seed. */
-  readonly offersAsTyped: boolean;
-  readonly isAsTyped: boolean;
-  readonly onAsTyped: (isAsTyped: boolean) => void;
   /** Moves the text after the seed to the passphrase field. Omit if that field is taken. */
   readonly onPassphrase?: ((seed: string, passphrase: string) => void) | undefined;
 }
@@ -28,18 +24,17 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
     case 'empty':
       return null;
     case 'valid':
+    case 'recognised':
       return (
         <Text fw={600} c="var(--mantine-color-ward-light-color)">
-          {t('seed.valid')}
+          {t(check.status === 'recognised' ? `seed.formats.${check.format}` : 'seed.valid')}
         </Text>
       );
     case 'wrong-count':
       return <Text c="dimmed">{t('seed.wrongCount', { count })}</Text>;
-    case 'recognised':
-      return warn(`${t(`seed.formats.${check.format}`)} ${check.needsOthers ? t('seed.warnings.one-of-several') : ''}`);
     case 'ambiguous':
       return warn(t('seed.ambiguous'));
-    case 'monero':
+    case 'maybe-monero':
       return warn(t('seed.warnings.weak-checksum'));
     case 'wrong-share':
       return warn(t('seed.wrongShare'));
@@ -61,12 +56,11 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
   }
 }
 
-/** Shows a seed as it will be stored, or what keeps it from being stored. */
+/** Shows a seed as it was read, and what may be wrong with it. */
 export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
-  const { check, offersAsTyped, isAsTyped, onAsTyped, onPassphrase } = props;
+  const { check, onPassphrase } = props;
   const { t } = useTranslation('later');
   const passphrase = check.status === 'extra' ? check.passphrase : null;
-  const isElectrum = check.status === 'electrum';
   return (
     <Stack gap="sm">
       <div aria-live="polite">
@@ -80,18 +74,7 @@ export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
           </Button>
         </div>
       ) : null}
-      {offersAsTyped ? (
-        <Checkbox
-          size="md"
-          label={t(isElectrum ? 'seed.isElectrum' : 'seed.asTyped')}
-          description={t(isElectrum ? 'seed.isElectrumHint' : 'seed.asTypedHint')}
-          checked={isAsTyped}
-          onChange={(event) => onAsTyped(event.currentTarget.checked)}
-        />
-      ) : null}
-      {check.words.length === 0 || isAsTyped ? null : (
-        <SecretWords kind="seed" words={check.words} label={t('seed.grid')} />
-      )}
+      {check.words.length === 0 ? null : <SecretWords kind="seed" words={check.words} label={t('seed.grid')} />}
     </Stack>
   );
 }

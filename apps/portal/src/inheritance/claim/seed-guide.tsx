@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 
 const STEPS = ['write', 'restore', 'move'] as const;
 
-const SEEDS = ['bip39', 'seed'];
+const SEEDS = ['bip39', 'seed', 'electrum', 'slip39', 'aezeed', 'monero', 'polyseed'];
 
 /** Whether the guide applies to these secrets, which then belong right above it. */
 export const hasWallet = (secrets: readonly BackupSecret[]): boolean =>
@@ -27,6 +27,7 @@ export function SeedGuide({ secrets }: { readonly secrets: readonly BackupSecret
               <List.Item key={step}>{t(`left.seed.steps.${step}`)}</List.Item>
             ))}
           </List>
+          <Text>{t('left.seed.several')}</Text>
         </>
       ) : null}
       {has('bip39-passphrase') ? <Text>{t('left.seed.passphrase')}</Text> : null}

@@ -1,7 +1,5 @@
 /** The checksums of other wallets' formats. They only detect typing mistakes: nothing here derives or decrypts a key. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bech32, createBase58check } from '@scure/base';
-import { utf8 } from './bytes.js';
+import { utf8 } from '@wardkeep/crypto/internal';
 
 const BECH32 = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
 const valuesOf = (text: string, alphabet = BECH32): number[] => Array.from(text, (each) => alphabet.indexOf(each));
@@ -39,12 +37,23 @@ const RS1024 = [
   0x3f3f120n,
 ];
 
-/** SLIP-39, "Format of the share mnemonic". Takes the words' indices, and returns null if the checksum is wrong. */
+/** The words of a share that are not its value: four of header and three of checksum. */
+const SLIP39_OVERHEAD = 7;
+const slip39Padding = (count: number): number => ((count - SLIP39_OVERHEAD) * 10) % 16;
+
+/** A share's value has at least 128 bits, in steps of 16, and at most 8 bits of padding. */
+export const isSlip39Length = (count: number): boolean => count >= 20 && slip39Padding(count) <= 8;
+
+/** SLIP-39, "Format of the share mnemonic". Takes the words' indices, and returns null unless they are a valid share. */
 export function findSlip39Share(indices: readonly number[]): { readonly needsOthers: boolean } | null {
-  const [, flags = 0, group = 0, member = 0] = indices;
+  const [, flags = 0, group = 0, member = 0, padded = 0] = indices;
+  if (!isSlip39Length(indices.length) || padded >> (10 - slip39Padding(indices.length)) !== 0) return null;
   const customisation = utf8((flags & 16) === 0 ? 'shamir' : 'shamir_extendable');
   if (remainder(RS1024, 3, [...customisation, ...indices]) !== 1n) return null;
-  return { needsOthers: ((group >> 2) & 15) > 0 || (member & 15) > 0 };
+  const groupThreshold = ((group >> 2) & 15) + 1;
+  const groupCount = (((group & 3) << 2) | (member >> 8)) + 1;
+  const memberThreshold = (member & 15) + 1;
+  return groupThreshold > groupCount ? null : { needsOthers: groupThreshold > 1 || memberThreshold > 1 };
 }
 
 /** LND's aezeed: 33 bytes that start with version 0 and end with a CRC-32C. */
@@ -55,21 +64,18 @@ export function isAezeed(indices: readonly number[]): boolean {
   return bytes[0] === 0 && crc32(0x82f63b78, bytes) === Number(BigInt.asUintN(32, value));
 }
 
-/** Monero's Polyseed: 16 coefficients over GF(2048) of a polynomial with the root 2. */
-export const isPolyseed = (indices: readonly number[]): boolean =>
-  indices.length === 16 && indices.reduceRight((sum, index) => (sum << 1) ^ (sum < 1024 ? 0 : 0x805) ^ index, 0) === 0;
+/** Polyseed, "Encoding": 16 coefficients over GF(2048) of a polynomial with the root 2. Null unless valid for Monero. */
+export function findPolyseed(indices: readonly number[]): { readonly isEncrypted: boolean } | null {
+  const value = indices.reduceRight((sum, index) => (sum << 1) ^ (sum < 1024 ? 0 : 0x805) ^ index, 0);
+  const [, firstFeature = 0] = indices;
+  return indices.length === 16 && value === 0 ? { isEncrypted: (firstFeature & 1) === 1 } : null;
+}
 
-/**
- * Monero's 25 or 13 words: a CRC-32 of the words' prefixes picks the one that the last repeats. The prefix length depends on the
- * language, and no word list is consulted, so many mistakes pass: ask the owner to confirm.
- */
-export function hasMoneroCheckWord(words: readonly string[]): boolean {
-  if (words.length !== 25 && words.length !== 13) return false;
-  return [3, 4].some((length) => {
-    const prefixes = words.map((word) => word.slice(0, length));
-    const last = prefixes.pop();
-    return prefixes[crc32(0xedb88320, utf8(prefixes.join(''))) % prefixes.length] === last;
-  });
+/** Monero's original seeds: a CRC-32 of the other words' prefixes picks the word that the last one repeats. */
+export function hasMoneroCheckWord(words: readonly string[], prefixLength: number): boolean {
+  const prefixes = words.map((word) => word.slice(0, prefixLength));
+  const last = prefixes.pop();
+  return last !== undefined && prefixes[crc32(0xedb88320, utf8(prefixes.join(''))) % prefixes.length] === last;
 }
 
 const CODEX_SHORT = [
@@ -89,14 +95,15 @@ const CODEX_LONG = [
 /** "ms", expanded as in BIP-173. */
 const CODEX_PREFIX = [3, 3, 0, 13, 19];
 
-/** BIP-93, in lower case. */
+/** BIP-93, for a master seed of 16 to 64 bytes or a share of one. */
 export function isCodex32(text: string): boolean {
-  const data = valuesOf(text.slice(3));
-  if (!/^ms1(?:0.{4}s|[2-9].{5}).{39,118}$/.test(text) || data.includes(-1)) return false;
-  const symbols = [...CODEX_PREFIX, ...data];
-  return data.length <= 93
-    ? remainder(CODEX_SHORT, 13, symbols) === 0x10ce0795c2fd1e62an
-    : remainder(CODEX_LONG, 15, symbols) === 0x43381e570bf4798ab26n;
+  const lower = text === text.toUpperCase() ? text.toLowerCase() : text;
+  if (!/^ms1(?:0.{4}s|[2-9].{5})(?:.{39,87}|.{90,118})$/.test(lower)) return false;
+  const data = valuesOf(lower.slice(3));
+  const [generator, length, residue] =
+    data.length <= 93 ? [CODEX_SHORT, 13, 0x10ce0795c2fd1e62an] : [CODEX_LONG, 15, 0x43381e570bf4798ab26n];
+  const paddingBits = ((data.length - 6 - length) * 5) % 8;
+  return !data.includes(-1) && paddingBits <= 4 && remainder(generator, length, [...CODEX_PREFIX, ...data]) === residue;
 }
 
 const DESCRIPTOR = [0xf5dee51989n, 0xa9fdca3312n, 0x1bab10e32dn, 0x3706b1677an, 0x644d626ffdn];
@@ -117,17 +124,4 @@ export function isDescriptorChecksum(script: string, checksum: string): boolean 
     );
   }
   return remainder(DESCRIPTOR, 8, [...symbols, ...check]) === 1n;
-}
-
-/** Whether the text is bech32 with a payload of this size. */
-export const isBech32Of = (text: string, bytes: number): boolean =>
-  bech32.decodeUnsafe(text, false)?.words.length === Math.ceil((bytes * 8) / 5);
-
-/** BIP-32, "Serialization format". */
-export function isExtendedKey(text: string): boolean {
-  try {
-    return createBase58check(sha256).decode(text).fill(0).length === 78;
-  } catch {
-    return false;
-  }
 }

@@ -1,0 +1,77 @@
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from '@jest/globals';
+import { z } from 'zod';
+import { SecretFiles, writeSecrets, writtenLines } from '../release/secret-files.js';
+import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
+import { backupFields, readBackup } from './enrol-options.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'wardkeep-warnings-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function write(name: string, content: string): string {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+const identityFile = write('me', JSON.stringify({ surname: 'Berg', givenNames: 'Anna', dateOfBirth: '1974-08-12' }));
+const memorableFile = write('boat', 'the boat we called Margit');
+
+async function read(file: string, given: object = {}, answers?: string[]) {
+  const terminal = fakeTerminal('', answers);
+  const options = z.object(backupFields).parse({ identityFile, memorableFile, ...given });
+  const { secrets, secretWarnings } = await readBackup(options, [file], terminal);
+  const texts = secrets.map(({ bytes }) => Buffer.from(bytes.reveal()).toString());
+  return { secrets, texts, codes: secretWarnings.map(({ code }) => code), ...terminal.said };
+}
+
+describe('when a secret file has a mistake', () => {
+  it.each([
+    [
+      'seed.txt',
+      'bip39',
+      'video pause video deny pelican error assume trap tiger vibrant remind tumble\n',
+      'wrong-word',
+    ],
+    ['key.txt', 'nsec', 'nsec165q80stffjzwuakq5xyrqa32l7tdn4efuhqyn029ecwj6j6u75ksy2rqsc', 'wrong-character'],
+    ['public.txt', 'nsec', 'npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg', 'public-key'],
+    ['Will.gdoc', 'will', '{"doc_id":"1"}', 'link-file'],
+  ])('warns about %s without quoting it, and keeps it unchanged', async (name, kind, content, code) => {
+    const { codes, texts, out, err } = await read(write(name, content), { kind: [kind] });
+    expect({ codes, texts, out }).toEqual({ codes: [code], texts: [content], out: '' });
+    expect(err).toContain(`Warning about “${name}”`);
+    expect(err).not.toContain(content.slice(0, 8));
+  });
+
+  it('warns about a database only while its journal holds data, also through a symbolic link', async () => {
+    const link = join(folder, 'link');
+    symlinkSync(write('purse.sqlite3', 'SQLite format 3\0\u0002\0\u0002\u0002'), link);
+    write('purse.sqlite3-wal', 'changes');
+    expect((await read(link)).codes).toEqual(['database-in-use']);
+    write('purse.sqlite3-wal', '');
+    expect((await read(link)).codes).toEqual([]);
+  });
+});
+
+describe('when two formats fit a seed', () => {
+  const seed = 'couch fancy holiday unit thrive scene balance satisfy bulb will soul approve';
+  const file = write('both.txt', seed);
+
+  it('asks for the wallet app on a terminal, and saves the answer', async () => {
+    expect(await read(file, {}, ['Electrum'])).toMatchObject({ texts: [seed, 'Electrum'], codes: [] });
+  });
+
+  it('warns and continues without an answer or a terminal', async () => {
+    expect(await read(file, {}, [''])).toMatchObject({ texts: [seed], codes: ['two-formats'] });
+    expect(await read(file)).toMatchObject({ texts: [seed], codes: ['two-formats'] });
+  });
+
+  it('does not ask after --wallet-app, and prints only that name when the secrets are written', async () => {
+    const { secrets, err } = await read(file, { walletApp: 'Sparrow' }, []);
+    expect(err).not.toMatch(/two kinds/);
+    const written = await writeSecrets(secrets, await SecretFiles.reserve(join(folder, 'out'), 2));
+    expect(written.map(({ walletApp }) => walletApp)).toEqual([undefined, 'Sparrow']);
+    expect(writtenLines(written)).toContain('Restore the wallet in this app: Sparrow');
+  });
+});

@@ -1,0 +1,47 @@
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import {
+  checkSeedPhrase,
+  checkText,
+  isSeed,
+  loadWordLists,
+  mayBeForeign,
+  needsWordLists,
+  type SecretWarning,
+  type SeedPhraseCheck,
+} from '@wardkeep/client/internal';
+import { useMemo } from 'react';
+
+/** Separate chunks, which are not loaded for an English BIP-39 seed. */
+const wordLists = queryOptions({ queryKey: ['word-lists'], queryFn: loadWordLists, staleTime: Infinity });
+
+/** The warnings that suggest a typing mistake. The others are advice about a correct secret. */
+const MISTAKES: readonly SecretWarning[] = ['wrong-word', 'wrong-character', 'extra-text', 'public-key'];
+
+interface TypedTextCheck {
+  /** Empty unless the seed field holds words. */
+  readonly seed: SeedPhraseCheck;
+  readonly warnings: readonly SecretWarning[];
+  readonly isValidKey: boolean;
+  /** Whether the seed field holds something that may not restore a wallet. */
+  readonly isDoubtful: boolean;
+  /** Whether a seed's verdict still waits for word lists. */
+  readonly isLoading: boolean;
+}
+
+/** Checks a seed or a note while it is typed. */
+export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextCheck {
+  const enabled = kind === 'seed' ? mayBeForeign(text) : needsWordLists(text);
+  const { data: lists, isLoading } = useQuery({ ...wordLists, enabled });
+  const check = useMemo(() => {
+    const { keys, warnings } = checkText(text, kind, lists);
+    if (kind === 'seed' && keys === 'none') {
+      const seed = checkSeedPhrase(text, lists);
+      const advice = seed.status === 'recognised' ? seed.warnings : [];
+      return { seed, warnings: advice, isValidKey: false, isDoubtful: text.trim() !== '' && !isSeed(seed) };
+    }
+    const isMistake = warnings.some((warning) => MISTAKES.includes(warning));
+    const seed = { status: 'empty', words: [] } as const;
+    return { seed, warnings, isValidKey: keys === 'only' && !isMistake, isDoubtful: kind === 'seed' && isMistake };
+  }, [text, kind, lists]);
+  return { ...check, isLoading: isLoading && check.isDoubtful };
+}

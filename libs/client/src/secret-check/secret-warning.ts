@@ -1,0 +1,32 @@
+/** What the checker can say about a secret. Later releases may add values. */
+export type SecretWarning =
+  /** A seed or share has a wrong, missing or misplaced word. */
+  | 'wrong-word'
+  /** A key or descriptor fails its checksum. */
+  | 'wrong-character'
+  /** Other text, perhaps a passphrase, stands beside a seed. */
+  | 'extra-text'
+  /** The words are valid in two formats, which open different wallets. Ask for the wallet app. */
+  | 'two-formats'
+  /** The secret is valid, but not in the format that its kind names. */
+  | 'other-format'
+  /** Its kind names a seed or key, but none was found. */
+  | 'unrecognised'
+  /** A Monero seed that is not in English has the right check word. Its spelling is unchecked. */
+  | 'weak-checksum'
+  /** A descriptor has no checksum. */
+  | 'no-checksum'
+  /** There are only public keys. */
+  | 'public-key'
+  /** The seed or key is encrypted. */
+  | 'needs-password'
+  /** A share needs others, or a descriptor has too few private keys to spend. */
+  | 'one-of-several'
+  /** A key of a multisig wallet, which also needs its descriptor. */
+  | 'multisig'
+  /** The file only points to a document. */
+  | 'link-file'
+  /** A journal beside the file holds part of its data. */
+  | 'database-in-use'
+  /** A SQLite database uses a write-ahead log, and `hasJournal` was omitted. */
+  | 'database-may-be-in-use';
