@@ -71,7 +71,7 @@ export const LISTED = Object.freeze({
       release/quorum-read release/shares/releases replication/epochs records/records
       replication/replication reshare/backup-states reshare/consensus/coordinator.service reshare/damaged-rows
       federation/portal/portal-monitor.worker inheritance/heirs-claim-intake monitoring/metrics/metrics.integration
-      notifications/webhooks/webhook.integration rehearsal/rehearsal release/races release/shares/peer-releases
+      notifications/webhooks/webhook.integration recovery/wills rehearsal/rehearsal release/races release/shares/peer-releases
       records/missed-items records/slow-witness reshare/different-epoch-parts
       reshare/faulty-proposer reshare/last-batch reshare/refusals reshare/reshare.integration seal/seal share-files/share-files
     `),
@@ -118,7 +118,7 @@ export const LISTED = Object.freeze({
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
       interrupted-init interrupted-shares invites key-source life-events killed-claimant killed-restore locked-path log
       many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
-      reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
+      wills reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
       several-backups theft tls vault-shares warning-address wrong-clock
     `),
     'test/interruptions/every-operation.',
@@ -128,7 +128,7 @@ export const LISTED = Object.freeze({
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       several-backups
-      enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
+      will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),

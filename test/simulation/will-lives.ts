@@ -14,6 +14,13 @@ const takeOver = (when: 'now' | 'before' | 'after') => on('Ada', the.takeOverWil
 const expectTaken = (count: number) => async (life: Life) =>
   assert.equal(life.owners[0]!.claims.flatMap(({ takenWills }) => takenWills).length, count);
 
+const expectMail =
+  (...wanted: RegExp[]) =>
+  async ({ federation, owners }: Life) => {
+    const mail = federation.site.network.mail.filter(({ to }) => to === owners[0]!.claims[0]!.address);
+    for (const each of wanted) assert.match(mail.map(({ subject }) => subject).join('\n'), each);
+  };
+
 const recoveredSeed = [
   on('Ada', the.stealDevice),
   on('Ada', the.claimAsOwner, QUORUM),
@@ -31,12 +38,15 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
     wait(10),
     replace(2),
     takeOver('before'),
-    takeOver('after'),
+    wait(1),
+    wait(1),
+    takeOver('now'),
     expectTaken(1),
     on("Ada's item 2", the.useReplacedKey),
     wait(31),
     on("Ada's item 1", the.checkUp),
     expectTaken(2),
+    expectMail(/Your will can move/, /get your will back/),
     on("Ada's item 2", the.changePlan, terms({ waitingDays: 60 })),
     on("Ada's item 3", the.renew, terms({ executors: ['Finn'] })),
     replace(2),
@@ -71,6 +81,23 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
     takeOver('now'),
     expectTaken(1),
     wait(60),
+  ),
+  'will-across-restores': script(
+    '2-of-3',
+    enrol('Ada'),
+    on('Ada', the.addItem, will()),
+    on('G1', the.saveShareFile),
+    on('G2', the.saveShareFile),
+    ...recoveredSeed,
+    wait(10),
+    on('G1', the.restore),
+    takeOver('before'),
+    takeOver('after'),
+    expectTaken(1),
+    on('G2', the.restore),
+    wait(2),
+    on("Ada's item 2", the.useReplacedKey),
+    on("Ada's item 2", the.checkUp),
   ),
   'heir-poses-as-owner': script(
     '3-of-4',

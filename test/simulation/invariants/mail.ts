@@ -37,6 +37,8 @@ const STEPS: readonly (readonly [RegExp, Step])[] = [
   [/have approved|not confirmed you|needs to join|needs more|No backup was found/, 'approved'],
   [/waiting period/, 'waiting'],
   [READY, 'ready'],
+  [/get your will back/, 'ready'],
+  [/confirm your will|Your will can/, 'approved'],
   [/was stopped/, 'vetoed'],
   [/have declined/, 'rejected'],
   [/was withdrawn/, 'withdrawn'],
@@ -84,7 +86,11 @@ export function checkClaimantIsTold(life: Life, claim: RealClaim): void {
   );
   if (!isDue || !life.isQuiet || claim.releases.length > 0) return;
   if (claim.dueDays.add(Math.floor(Date.now() / DAY)).size < DAYS_TO_MAIL) return;
-  if (!site.network.mail.some(({ to, subject }) => to === claim.address && READY.test(subject)))
+  if (
+    !site.network.mail.some(
+      ({ to, subject }) => to === claim.address && (READY.test(subject) || subject.includes('get your will back')),
+    )
+  )
     life.fail('notice', `no guardian has mailed that ${claim.name} is ready`);
 }
 

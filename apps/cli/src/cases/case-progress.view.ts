@@ -25,6 +25,7 @@ const TASKS: Readonly<Record<CaseTaskKind, string>> = {
   'confirm-name': 'ask for proof of a name of the deceased that is not searched yet',
   override: 'decide on an override that another guardian has signed',
   match: 'match the backups',
+  'match-will': 'decide on a will that another guardian has matched to the claimant',
   rematch: 'match again, because there is a new heir or backup',
   documents: 'see the documents that your match lacks, and match again',
   unlock: 'decide on more guesses, which another guardian has allowed',
@@ -92,6 +93,11 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
       return backupIds.map((id) => [
         'Meet the claimant again. If the owner key is compromised:',
         `wardkeep case override ${named} --backup=${id} ${MET}`,
+      ]);
+    case 'match-will':
+      return backupIds.map((id) => [
+        'Meet the claimant again. If the will is theirs:',
+        `wardkeep case match-will ${named} --backup=${id} ${MET}`,
       ]);
     case 'unlock':
       return backupIds.map((id) => {

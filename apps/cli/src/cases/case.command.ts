@@ -6,7 +6,6 @@ import {
   CASE_FILTERS,
   LIMITS,
   unlockResponse,
-  VOTE_METHODS,
   VOTE_REASONS,
   openedEvidence,
 } from '@wardkeep/protocol/internal';
@@ -31,20 +30,13 @@ import {
 } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { chooseBackup, findCase, getCase, listCases, CLAIM_ARGUMENT, decide } from './find-case.js';
+import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
+import { defineMatchWillCommand } from './match-will.command.js';
 
-const METHOD_OPTION = {
-  '--method <method>': `how you met the claimant: ${VOTE_METHODS.join(', ')}`,
-  '--document <what...>': 'documents you checked, such as passport',
-} as const;
-const IDENTITY_OPTION = {
-  '--identity-file <file>': "the claimant's identity as written in their documents (- for stdin; prompts if omitted)",
-} as const;
-const BACKUP_OPTION = { '--backup <id>': 'backup id; required if there are several' } as const;
 const OVERRIDE_HELP = `The override takes effect ${formatDuration(LIMITS.overrideSeconds)} after an approval quorum has signed it, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} after for an inheritance claim.
 From then on, only statements that the key signed before --since can delay the heirs.
-It also covers the owner's other backups in the case that the same key holds or has vetoed.`;
-const methodField = oneOf(VOTE_METHODS);
-const documentsField = z.array(z.string()).min(1);
+It also covers the owner's other backups in the case that the same key holds or has vetoed.
+It covers a deleted will only if --backup names it.`;
 
 /** `case …`: the operators' view of claims. */
 export function addCaseCommands(program: Command, session: Session): void {
@@ -136,6 +128,7 @@ export function addCaseCommands(program: Command, session: Session): void {
   defineConfirmName(group, session);
   defineHeirsCommands(group, session);
   defineBounceCommand(group, session);
+  defineMatchWillCommand(group, session);
   defineDeathCommands(group, session);
 
   defineCommand(group, session, {
@@ -202,7 +195,8 @@ export function addCaseCommands(program: Command, session: Session): void {
           'USAGE',
           '--since applies only to inheritance claims: a recovery override revokes the key entirely',
         );
-      const { backupId } = chooseBackup(view, backup);
+      const wills = backup === undefined && view.backups.length > 0 ? [] : (view.wills ?? []);
+      const { backupId } = chooseBackup({ backups: [...view.backups, ...wills] }, backup);
       const { input: identity } = await readIdentity(identityFile, terminal);
       const formerName = await readFormerName(names, terminal);
       const dated = since === undefined ? {} : { since: Date.parse(since) };

@@ -11,6 +11,7 @@ import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
 import { nextStepLines, stageLines, statusOf } from './case-progress.view.js';
+import { willLines } from './will.view.js';
 
 export function caseListLines(cases: readonly CaseSummary[]): string[] {
   if (cases.length === 0) return ['No cases.'];
@@ -43,6 +44,7 @@ export function caseLines(view: CaseView): string[] {
     ...votes.map(voteLine),
     ...view.overrides.map(overrideLine),
     ...backups.flatMap((backup) => [...backupLines(backup, isOver), ...heirsBackupLines(backup, named, isOver)]),
+    ...(view.wills ?? []).flatMap(willLines),
     ...(view.holdsBackup || (isOfHeirs && view.heirs?.mayMatch !== true)
       ? []
       : ['  No backup under this identity is known to this node.']),

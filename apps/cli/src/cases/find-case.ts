@@ -49,7 +49,9 @@ export function getCase(node: NodeConsole, claimId: string): Promise<CaseView> {
  * @param named - backup or manifest id; optional if there is only one backup
  * @throws CliError USAGE, AMBIGUOUS
  */
-export function chooseBackup({ backups }: CaseView, named: string | undefined): CaseBackup {
+export function chooseBackup<
+  B extends Pick<CaseBackup, 'backupId' | 'backupVersion'> & { readonly manifestId?: string },
+>({ backups }: { readonly backups: readonly B[] }, named: string | undefined): B {
   const matches =
     named === undefined ? backups : backups.filter((each) => [each.backupId, each.manifestId].includes(named));
   const [newest] = [...matches].sort((a, b) => b.backupVersion - a.backupVersion);
@@ -80,7 +82,7 @@ export async function listCases(node: NodeConsole, status: (typeof CASE_FILTERS)
 export async function decide(
   node: NodeConsole,
   claimId: string,
-  route: 'admission' | 'vote' | 'name-confirmation' | 'override' | 'match' | 'hold' | 'bounce',
+  route: 'admission' | 'vote' | 'name-confirmation' | 'override' | 'match' | 'will-match' | 'hold' | 'bounce',
   body: object,
 ): Promise<CommandOutcome> {
   const path = `/admin/v1/cases/${claimId}/${route}`;

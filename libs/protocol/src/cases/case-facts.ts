@@ -7,12 +7,14 @@ import type { Match } from '../inheritance/heirs-certificate.js';
 import type { HeirsTerms } from '../inheritance/heirs-terms.js';
 import type { NameState } from '../inheritance/names.js';
 
-/** A claimable version of a backup. */
+/** A claimable version of a backup, or a will under a recovery. */
 export interface CaseBackupFacts {
   readonly backupId: string;
   readonly state: BackupState;
   /** When this node first held a version of the backup. */
   readonly heldSince: number;
+  /** Present for a will that a recovery can take over only by guardians' matches: the guardians whose matches count. */
+  readonly matchedBy?: readonly number[];
   /** Null for a recovery. */
   readonly terms: HeirsTerms | null;
   /** Guardians whose override of the present owner key counts in the current config. */

@@ -53,12 +53,12 @@ function stageOf(facts: CaseFacts): CaseStage {
   return BY_PROGRESS.find((stage) => stages.has(stage)) ?? 'approved';
 }
 
-function backupStage({ state, guesses }: CaseBackupFacts): CaseStage {
+function backupStage({ state, guesses, matchedBy }: CaseBackupFacts): CaseStage {
   if (state.status === 'released' || state.status === 'vetoed') return state.status;
   if (state.heirs?.refusal?.code === 'CLAIM_EXPIRED') return 'expired';
   if (state.status === 'releasable') return guesses?.left === 0 ? 'locked' : 'ready';
   if (state.certificate !== null) return 'waiting';
-  return state.heirs === undefined ? 'voting' : 'matching';
+  return state.heirs === undefined && matchedBy === undefined ? 'voting' : 'matching';
 }
 
 function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
@@ -85,7 +85,11 @@ function findCertificateTask(facts: CaseFacts, backup: CaseBackupFacts): Task | 
   const isOpen = stage === 'vetoed' ? backup.isOverridden : stage === 'voting' || stage === 'matching';
   if (facts.approvedAt === null || backup.state.certificate !== null || !isOpen) return null;
   if (backup.terms !== null) return findHeirsTask(facts, backup, backup.terms);
-  return facts.ownDecision === null ? { kind: 'vote', occasion: 'more' } : null;
+  // Anyone can plant a will, so it asks nothing of a guardian until another has matched it.
+  if (backup.matchedBy?.length === 0) return null;
+  if (facts.ownDecision === null) return { kind: 'vote', occasion: 'more' };
+  const isUnmatched = backup.matchedBy?.every((index) => index !== facts.self) === true;
+  return isUnmatched ? { kind: 'match-will', occasion: backup.backupId } : null;
 }
 
 function findOverride(facts: CaseFacts, { backupId, overriders, isOverridden }: CaseBackupFacts): Task | null {

@@ -9,6 +9,7 @@ export const CASE_TASKS = [
   'override',
   'match',
   'rematch',
+  'match-will',
   'documents',
   'unlock',
 ] as const;

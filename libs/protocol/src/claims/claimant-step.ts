@@ -2,6 +2,7 @@
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import type { FederationSize } from '../membership/federation-size.js';
+import type { WillStatus } from '../recovery/will-status.js';
 import type { ClaimKind } from './claim-rules.js';
 import type { ClaimStatus } from './claim-state.js';
 
@@ -29,6 +30,11 @@ export const CLAIMANT_EVENTS = [
   'ready',
   /** A backup is ready but unopened, and expires within a week. */
   'expiring',
+  /** A recovery's wills: guardians must match one, its wait is running, it can be taken over, or the former key has objected. */
+  'will-meeting',
+  'will-waiting',
+  'will-ready',
+  'will-stopped',
   ...ENDINGS,
 ] as const;
 export type ClaimantEvent = (typeof CLAIMANT_EVENTS)[number];
@@ -61,6 +67,12 @@ export interface ClaimantFacts {
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
   readonly hasOverride: boolean;
   readonly items: readonly ClaimantItem[];
+  /** The wills under a recovery. `isLinked`: a backup or a guardian's match ties it to the claimant. */
+  readonly wills?: readonly {
+    readonly status: WillStatus;
+    readonly readyAt: number | null;
+    readonly isLinked: boolean;
+  }[];
 }
 
 /** The one step that describes a claim now. */
@@ -108,11 +120,28 @@ export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantSte
   const hasOpened = status === 'released' || items.some(({ isOpened }) => isOpened);
   if (status === 'rejected' || status === 'withdrawn' || status === 'expired') return hasOpened ? null : step(status);
   if (!facts.isApproved) return findUndecidedStep(facts, now) ?? approvalStep(facts);
-  const certified = findCertifiedStep(facts, now);
+  const ofWills = findWillStep(facts);
+  const ofBackups = findCertifiedStep(facts, now);
+  // A backup that she cannot open, or a stranger's, must not hide the one mail that tells her to fetch her will.
+  const certified = ofWills?.event === 'will-ready' ? ofWills : (ofBackups ?? ofWills);
   if (certified !== null || hasOpened) return certified;
   if (status === 'vetoed' || items.some(({ missing }) => missing === 'CLAIM_VETOED')) return step('stopped');
   if (items.some(({ missing }) => missing === 'CLAIM_EXPIRED')) return step('expired');
   return findUndecidedStep(facts, now) ?? uncertifiedStep(facts, now);
+}
+
+function findWillStep({ wills = [], items }: ClaimantFacts): ClaimantStep | null {
+  const linked = wills.filter(({ isLinked }) => isLinked);
+  const withStatus = (...statuses: WillStatus[]) => linked.filter(({ status }) => statuses.includes(status));
+  const repeat = withStatus('taken-over', 'expired').length;
+  const ends = withStatus('waiting').flatMap(({ readyAt }) => readyAt ?? []);
+  if (withStatus('ready').length > 0) return step('will-ready', { repeat });
+  if (ends.length > 0) return step('will-waiting', { repeat, date: Math.min(...ends) });
+  // If she has backups, a will that nothing ties to her may well be a stranger's.
+  const hers = items.length === 0 && linked.length === 0 ? wills : linked;
+  if (hers.some(({ status }) => status === 'needs-meeting' || status === 'needs-approvals'))
+    return step('will-meeting');
+  return hers.some(({ status }) => status === 'vetoed' || status === 'deleted') ? step('will-stopped') : null;
 }
 
 function findUndecidedStep({ expiresAt }: ClaimantFacts, now: number): ClaimantStep | null {

@@ -12,7 +12,7 @@ import { CaseBackups } from './case-backups.js';
 import { CaseDesk } from './case-desk.js';
 import { AdmitPanel, CaseEvidence } from './case-evidence.js';
 import { CasePersons } from './case-persons.js';
-import { isDecidable, isUnderWay } from './case-state.js';
+import { isDecidable, isUnderWay, backupsWithTask } from './case-state.js';
 import { CaseStatus } from './case-status.js';
 import { CosignForms, TaskNotice } from './case-tasks.js';
 import { CaseTimeline } from './case-timeline.js';
@@ -26,12 +26,15 @@ import { NamesPanel } from './inheritance/names-panel.js';
 import { RivalClaims } from './inheritance/rival-claims.js';
 import { useFreshAt } from './use-fresh-at.js';
 import { VotePanel } from './vote-panel.js';
+import { CaseWills } from './case-wills.js';
 
 const PRINTED = ['persons', 'status', 'steps', 'rivals', 'votes', 'timeline'];
 
 /** The panel that holds each task's form. */
-function panelOf(kind: CaseTaskKind, { ownDecision }: CaseView): string {
+function panelOf(kind: CaseTaskKind, one: CaseView): string {
+  const { ownDecision } = one;
   if (kind === 'check-death' || (kind === 'override' && ownDecision === null)) return 'vote';
+  if (kind === 'override' && backupsWithTask(one, kind).length === 0) return 'match-will';
   return kind === 'rematch' || kind === 'documents' ? 'match' : kind;
 }
 
@@ -61,7 +64,8 @@ function CasePanels({ one, mayAct }: { readonly one: CaseView; readonly mayAct: 
     desk: <CaseDesk one={one} mayChange={mayContinue} />,
     appointment: mayContinue && <CaseAppointment one={one} />,
     votes: <CaseVotes one={one} />,
-    backups: <CaseBackups one={one} mayDecide={mayContinue} />,
+    'match-will': <CaseWills one={one} mayDecide={mayContinue} />,
+    backups: (one.backups.length > 0 || one.wills === undefined) && <CaseBackups one={one} mayDecide={mayContinue} />,
     timeline: <CaseTimeline one={one} />,
   };
   const order = new Set(['notice', ...tasks.map(({ kind }) => panelOf(kind, one)), ...Object.keys(panels)]);

@@ -12,12 +12,14 @@ export const isDecidable = ({ status }: Pick<CaseView, 'status'>): boolean => !i
 
 /** Whether a backup can still be released. After a claim's first release, others may follow, also under another name. */
 export function isUnderWay(
-  one: Pick<CaseView, 'status' | 'expiresAt' | 'backups'> & Partial<Pick<CaseView, 'heirs'>>,
+  one: Pick<CaseView, 'status' | 'expiresAt' | 'backups' | 'wills'> & Partial<Pick<CaseView, 'heirs'>>,
   now: number,
 ): boolean {
   if (one.status !== 'released') return isDecidable(one);
   if (one.heirs?.names.some(({ isSearched }) => isSearched === false) === true) return now <= one.expiresAt;
-  return now <= one.expiresAt && one.backups.some(({ isSuperseded, status }) => !isSuperseded && status !== 'released');
+  const hasBackup = one.backups.some(({ isSuperseded, status }) => !isSuperseded && status !== 'released');
+  const hasWill = (one.wills ?? []).some(({ status }) => status !== 'taken-over' && status !== 'expired');
+  return now <= one.expiresAt && (hasBackup || hasWill);
 }
 
 /** Whether the backup's release date holds. A veto or the end of the claim voids it. */

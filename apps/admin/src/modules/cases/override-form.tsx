@@ -60,6 +60,13 @@ function OtherBackups({ one, backup }: Props): React.JSX.Element {
           <OwnerChanges backup={other} />
         </Stack>
       ))}
+      {one.wills
+        ?.filter(({ backupId }) => backup.toOverride?.backupIds.includes(backupId))
+        .map(({ backupId }) => (
+          <Text key={backupId} size="sm" fw={600}>
+            {t('override.also', { id: backupId.slice(0, 8) })}
+          </Text>
+        ))}
     </>
   );
 }

@@ -7,10 +7,11 @@ import {
   guessesLeft,
   unlockOf,
   keyToOverride,
+  isWillAtStake,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
-import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import type { BackupSnapshot, ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
@@ -51,26 +52,24 @@ export class CaseProgressService {
       names: state.approvedAt === null ? [] : await this.people.listNames(snapshot),
       matches,
       joins: joins.map(({ id, received_at: knownAt }) => ({ id, knownAt })),
-      backups: await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot))),
+      backups: [
+        ...(await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot)))),
+        ...willFactsOf(snapshot),
+      ],
       earlyVetoes: await this.earlyVetoesOf(snapshot),
       now: this.clock.now(),
     });
   }
 
   private async backupFactsOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts> {
-    const { row, state, terms, vetoedBy } = backup;
-    const { facts, membership } = snapshot;
+    const { row, state, terms } = backup;
     const versions = snapshot.backups.filter((other) => other.row.backup_id === row.backup_id);
-    const overrides = facts.overrides.filter(
-      ({ by, backupId, ownerKey }) =>
-        membership.countsNow(by) && backupId === row.backup_id && ownerKey === keyToOverride(row.owner_key, vetoedBy),
-    );
     return {
       backupId: row.backup_id,
       state,
       heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
       terms,
-      overriders: overrides.map(({ guardian }) => guardian),
+      overriders: overridersOf(backup, snapshot),
       isOverridden: backup.overriddenAt !== null,
       guesses: ['waiting', 'releasable'].includes(state.status) ? await this.guessesOf(backup, snapshot) : null,
     };
@@ -100,4 +99,34 @@ export class CaseProgressService {
     if (vetoed.length === 0) return 'none';
     return vetoed.length === named.length ? 'all' : 'some';
   }
+}
+
+function overridersOf({ row, vetoedBy }: ItemSnapshot, { facts, membership }: ClaimSnapshot): number[] {
+  const overrides = facts.overrides.filter(
+    ({ by, backupId, ownerKey }) =>
+      membership.countsNow(by) && backupId === row.backup_id && ownerKey === keyToOverride(row.owner_key, vetoedBy),
+  );
+  return overrides.map(({ guardian }) => guardian);
+}
+
+/** The wills that are at stake, or on which a guardian has begun an override. */
+function willFactsOf(snapshot: ClaimSnapshot): BackupFacts[] {
+  return snapshot.wills.flatMap((will) => {
+    const { backupId, enrolledAt: heldSince, matchedBy } = will;
+    const overriders = overridersOf(will, snapshot);
+    if (!isWillAtStake(will) && overriders.length === 0) return [];
+    // A deletion stops the take-over as a veto does.
+    const state =
+      will.deletedAt === null || will.takenBy !== null ? will.state : { ...will.state, status: 'vetoed' as const };
+    const facts = {
+      backupId,
+      state,
+      heldSince,
+      terms: null,
+      overriders,
+      isOverridden: will.overriddenAt !== null,
+      guesses: null,
+    };
+    return [will.link === 'backup' ? facts : { ...facts, matchedBy }];
+  });
 }

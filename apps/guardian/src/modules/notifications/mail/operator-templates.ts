@@ -37,6 +37,10 @@ const TASKS: Readonly<Record<CaseTaskKind, Message>> = Object.freeze({
   'confirm-name': { subject: 'A name needs confirming', text: 'Confirm a further name of a deceased' },
   override: { subject: 'An override needs your decision', text: 'Decide on an override of an owner key' },
   match: { subject: 'An inheritance needs your match', text: 'Sign the match, so that the waiting period can start' },
+  'match-will': {
+    subject: 'A will needs your match',
+    text: 'Meet a claimant again, and confirm that a will is theirs',
+  },
   rematch: { subject: 'A match needs updating', text: 'Update your match for a new beneficiary or backup' },
   documents: { subject: 'A match lacks a required document', text: 'Add a required document to your match' },
   unlock: { subject: 'A guess limit needs your decision', text: 'Decide whether to allow more guesses' },

@@ -4,6 +4,8 @@ import {
   effectiveHolds,
   isFinalClaimStatus,
   LIMITS,
+  visibleWills,
+  willStatusOf,
 } from '@wardkeep/protocol/internal';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
@@ -30,6 +32,11 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     delayEndsAt: state.delayEndsAt,
     expiresAt: state.expiresAt,
     holds: effectiveHolds(inheritanceFactsOf(facts).holds).length,
+    wills: visibleWills(state, snapshot.wills, now).map((will) => ({
+      status: willStatusOf(state, will, now),
+      readyAt: will.readyAt,
+      isLinked: will.link !== null || will.takenBy !== null,
+    })),
     hasOverride: facts.overrides.length > 0,
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
   };

@@ -16,6 +16,10 @@ export const claimantEn = {
   'subject.ready.some': 'Items ready to open: {count} of {total}',
   'recovery.subject.ready': 'You can now finish your recovery',
   'subject.expiring': 'Less than a week is left to finish your claim',
+  'subject.will-meeting': 'Your guardians need to confirm your will',
+  'subject.will-waiting': 'Your will can move to your new device on {date}',
+  'subject.will-ready': 'Open Wardkeep to get your will back',
+  'subject.will-stopped': 'Your will cannot move to your new device',
   'subject.stopped': 'Your claim was stopped',
   'subject.rejected': 'The guardians have declined your claim',
   'subject.withdrawn': 'Your claim was withdrawn',
@@ -58,6 +62,14 @@ export const claimantEn = {
   'recovery.ready': 'The waiting period is over. Enter your memorable information by {date} to open your backup.',
   expiring:
     'Something is ready for you, but has not been opened. Open it by {date}. After that, you would need to open a new claim and wait again.',
+  'will-meeting':
+    'A will is stored under your name. Before it can move to your new device, more guardians need to meet you and confirm that it is yours. Contact them to arrange this.',
+  'will-waiting':
+    'Your will has a waiting period of its own, which ends on {date}. Until it has moved, your old device can still change or delete it. You will get another email when the wait is over.',
+  'will-ready':
+    'The wait for your will is over. Open Wardkeep on your new device now, and the will moves there unopened. If you wait for more than three weeks, you may need to start again.',
+  'will-stopped':
+    'The device that holds your will has deleted it, replaced it or stopped your recovery. If that was not you, contact your guardians today: they can overrule it.',
   stopped:
     'Your claim was stopped from a device that belongs to the owner. If the owner has died and someone else is using that device, contact the guardians: they can overrule it.',
   'recovery.stopped':

@@ -18,6 +18,10 @@ export const claimantEs: ClaimantMessages = {
   'subject.ready.some': 'Elementos listos para abrir: {count} de {total}',
   'recovery.subject.ready': 'Ya puede terminar su recuperación',
   'subject.expiring': 'Queda menos de una semana para completar su solicitud',
+  'subject.will-meeting': 'Sus guardianes deben confirmar su testamento',
+  'subject.will-waiting': 'Su testamento podrá pasar a su nuevo dispositivo el {date}',
+  'subject.will-ready': 'Abra Wardkeep para recuperar su testamento',
+  'subject.will-stopped': 'Su testamento no puede pasar a su nuevo dispositivo',
   'subject.stopped': 'Se ha detenido su solicitud',
   'subject.rejected': 'Los guardianes han rechazado su solicitud',
   'subject.withdrawn': 'Se ha retirado su solicitud',
@@ -61,6 +65,14 @@ export const claimantEs: ClaimantMessages = {
     'El plazo de espera ha terminado. Escriba su información memorable antes del {date} para abrir su copia de seguridad.',
   expiring:
     'Tiene algo listo que todavía no ha abierto. Ábralo antes del {date}. Después tendría que presentar otra solicitud y volver a esperar.',
+  'will-meeting':
+    'Hay un testamento guardado a su nombre. Para que pase a su nuevo dispositivo, más guardianes deben reunirse con usted y confirmar que es suyo. Contacte con ellos.',
+  'will-waiting':
+    'Su testamento tiene su propio plazo de espera, que termina el {date}. Hasta que se traslade, su dispositivo anterior aún puede cambiarlo o eliminarlo. Recibirá otro correo cuando termine la espera.',
+  'will-ready':
+    'La espera de su testamento ha terminado. Abra ahora Wardkeep en su nuevo dispositivo y el testamento pasará a él sin abrirse. Si tarda más de tres semanas, quizá tenga que empezar de nuevo.',
+  'will-stopped':
+    'El dispositivo que tiene su testamento lo ha eliminado, lo ha sustituido o ha detenido su recuperación. Si no fue usted, contacte hoy con sus guardianes: pueden anularlo.',
   stopped:
     'Su solicitud se ha detenido desde un dispositivo del titular. Si el titular ha fallecido y otra persona usa ese dispositivo, contacte con los guardianes: pueden dejar la detención sin efecto.',
   'recovery.stopped':

@@ -1,0 +1,103 @@
+import { Alert, Button, Group, Stack, Text } from '@mantine/core';
+import type { CaseView, CaseWill } from '@wardkeep/protocol/internal';
+import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Fact } from '../../shell/facts.js';
+import { type WillAction, WillForm } from './will-form.js';
+
+interface Props {
+  readonly one: CaseView;
+  readonly mayDecide: boolean;
+}
+
+function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseWill }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const now = useNow(60_000);
+  const { deletedAt, changedAt, overriddenAt } = will;
+  const overriders = one.overrides.filter(({ backupId }) => backupId === will.backupId).map(({ name }) => name);
+  const facts = [
+    [t('match.made'), format.date(will.enrolledAt)],
+    [t('backup.approvals'), String(will.approvalsNeeded)],
+    [t('changes.named'), will.named.join('; ')],
+    [t('wills.facts'), will.facts ?? ''],
+    [t('wills.instruction'), will.instruction ?? ''],
+    [t('backup.contact'), will.contact ?? ''],
+    [t('wills.matchedBy'), will.matchedBy.join(', ')],
+    [t('wills.overriddenBy'), overriders.join(', ')],
+  ] as const;
+  return (
+    <>
+      {deletedAt === null ? null : (
+        <Alert color="red" icon={<Icon name="warning" />}>
+          {t('changes.deleted', { time: format.time(deletedAt) })}
+        </Alert>
+      )}
+      {changedAt === null ? null : (
+        <Alert color="yellow" icon={<Icon name="clock" />}>
+          {t('changes.changed', { time: format.time(changedAt) })}
+        </Alert>
+      )}
+      <dl className="admin-facts">
+        {facts.map(([label, value]) => (value === '' ? null : <Fact key={label} label={label} value={value} />))}
+      </dl>
+      {overriddenAt === null ? null : (
+        <Alert color="yellow" icon={<Icon name="info" />}>
+          {t(now < overriddenAt ? 'backup.overridePending' : 'backup.overrideInForce', {
+            time: format.time(overriddenAt),
+          })}
+        </Alert>
+      )}
+    </>
+  );
+}
+
+function WillRow({ one, will, mayDecide }: Props & { readonly will: CaseWill }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const [action, setAction] = useState<WillAction | null>(null);
+  return (
+    <li className="admin-row">
+      <Stack gap="sm">
+        <Text fw={650}>{t('wills.version', { id: will.backupId.slice(0, 8), version: will.backupVersion })}</Text>
+        <Text size="sm">
+          {t(`wills.status.${will.status}`, { time: will.readyAt === null ? '' : format.time(will.readyAt) })}
+        </Text>
+        <WillFacts one={one} will={will} />
+        {mayDecide && action === null && one.ownDecision === 'approve' ? (
+          <Group gap="sm">
+            {will.mayMatch ? (
+              <Button size="sm" variant="default" onClick={() => setAction('matchWill')}>
+                {t('wills.match')}
+              </Button>
+            ) : null}
+            {will.toOverride === null ? null : (
+              <Button size="sm" variant="default" onClick={() => setAction('override')}>
+                {t('override.open')}
+              </Button>
+            )}
+          </Group>
+        ) : null}
+        {action === null ? null : (
+          <WillForm claimId={one.claimId} will={will} action={action} onClose={() => setAction(null)} />
+        )}
+      </Stack>
+    </li>
+  );
+}
+
+/** The wills that a recovery can take over, with their matches and overrides. */
+export function CaseWills({ one, mayDecide }: Props): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (one.wills === undefined) return null;
+  return (
+    <SectionCard title={t('wills.title')} text={t('wills.text')}>
+      <ul className="admin-list">
+        {one.wills.map((will) => (
+          <WillRow key={will.backupId} one={one} will={will} mayDecide={mayDecide} />
+        ))}
+      </ul>
+    </SectionCard>
+  );
+}

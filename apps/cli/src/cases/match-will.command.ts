@@ -1,0 +1,44 @@
+import { LIMITS } from '@wardkeep/protocol/internal';
+import type { Command } from 'commander';
+import { z } from 'zod';
+import { CliError } from '../command/cli-error.js';
+import { defineCommand, type Session } from '../command/define-command.js';
+import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
+import { formatDuration } from '../terminal/time.js';
+import { FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
+import { chooseBackup, CLAIM_ARGUMENT, decide, findCase, getCase } from './find-case.js';
+import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
+
+const HELP = `The claimant proves no secret, so ask whom the will names before you reveal anything, and make sure that they are not a beneficiary.
+They take it over, unopened, at least ${formatDuration(LIMITS.matchedWillSeconds)} after enough guardians have matched it.`;
+
+/** `case match-will`. */
+export function defineMatchWillCommand(group: Command, session: Session): void {
+  defineCommand(group, session, {
+    usage: 'match-will <claim>',
+    args: [CLAIM_ARGUMENT],
+    summary: "confirm that a will belongs to a recovery's claimant, after meeting them again",
+    help: `${HELP}\n${IDENTITY_HELP}`,
+    options: { ...DIR_OPTION, ...BACKUP_OPTION, ...IDENTITY_OPTION, ...FORMER_NAME_OPTIONS, ...METHOD_OPTION },
+    schema: z.strictObject({
+      dir: dirField,
+      backup: z.string().optional(),
+      identityFile: z.string().optional(),
+      method: methodField,
+      document: documentsField,
+      ...formerNameFields,
+    }),
+    async run({ options: { dir, backup, identityFile, method, document, ...names }, args: [claim = ''], terminal }) {
+      const node = consoleOf(dir);
+      const claimId = await findCase(node, claim);
+      const { wills } = await getCase(node, claimId);
+      if (wills === undefined)
+        throw new CliError('USAGE', 'this case shows no will: it must be a recovery that a quorum has approved');
+      const { backupId } = chooseBackup({ backups: wills }, backup);
+      const { input: identity } = await readIdentity(identityFile, terminal);
+      const formerName = await readFormerName(names, terminal);
+      return decide(node, claimId, 'will-match', { backupId, identity, formerName, method, documents: document });
+    },
+  });
+}

@@ -1,0 +1,38 @@
+import type { CaseWill } from '@wardkeep/protocol/internal';
+import { formatTime } from '../terminal/time.js';
+
+const STATUSES: Readonly<Record<CaseWill['status'], string>> = {
+  'taken-over': 'taken over by the claimant, unopened',
+  ready: 'the claimant can take it over',
+  waiting: 'waiting',
+  'needs-approvals': 'needs more approvals',
+  'needs-backup': 'its wait starts when the claimant recovers a backup of the same owner key',
+  'needs-meeting': 'needs a second meeting, because no backup proves whose it is',
+  unsupported: 'cannot be taken over until every guardian has upgraded',
+  vetoed: 'the owner key has vetoed the claim or renewed the will',
+  deleted: 'deleted',
+  expired: 'needs a new claim',
+};
+
+/** A will under a recovery, with all that bears on matching it. */
+export function willLines(will: CaseWill): string[] {
+  const { backupId, status, readyAt, deletedAt, changedAt, overriddenAt, named, matchedBy } = will;
+  const until = status === 'waiting' && readyAt !== null ? ` until ${formatTime(readyAt)}` : '';
+  const details = [
+    `first enrolled ${formatTime(will.enrolledAt)}; needs ${String(will.approvalsNeeded)} guardians`,
+    deletedAt !== null &&
+      `DELETED with the owner key ${formatTime(deletedAt)}; override only if the claimant did not delete it`,
+    changedAt !== null && `its conditions were loosened ${formatTime(changedAt)}`,
+    named.length > 0 && `beneficiaries: ${named.join('; ')}`,
+    will.facts !== null && `about the owner: ${will.facts}`,
+    will.instruction !== null && `instruction: ${will.instruction}`,
+    will.contact !== null && `owner's contact: ${will.contact}`,
+    matchedBy.length > 0 && `matched by ${matchedBy.join(', ')}`,
+    overriddenAt !== null && `the owner key is revoked from ${formatTime(overriddenAt)}`,
+    will.mayMatch && status === 'needs-meeting' && 'meet the claimant again before you run: wardkeep case match-will',
+  ];
+  return [
+    `  Will ${backupId}: ${STATUSES[status]}${until}`,
+    ...details.filter((line) => line !== false).map((line) => `    ${line}`),
+  ];
+}

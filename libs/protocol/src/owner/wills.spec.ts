@@ -1,0 +1,191 @@
+import { describe, expect, it } from '@jest/globals';
+import { followsWillTakeOver, willStatusOf } from '../recovery/will-take-over.js';
+import { visibleWills } from './claim-views.js';
+import { type Claim, DAY, QUORUM, START, Story, willFor } from './story.fixture.js';
+
+const will = (more: object = {}, heir = 'notary') => ({
+  inheritance: willFor(heir, { waitingSeconds: 30 * 86_400, ...more }).inheritance,
+});
+
+/** A seed and a will, and a recovery that is approved on day 0. The owner's warning is never late. */
+function claimed(more: object = {}, seedKey = 'phone') {
+  const story = new Story().enrol('seed', seedKey).enrol('will', 'phone', will(more));
+  const claim = story.claim().approve();
+  claim.changes = { wills: { matches: [], warnedAt: new Map([['will', START]]) } };
+  return { story, claim };
+}
+
+/** The claim has taken the seed over on day 5. */
+function recovered(more?: object, seedKey?: string) {
+  const { story, claim } = claimed(more, seedKey);
+  story.wait(5).recover('seed', 'new', claim.claimId);
+  return { story, claim };
+}
+
+function match(claim: Claim, guardians = QUORUM, ownerKey = 'phone'): void {
+  const { story, changes } = claim;
+  const added = guardians.map((index) => ({ backupId: 'will', ownerKey, by: story.by(index), knownAt: story.now }));
+  claim.changes = { wills: { ...changes.wills!, matches: [...changes.wills!.matches, ...added] } };
+}
+
+function takeOver(story: Story, key: string, claimId = `claim of ${key}`): Story {
+  const item = story.wait(1).item('will');
+  item.takeOvers.push({
+    claimId,
+    manifestId: item.versions.at(-1)!.manifestId,
+    isUnopened: true,
+    ...story.act('will', key),
+  });
+  item.ownerKey = key;
+  return story;
+}
+
+/** The day on which the will's wait ends while it is running, and otherwise its status. */
+function outlook(claim: Claim): number | string {
+  const { state, wills } = claim.derive();
+  const status = willStatusOf(state, wills[0]!, claim.story.now);
+  return status === 'waiting' ? (wills[0]!.readyAt! - START) / DAY : status;
+}
+
+describe('a will of the key that made a recovered backup', () => {
+  it('waits its own period from the take-over, is ready for 30 days, and never opens', () => {
+    expect(outlook(claimed().claim)).toBe('needs-backup');
+    const { story, claim } = recovered();
+    const after = (days: number) => story.wait(days) && outlook(claim);
+    expect([29.9, 0.1, 30, 0.1].map(after)).toEqual([35, 'ready', 'ready', 'expired']);
+    expect(Object.keys(claim.outlook())).toEqual(['seed1']);
+  });
+
+  it.each([
+    ['its own number of approvals', { approvals: 4 }],
+    ['an approval in place of a beneficiary’s', { executors: [{ digest: 'notary', guardianIndex: 2 }] }],
+  ])('needs %s, and waits from the last', (_, conditions) => {
+    const { story, claim } = recovered(conditions);
+    expect(outlook(claim.approve([3]))).toBe('needs-approvals');
+    story.wait(3);
+    expect(outlook(claim.approve([4]))).toBe(38);
+  });
+
+  it('keeps its period when the policy is loosened', () => {
+    const { story, claim } = recovered({ waitingSeconds: 60 * 86_400 });
+    story.change('will', will()).wait(40);
+    expect(outlook(claim)).toBe(65);
+  });
+
+  it('leaves a week after a late warning', () => {
+    const { story, claim } = recovered();
+    story.wait(33);
+    claim.changes = {};
+    expect(outlook(claim)).toBe(45);
+  });
+
+  it.each([
+    ['veto', 'vetoed', (claim: Claim) => claim.veto('will')],
+    ['renewal', 'vetoed', ({ story }: Claim) => story.renew('will')],
+    ['deletion', 'deleted', ({ story }: Claim) => story.delete('will')],
+  ])('is stopped by a %s until the key is overridden on the will itself', (_, status, object) => {
+    const { story, claim } = recovered();
+    story.wait(1);
+    object(claim);
+    story.override('seed', 'phone').override('will', 'phone', null, 7).wait(6);
+    expect(outlook(claim)).toBe(status);
+    story.wait(1);
+    expect(outlook(claim)).toBe(35);
+  });
+
+  it.each([
+    [29, false],
+    [31, true],
+  ])('follows a peer’s take-over despite a veto %d days into the wait: %s', (days, follows) => {
+    const { story, claim } = recovered();
+    story.wait(days);
+    claim.veto('will');
+    story.wait(2);
+    const { state, wills } = claim.derive();
+    expect([outlook(claim), followsWillTakeOver(state, wills[0]!, story.now)]).toEqual(['vetoed', follows]);
+  });
+
+  it('is left out if it is under another identity', () => {
+    const { claim } = recovered();
+    claim.changes = { covers: new Set(['seed1']) };
+    expect(claim.derive().wills).toEqual([]);
+  });
+
+  it('follows a later recovery if the first left it behind', () => {
+    const { story } = recovered();
+    const second = story.renew('seed').wait(95).claim().approve();
+    story.wait(5).recover('seed', 'third', second.claimId);
+    expect(outlook(second)).toBe(135);
+  });
+});
+
+describe('a will that no backup proves', () => {
+  it('is not proved by a planted backup, even one that was handed to its key', () => {
+    expect(outlook(recovered({}, 'heir').claim)).toBe('needs-meeting');
+    const { story, claim } = claimed({}, 'heir');
+    story.recover('seed', 'phone').wait(5).recover('seed', 'new', claim.claimId);
+    expect(outlook(claim)).toBe('needs-meeting');
+  });
+
+  it.each([
+    [30, 100],
+    [120, 130],
+  ])('with a period of %d days and matches on day 10 waits until day %d', (days, end) => {
+    const { story, claim } = claimed({ waitingSeconds: days * 86_400 }, 'stranger');
+    story.wait(10);
+    match(claim);
+    story.wait(80).reshare();
+    expect(outlook(claim)).toBe(end);
+  });
+
+  it.each([
+    ['too few', [1, 2], 'phone'],
+    ['duplicates', [1, 2, 2], 'phone'],
+    ['a guardian that has not approved', [1, 2, 4], 'phone'],
+    ['another key', QUORUM, 'other'],
+  ])('starts no wait on matches of %s', (_, guardians, key) => {
+    const { claim } = claimed({}, 'stranger');
+    match(claim, guardians, key);
+    expect(outlook(claim)).toBe('needs-meeting');
+  });
+
+  it('loses a match with its approval, and all in a reshare for theft', () => {
+    const { story, claim } = claimed({}, 'stranger');
+    match(claim);
+    expect(outlook(claim.approve([4]).reject(3))).toBe('needs-meeting');
+    match(claim, [4]);
+    expect(outlook(claim)).toBe(90);
+    story.wait(1).reshare({ afterTheft: true });
+    expect(outlook(claim.approve([1, 2, 4]))).toBe('needs-meeting');
+  });
+
+  it('is hidden from a claimant without a quorum', () => {
+    const { story } = claimed();
+    const claim = story.claim().approve([1, 2]);
+    story.wait(20);
+    const { state, wills } = claim.derive();
+    expect([wills.length, visibleWills(state, wills, story.now)]).toEqual([1, []]);
+  });
+});
+
+describe('a will that was taken over unopened', () => {
+  const locked = will({ notBefore: START + 3650 * DAY });
+  const termsOf = (story: Story, manifestId = 'will1') => story.wait(40).heirs().version(manifestId).terms;
+
+  it('keeps its conditions and beneficiaries, whatever the new key signs', () => {
+    const story = takeOver(new Story().enrol('will', 'phone', locked), 'heir').change('will', will({}, 'heir'));
+    expect(termsOf(story)).toMatchObject({ notBefore: START + 3650 * DAY, asksNamed: true, named: [] });
+  });
+
+  it('keeps what each former key has added', () => {
+    const story = takeOver(new Story().enrol('will', 'phone', will()), 'second phone').change('will', locked);
+    takeOver(story, 'heir').change('will', will());
+    expect(termsOf(story)).toMatchObject({ notBefore: START + 3650 * DAY });
+  });
+
+  it('has the new conditions only for content that the new key supplies', () => {
+    const story = takeOver(new Story().enrol('will', 'phone', locked), 'new').renew('will', will({}, 'son'));
+    expect(termsOf(story, 'will2')).toMatchObject({ notBefore: 0, named: [{ digest: 'son' }] });
+    expect(termsOf(story)).toMatchObject({ notBefore: START + 3650 * DAY, named: [] });
+  });
+});
