@@ -1,12 +1,12 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import * as the from './commands/index.js';
-import { checkRehearsalMail } from './commands/rehearse.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
 import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
+import { REHEARSAL_LIVES } from './rehearsal-lives.js';
 import type { Script } from './run-life.js';
 import {
   addWill,
@@ -60,44 +60,8 @@ const misreported = (lie: 'omits' | 'backdates' | 'postdates') =>
 
 export const SCRIPTS: Readonly<Record<string, Script>> = {
   ...WILL_SCRIPTS,
-  rehearsals: script(
-    '3-of-4',
-    enrol('Ada'),
-    on('Ada', the.rehearse, { isRight: false, times: 1 }),
-    on('Ada', the.rehearse, { isRight: true, times: 1 }),
-    wait(8),
-    replace(2),
-    on('Ada', the.rehearse, { isRight: false, times: 1 }),
-    on('Ada', the.rehearse, { isRight: true, times: 1 }),
-    on('Ada', the.stealDevice),
-    on('Ada', the.rehearse, { isRight: false, times: 1 }),
-    on('Ada', the.rehearse, { isRight: false, times: 1 }),
-    wait(1),
-    checkRehearsalMail,
-  ),
+  ...REHEARSAL_LIVES,
   ...NAME_LIVES,
-  'rehearsals-by-thief': script(
-    '2-of-3',
-    enrol('Ada'),
-    on('G2', the.saveShareFile),
-    on('G1', the.goOffline),
-    on('Ada', the.rehearse, { isRight: true, times: 1 }),
-    on('Ada', the.stealDevice),
-    on('Ada', the.rehearse, { isRight: false, times: 2 }),
-    wait(0.01),
-    wait(1),
-    on('G1', the.comeBack),
-    checkRehearsalMail,
-    on('G2', the.restore),
-    on('G3', the.goOffline),
-    on('Ada', the.rehearse, { isRight: false, times: 2 }),
-    on('G3', the.comeBack),
-    on('Ada', the.claimAsOwner, QUORUM),
-    wait(4),
-    checkRehearsalMail,
-    on("Ada's claim 1", the.recover, { isDefault: true, isAll: false }),
-    on('Ada', the.rehearse, { isRight: true, times: 1 }),
-  ),
   'renewal-dropped': script(
     '2-of-3',
     enrolWill('Ada'),
