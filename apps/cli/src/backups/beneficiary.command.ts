@@ -64,9 +64,10 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
             'a recovery restored this will unopened: renew it with wardkeep rotate, then add the beneficiary',
           );
         terminal.err(joinLines(['With this change:', ...effectLines(effects).map((line) => `  ${line}`)]));
+        // On a terminal an addition is confirmed too, since it gives someone access.
         const consent = await askConsent(
           { ...preview, needsConsent: preview.needsConsent || terminal.isInteractive },
-          options.refuseLoss,
+          options.refuseLoss && preview.needsConsent,
           terminal,
         );
         const guardians = await changePolicyChecked(context, { ...change, consent });

@@ -3,7 +3,7 @@ import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { CheckInButton } from './check-in-button.js';
-import { findEnrolledIdentity } from './enrolment/enrolled-identity.js';
+import { withOwnerName } from './enrolment/enrolled-identity.js';
 import { groupByOwner } from './group-by-owner.js';
 
 interface CheckInsProps {
@@ -21,7 +21,7 @@ export function CheckIns({ backups, federation, found }: CheckInsProps): React.J
   const kept = backups
     .filter(({ endsAt }) => endsAt === null)
     .filter(({ backupId }) => healths.every((each) => each.backupId !== backupId || each.takenOver === null))
-    .map((backup) => ({ ...backup, identity: backup.identity ?? findEnrolledIdentity(backup.backupId) ?? undefined }));
+    .map(withOwnerName);
   const groups = groupByOwner(kept, deaths, now);
   return (
     <>

@@ -44,6 +44,6 @@ export async function deleteBackup(
   const fields = { ...ownerStatementFields(own, context.clock.now()), type: 'deletion' as const, backupId, nonce };
   const { at, outcomes } = await submitOwnerStatement(context, own, signStatement<'deletion'>(fields, own.key));
   const effectiveAt = deletionTakesEffectAt(at, parseEnvelopeOf(own.stored.manifest, 'manifest').body.header);
-  await changeBackup(context, own.stored, { endsAt: effectiveAt });
+  await changeBackup(context, own.stored, { endsAt: effectiveAt, identity: undefined, newIdentity: undefined });
   return { effectiveAt, outcomes };
 }

@@ -31,12 +31,7 @@ interface Pending {
 
 const pendingId = ({ backupId, backupVersion }: Pending): string => `${backupId}/${String(backupVersion)}`;
 
-/** An interrupted version may still be dropped, so its identity does not replace the backup's yet. */
-export function keepPendingIdentity(enrolment: Pending, identity: IdentityInput): void {
-  keepEnrolledIdentity(pendingId(enrolment), identity);
-}
-
-/** A version that was finished without a pending identity may have another name, so the earlier one is forgotten. */
+/** For a version that an earlier release began. Without a pending identity it may have another name, so the old one goes. */
 export function settlePendingIdentity(enrolment: Pending, outcome: 'finished' | 'dropped'): void {
   const identity = findEnrolledIdentity(pendingId(enrolment));
   forgetEnrolledIdentity(outcome === 'finished' && identity === null ? enrolment.backupId : pendingId(enrolment));

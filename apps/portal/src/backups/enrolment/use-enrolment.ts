@@ -10,7 +10,6 @@ import { forHeirs, type Heirs, messageIn } from '../../inheritance/plan/heirs-ch
 import { type PhraseDraft, type PhraseFault, settlePhrase } from '../../inheritance/plan/phrase-draft.js';
 import { findPlan } from '../../inheritance/plan/plans.js';
 import { type DraftSecret, secretsOf } from './draft.js';
-import { keepEnrolledIdentity, keepPendingIdentity } from './enrolled-identity.js';
 import type { OwnerDraft } from './owner-step.js';
 
 /** Everything that the owner has entered for one backup version. */
@@ -117,7 +116,6 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
         const result = await (backupId === undefined
           ? client.enrol(request, options)
           : client.rotateChecked({ ...request, backupId, consent: preview?.consent }, options));
-        keepEnrolledIdentity(result.backupId, identity);
         onStored();
         const plan = heirs?.plan ?? null;
         const isPlainRenewal = plan !== null && findPlan([plan], backupId) !== null && others.length === 0;
@@ -136,7 +134,6 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
           (each) => each.federationId === federationId && each.startedAt >= startedAt,
         );
         if (stored === undefined) throw error;
-        keepPendingIdentity(stored, identity);
         if (options.signal?.aborted === true) return;
         onStored();
         const refusal = { code: errorCode(error), message: errorDetail(error) };

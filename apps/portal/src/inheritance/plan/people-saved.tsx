@@ -19,7 +19,7 @@ export function PeopleSaved({
   const hasOwnPhrase = effects.otherPhraseIn.length > 0;
   return (
     <Page title={t('family.changed.title')}>
-      <PeopleChanges effects={effects} />
+      <PeopleChanges effects={effects} isSaved />
       {effects.suggestsNewPhrase || hasOwnPhrase ? (
         <SectionCard
           title={t('family.changed.phrase')}

@@ -177,6 +177,7 @@ describe('a change of name', () => {
     await client.startNameChange(device, { identity: MARRIED, backupIds });
     expect(await remaining()).toEqual([['hers']]);
     await client.deleteBackup(device, backupIds[0]!);
+    expect(await device.store.load()).not.toContain('"Anna"');
     expect(await remaining()).toEqual([]);
     await expect(client.startNameChange(device, { identity: MARRIED, backupIds })).rejects.toThrowCode('NOT_ENROLLED');
   });
