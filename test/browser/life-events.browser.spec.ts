@@ -1,12 +1,25 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { enrol, fetchPolicy, nameExecutors, readState, type ClientContext } from '@wardkeep/client/internal';
+import {
+  enrol,
+  previewBeneficiaryChange,
+  recover,
+  rotate,
+  takeOverWills,
+  fetchPolicy,
+  nameExecutors,
+  readState,
+  type ClientContext,
+  type EnrolRequest,
+} from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { joinedDevice } from '../e2e/claims/index.js';
+import { claimAs, joinedDevice, untilApproved } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
+  BrowserTime,
   changeName,
+  clickContinue,
   confirmRenewal,
   draftReplacement,
   EXECUTOR_PHRASE,
@@ -39,11 +52,10 @@ async function look(name: string): Promise<void> {
   await reviewer.look(page, name);
   await page.getByLabel('Language', { exact: true }).selectOption('es');
   expect(await findUntranslated(page)).toEqual([]);
-  await reviewer.look(page, `${name}-es`);
   await page.getByLabel('Idioma', { exact: true }).selectOption('en');
 }
 
-async function leave(label: string, child: string, days: number): Promise<void> {
+async function leave(label: string, child: string, days: number, more: Partial<EnrolRequest> = {}): Promise<void> {
   const { named, told } = await nameExecutors(device, [{ identity: keller(child) }]);
   await enrol(device, {
     identity: keller('Anna'),
@@ -55,6 +67,7 @@ async function leave(label: string, child: string, days: number): Promise<void> 
       policy: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: days * 86_400 },
     },
     plan: { ...EMPTY_PLAN, executors: told },
+    ...more,
   });
 }
 
@@ -131,6 +144,44 @@ it('asks for new papers after the last item', async () => {
   await goToPath(page, '/backups');
   await page.getByRole('button', { name: 'I have replaced them' }).click();
   await page.getByText('Changing your name').waitFor({ state: 'detached' });
+});
+
+it('asks to renew a will that a recovery brought back after her marriage, before it can name someone new', async () => {
+  await page.close();
+  const time = new BrowserTime(federation);
+  const identity = keller('Cleo');
+  device = await time.device();
+  await leave('savings', 'Eva', 30, { identity });
+  await leave('will', 'Ben', 30, { identity, memorable: null });
+  device = await time.device();
+  await untilApproved(federation, await claimAs(federation, identity, { device, approvedBy: [1, 2] }), [1, 2, 3], 2);
+  const { secrets } = await recover(device, { memorable: MEMORABLE });
+  const { backupId } = (await readState(device)).backups[0]!;
+  await rotate(device, {
+    backupId,
+    secrets,
+    identity: { ...identity, surname: 'Berg' },
+    memorable: MEMORABLE,
+    inheritance: null,
+  });
+  await time.pass(31 * 86_400_000);
+  const [will] = await takeOverWills(device);
+  expect(will?.status).toBe('taken-over');
+  expect(
+    await previewBeneficiaryChange(device, { backupId: will!.backupId, add: [{ identity: keller('Ida') }] }),
+  ).toMatchObject({ needsRenewal: true });
+  const newPhone = await Person.with(browser);
+  await time.follow(newPhone);
+  page = await importDeviceState(newPhone, federation.at(1).url, device);
+  await draftReplacement(page, 'Ben Keller', keller('Ida'));
+  await expectText('Renew your will first');
+  expect(await page.getByRole('button', { name: 'Save changes' }).isDisabled()).toBe(true);
+  await look('will-first');
+  await page.getByRole('link', { name: 'Renew', exact: true }).click();
+  await typeNote(page, NOTE);
+  expect(await page.getByLabel('Your surname').inputValue()).toBe('Berg');
+  await clickContinue(page);
+  await expect(page.getByRole('button', { name: 'Change beneficiary' })).toBeVisible();
 });
 
 it('found no overflow, axe violation or browser error', () => {

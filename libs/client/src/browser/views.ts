@@ -24,7 +24,7 @@ import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
-import { isUnrenewedWill } from '../owner/life-events/left-items.js';
+import { isUnopenedWill } from '../owner/unopened-will.js';
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -57,7 +57,7 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   /** True if only heirs can open the backup. */
   readonly isWill: boolean;
   /** Set if a recovery took over this will. It must be renewed before its conditions can be loosened. */
-  readonly isUnrenewedWill?: true;
+  readonly isUnopenedWill?: true;
   /** The owner's last sign of life from this device (commit, policy or check-in), in milliseconds since 1970. */
   readonly signedAt: number;
   /** Time at which this device learned that the backup was released to heirs; null if it was not. */
@@ -199,7 +199,7 @@ function backupOverview(backup: StoredBackup, guardians: number): Omit<BackupOve
     endsAt: backup.endsAt ?? null,
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
     isWill: recovery === undefined,
-    ...(isUnrenewedWill(backup) && { isUnrenewedWill: true }),
+    ...(isUnopenedWill(backup) && { isUnopenedWill: true }),
     signedAt: Math.max(committedAt, policy.issuedAt, ...checkInsOf(backup)),
     heirsSince: backup.heirsSince ?? null,
   };

@@ -110,7 +110,6 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
       }
       setAccepted(true);
       const { heirs } = draft;
-      const { identity } = draft.owner;
       const startedAt = Date.now();
       try {
         const result = await (backupId === undefined

@@ -129,7 +129,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps
   const looserIn = (change: (typeof changes)[number]) =>
     pendingChanges(change.draft, change.item.policy, federation.policies.inheritanceWaitingSeconds);
   const waits = changes.flatMap(looserIn);
-  const unrenewed = changes.filter((each) => each.item.backup.isUnrenewedWill === true && looserIn(each).length > 0);
+  const unrenewed = changes.filter((each) => each.item.backup.isUnopenedWill === true && looserIn(each).length > 0);
   const effects = effectsOf(plans, ({ backup }) => chosen.some((each) => each.backup === backup), draft, now);
   const fault = faultOf(draft, {
     unreadableCount,
@@ -166,7 +166,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps
   if (isSaved && isPeopleOnly) return <PeopleSaved effects={effects} backups={chosen.map(({ backup }) => backup)} />;
   const part = { draft, onChange: keep };
   return (
-    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && !isEdited)}>
+    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && (!isEdited || unrenewed.length > 0))}>
       {step !== 'plan' ? (
         <Page key={step} title={t('family.person.title')} text={t('family.person.text')}>
           <BeneficiaryForm

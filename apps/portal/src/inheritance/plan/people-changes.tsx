@@ -30,7 +30,13 @@ export function effectsOf(
 }
 
 /** Says when a change of beneficiaries takes effect, and what it leaves to do. */
-export function PeopleChanges({ effects, isSaved = false }: { readonly effects: BeneficiaryEffects; readonly isSaved?: boolean }): React.JSX.Element | null {
+export function PeopleChanges({
+  effects,
+  isSaved = false,
+}: {
+  readonly effects: BeneficiaryEffects;
+  readonly isSaved?: boolean;
+}): React.JSX.Element | null {
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
   const { removed, added, addedFrom, hasGap, admitsAnyone, suggestsNewPhrase, stillNamedIn, otherPhraseIn } = effects;
@@ -41,7 +47,7 @@ export function PeopleChanges({ effects, isSaved = false }: { readonly effects: 
   });
   return (
     <Stack gap="xs">
-{isSaved ? null : <Text>{t('family.effect.onSave')}</Text>}
+      {isSaved ? null : <Text>{t('family.effect.onSave')}</Text>}
       {removed.length === 0 ? null : (
         <Text fw={600}>{t(admitsAnyone ? 'family.effect.nobodyLeft' : 'family.effect.removed', namesOf(removed))}</Text>
       )}

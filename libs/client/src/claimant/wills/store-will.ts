@@ -21,6 +21,7 @@ import {
   type ClientContext,
   type StoredBackup,
 } from '../../internal/index.js';
+import { recoveredNames } from '../../owner/life-events/stored-identity.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';
 import { newOwnerSeedOf } from '../claim/erased-secrets.js';
 import { willReportsIn, type ClaimedWill, type WillResponses } from './will-status.js';
@@ -91,7 +92,11 @@ export async function storeWill(
       ...state,
       claims: withEntry(state.claims, { ...stored, wills }, (old) => old === stored),
       owners: state.owners.map((old) => (old.key === ownerKey && old.createdAt === 0 ? { ...old, createdAt } : old)),
-      backups: withEntry(state.backups, will, (old) => old.backupId === backupId),
+      backups: withEntry(
+        state.backups,
+        { ...will, ...recoveredNames(state, stored, createdAt) },
+        (old) => old.backupId === backupId,
+      ),
       // A renewal by the replaced key can no longer be committed.
       enrolments: state.enrolments.filter((old) => old.backupId !== backupId),
     };

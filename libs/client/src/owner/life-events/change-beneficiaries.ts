@@ -13,8 +13,9 @@ import { previewPolicyChange } from '../changes/checked-policy.js';
 import type { ChangePreview } from '../changes/difference.js';
 import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';
+import { isUnopenedWill } from '../unopened-will.js';
 import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
-import { fetchItem, fetchOtherItems, isUnrenewedWill } from './left-items.js';
+import { fetchItem, fetchOtherItems } from './left-items.js';
 import { isSamePerson } from './same-person.js';
 
 /** Input to {@link previewBeneficiaryChange}. */
@@ -95,6 +96,6 @@ export async function previewBeneficiaryChange(
     ...(await previewPolicyChange(context, change)),
     change,
     effects: beneficiaryEffects([item], wanted, await fetchOtherItems(context, stored), now),
-    needsRenewal: add.length > 0 && present.length > 0 && isUnrenewedWill({ manifest, ownerKey }),
+    needsRenewal: add.length > 0 && present.length > 0 && isUnopenedWill({ manifest, ownerKey }),
   };
 }

@@ -27,9 +27,3 @@ export async function fetchOtherItems(context: ClientContext, own: StoredBackup)
     .sort((a, b) => a.committedAt - b.committedAt);
   return Promise.all(others.map((item) => fetchItem(context, item)));
 }
-
-/** Whether a recovery took over this will without opening it. Guardians then accept nothing looser until it is renewed. */
-export function isUnrenewedWill({ manifest, ownerKey }: Pick<StoredBackup, 'manifest' | 'ownerKey'>): boolean {
-  const { header } = parseEnvelopeOf(manifest, 'manifest').body;
-  return header.paths.recovery === undefined && header.ownerKey !== ownerKey;
-}

@@ -2,6 +2,22 @@
 import { equalBytes } from '@wardkeep/crypto/internal';
 import { plainIdentity, typedIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
 import type { DeviceState, StoredBackup } from '../../internal/index.js';
+import { isSamePerson, type ItemNames } from './same-person.js';
+
+/** The names of an item that a claim takes over. A will arrives weeks later, when its owner may have changed hers. */
+export function recoveredNames(
+  { backups }: DeviceState,
+  claim: DeviceState['claims'][number] | undefined,
+  now: number,
+): ItemNames {
+  const identity = claim?.sent?.identity;
+  if (claim === undefined || identity === undefined) return {};
+  const earlier = [...claim.takeOvers.map(({ backupId }) => backupId), ...(claim.wills?.stored ?? [])];
+  const newIdentity = backups
+    .flatMap((item) => (earlier.includes(item.backupId) ? (item.newIdentity ?? item.identity ?? []) : []))
+    .find((name) => !isSamePerson(name, identity, now));
+  return { identity, newIdentity };
+}
 
 export const hasName = ({ backups }: DeviceState, backupId: string): boolean =>
   backups.some((item) => item.backupId === backupId && (item.identity ?? item.newIdentity) !== undefined);
